@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,7 +33,9 @@ func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr)) }
 // run returns the exit code: 0 after a shutdown signal, 1 if the server fails, and 2 for invalid arguments.
 func run(args []string, out, errOut io.Writer) int {
 	options := webhook.DefaultOptions()
-	options.Version = binaryVersion()
+	if info, ok := debug.ReadBuildInfo(); ok {
+		options.Version = cmp.Or(version, info.Main.Version, "(devel)")
+	}
 	if namespace, err := os.ReadFile(namespaceFile); err == nil { // the file exists only in a pod
 		options.Namespace = strings.TrimSpace(string(namespace))
 	}
@@ -71,14 +74,4 @@ func serve(ctx context.Context, options webhook.Options, errOut io.Writer) error
 		options.Log.Error("webhook failed", "error", err.Error())
 	}
 	return err
-}
-
-func binaryVersion() string {
-	if version != "" {
-		return version
-	}
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" {
-		return info.Main.Version
-	}
-	return "(devel)"
 }

@@ -24,7 +24,7 @@ func (c *controller) access(ctx context.Context) (clone.Access, error) {
 	if err != nil {
 		return clone.Access{}, fmt.Errorf("read the git credentials: %w; check --git-secret", err)
 	}
-	access, err := clone.FromSecretAt(secret.Data, c.GitURL)
+	access, err := clone.FromSecret(secret.Data, c.GitURL)
 	if err != nil {
 		return clone.Access{}, fmt.Errorf("read Secret %s: %w", c.GitSecret, err)
 	}

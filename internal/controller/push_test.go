@@ -62,7 +62,7 @@ func operatorCreates(t *testing.T, w *watch, name string) {
 // commitOnTop makes a commit in the clone, on top of the server's head.
 func commitOnTop(t *testing.T, c *clone.Clone, server *gitserver.Server) string {
 	t.Helper()
-	access, err := clone.FromSecret(server.Secret())
+	access, err := clone.FromSecret(server.Secret(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,3 +17,13 @@ func NestedMap(tree any, keys ...string) map[string]any { return Nested[map[stri
 
 // NestedString is Nested for a string.
 func NestedString(tree any, keys ...string) string { return Nested[string](tree, keys...) }
+
+// NestedStrings returns the strings in the list at the keys, and leaves out its other items.
+func NestedStrings(tree any, keys ...string) (texts []string) {
+	for _, item := range Nested[[]any](tree, keys...) {
+		if text, isText := item.(string); isText {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}

@@ -16,7 +16,7 @@ func changes(before, after any, at Path) (list []Change) {
 	}
 	if old, now, areMaps := both[map[string]any](before, after); areMaps {
 		for _, key := range keys(old, now) {
-			list = append(list, changes(child(old, key), child(now, key), at.with(Step{Key: key}))...)
+			list = append(list, changes(FieldOf(old, key), FieldOf(now, key), at.with(Step{Key: key}))...)
 		}
 		return list
 	}

@@ -57,7 +57,7 @@ func diff(before, after any, at Path) (edits []Edit) {
 	}
 	if old, now, areMaps := both[map[string]any](before, after); areMaps {
 		for _, key := range keys(old, now) {
-			edits = append(edits, diff(child(old, key), child(now, key), at.with(Step{Key: key}))...)
+			edits = append(edits, diff(FieldOf(old, key), FieldOf(now, key), at.with(Step{Key: key}))...)
 		}
 		return edits
 	}
@@ -141,7 +141,7 @@ func (a *applier) applyBelow(groups [][]Edit, value any, depth int) any {
 		matches := places[step.Item.encode()]
 		switch {
 		case step.Item == nil && isMap:
-			fields[step.Key] = a.apply(group, child(fields, step.Key), depth+1)
+			fields[step.Key] = a.apply(group, FieldOf(fields, step.Key), depth+1)
 			if IsAbsent(fields[step.Key]) {
 				delete(fields, step.Key)
 			}
@@ -193,7 +193,8 @@ func keys(a, b map[string]any) []string {
 	return slices.Compact(all)
 }
 
-func child(fields map[string]any, key string) any {
+// FieldOf returns the value of a key, or Absent.
+func FieldOf(fields map[string]any, key string) any {
 	if value, found := fields[key]; found {
 		return value
 	}

@@ -177,7 +177,7 @@ func countSame(a, b any) (same, all int) {
 	case map[string]any:
 		other, _ := b.(map[string]any)
 		for key, value := range a {
-			add(value, child(other, key))
+			add(value, FieldOf(other, key))
 		}
 	case []any:
 		other, _ := b.([]any)

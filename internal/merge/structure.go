@@ -36,7 +36,7 @@ func structureOf(content string) (value any, ok bool) {
 func effects(before, after any) (list []any) {
 	if old, now, areMaps := both[map[string]any](before, after); areMaps {
 		for _, key := range keys(old, now) {
-			if below := effects(child(old, key), child(now, key)); below != nil {
+			if below := effects(FieldOf(old, key), FieldOf(now, key)); below != nil {
 				list = append(list, key, below)
 			}
 		}

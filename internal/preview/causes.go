@@ -35,10 +35,7 @@ func newCauses(apps *graph.Graph, pairs []*graph.Pair) causes {
 
 // valueFileNames returns the value files of all sources of a node, which may be nil.
 func valueFileNames(n *graph.Node) (names []string) {
-	if n == nil {
-		return nil
-	}
-	for _, in := range n.Inputs {
+	for _, in := range n.AllInputs() {
 		for _, file := range in.ValueFiles {
 			names = append(names, file.Name)
 		}

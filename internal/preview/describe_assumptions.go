@@ -51,10 +51,7 @@ func (c *description) assumeBuildOptions() {
 
 // buildOptions returns the options that a node is taken to have. The node may be nil.
 func buildOptions(n *graph.Node) (options []string) {
-	if n == nil {
-		return nil
-	}
-	for _, in := range n.Inputs {
+	for _, in := range n.AllInputs() {
 		options = append(options, in.BuildOptions...)
 	}
 	return options

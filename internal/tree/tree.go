@@ -33,6 +33,14 @@ func rewrite(v any, path values.Path, edit Edit) any {
 	return v
 }
 
+// Path returns the path of some keys.
+func Path(keys ...string) (path values.Path) {
+	for _, key := range keys {
+		path = path.Key(key)
+	}
+	return path
+}
+
 // Differs reports whether two trees differ at a path. It reports false for a nil path.
 func Differs(a, b map[string]any, path values.Path) bool {
 	x, inA := values.Lookup(a, path)

@@ -21,7 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
@@ -90,7 +89,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		controller = &unattended{reviewer: review, history: request.History}
 		platform.Unattended = controller
 	}
-	accept, err := appname.IDs(request.Accept, platformReleases(in.Registry))
+	accept, err := appname.IDs(request.Accept, releaseIDs(in.Registry))
 	if err != nil {
 		return result, fmt.Errorf("--accept-new: %w", err)
 	}
@@ -171,15 +170,6 @@ func (r *run) checkSettingsCommitted(ctx context.Context) error {
 		return err
 	}
 	return WorkTree{r.repo}.checkCommitted(files)
-}
-
-func platformReleases(registry *release.Registry) (ids []app.ID) {
-	for r := range registry.All() {
-		if !app.IsTeam(r.ID.Namespace) {
-			ids = append(ids, r.ID)
-		}
-	}
-	return ids
 }
 
 // changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all

@@ -166,7 +166,7 @@ func (s *site) decode(text string) map[string]any {
 }
 
 func (s *site) sync() {
-	access, err := clone.FromSecret(s.server.Secret())
+	access, err := clone.FromSecret(s.server.Secret(), "")
 	if err == nil {
 		_, err = s.clone.Sync(s.Context(), access)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -42,7 +43,8 @@ func (a *Application) Build(form Form) (object map[string]any, warnings []findin
 	spec := map[string]any{}
 	for key, value := range a.spec() {
 		if key != "source" && key != "sources" {
-			spec[key] = clone(value)
+			// In server-side apply, a manager that applies a null comes to own that field, which makes the next apply fail.
+			spec[key] = deepcopy.WithoutNulls(value)
 		}
 	}
 	spec["sources"] = a.buildSources(chart, form)
@@ -86,7 +88,7 @@ func (a *Application) buildSources(chart Source, form Form) []any {
 		case s.At == chart.At:
 			out = append(out, buildChartSource(chart, form.ID))
 		case s.Ref != layout.ValuesRef && !folded(s):
-			out = append(out, cloneMap(s.tree))
+			out = append(out, deepcopy.WithoutNulls(s.tree))
 		}
 	}
 	return append(out, map[string]any{
@@ -99,7 +101,7 @@ func (a *Application) buildSources(chart Source, form Form) []any {
 // buildChartSource copies the chart source and replaces its values with the two value files. It sets releaseName, which
 // would otherwise default to the Application's name.
 func buildChartSource(chart Source, id app.ID) map[string]any {
-	out := cloneMap(chart.tree)
+	out := deepcopy.WithoutNulls(chart.tree)
 	if chart.Ref == "" || chart.Ref == layout.ValuesRef {
 		delete(out, "ref") // an existing ref is ignored in spec.source, but would count in spec.sources
 	}
@@ -108,7 +110,7 @@ func buildChartSource(chart Source, id app.ID) map[string]any {
 			delete(out, tool) // Argo CD removes the empty field, and the root app would keep restoring it
 		}
 	}
-	helm := cloneMap(chart.helm)
+	helm := deepcopy.WithoutNulls(chart.helm)
 	for _, key := range inlineFields() {
 		delete(helm, key)
 	}
@@ -176,7 +178,7 @@ func isTransient(annotation string) bool {
 // declaredMetadata returns the declared metadata with the protective sync options added.
 func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Finding) {
 	metadata := declaredMeta(a.metadata())
-	annotations := cloneMap(child(metadata, "annotations"))
+	annotations := deepcopy.WithoutNulls(child(metadata, "annotations"))
 	options, warnings := a.protect()
 	annotations[syncOptions] = options
 	if paths := text(annotations, RefreshPaths); paths != "" {

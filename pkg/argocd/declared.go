@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 )
 
 // Declared returns the Application's DeclaredForm. Unlike Build, it adds nothing, not even protective sync options.
@@ -21,12 +22,12 @@ func DeclaredForm(object map[string]any) map[string]any {
 		"metadata":   declaredMeta(child(object, "metadata")),
 	}
 	if spec, ok := object["spec"]; ok {
-		out["spec"] = copyValue(spec)
+		out["spec"] = deepcopy.Of(spec)
 		return out
 	}
 	for key, value := range object {
 		if _, written := out[key]; !written && key != "status" {
-			out[key] = copyValue(value)
+			out[key] = deepcopy.Of(value)
 		}
 	}
 	return out
@@ -37,7 +38,7 @@ func declaredMeta(live map[string]any) map[string]any {
 	metadata := map[string]any{}
 	for _, key := range []string{"name", "namespace", "labels", "finalizers"} {
 		if value, ok := live[key]; ok && value != nil {
-			metadata[key] = clone(value)
+			metadata[key] = deepcopy.WithoutNulls(value)
 		}
 	}
 	if list, ok := metadata["finalizers"].([]any); ok {
@@ -46,7 +47,7 @@ func declaredMeta(live map[string]any) map[string]any {
 			delete(metadata, "finalizers")
 		}
 	}
-	annotations := cloneMap(child(live, "annotations"))
+	annotations := deepcopy.WithoutNulls(child(live, "annotations"))
 	for _, mark := range []string{argo.Paused, argo.Suspended, argo.AwaitsOperator} {
 		if _, paused := annotations[mark]; paused { // In git or in a backup, the pause would never end.
 			delete(annotations, mark)
@@ -66,23 +67,5 @@ const BackupAnnotation = "apl.io/backup"
 
 // Copy returns an exact deep copy of tree, including nulls.
 func Copy(tree map[string]any) map[string]any {
-	out := make(map[string]any, len(tree))
-	for key, value := range tree {
-		out[key] = copyValue(value)
-	}
-	return out
-}
-
-func copyValue(v any) any {
-	switch x := v.(type) {
-	case map[string]any:
-		return Copy(x)
-	case []any:
-		out := make([]any, len(x))
-		for i := range x {
-			out[i] = copyValue(x[i])
-		}
-		return out
-	}
-	return v
+	return deepcopy.Of(tree)
 }

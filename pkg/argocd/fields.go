@@ -62,29 +62,3 @@ func zero(v any) bool {
 	}
 	return false
 }
-
-// clone returns a deep copy of v without null-valued keys. In server-side apply, a field manager that applies a null
-// becomes the owner of that field, which makes the next apply fail.
-func clone(v any) any {
-	switch x := v.(type) {
-	case map[string]any:
-		return cloneMap(x)
-	case []any:
-		out := make([]any, len(x))
-		for i := range x {
-			out[i] = clone(x[i])
-		}
-		return out
-	}
-	return v
-}
-
-func cloneMap(m map[string]any) map[string]any {
-	out := make(map[string]any, len(m))
-	for key, value := range m {
-		if value != nil {
-			out[key] = clone(value)
-		}
-	}
-	return out
-}

@@ -3,6 +3,8 @@ package argocd
 import (
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
 // ResourcesFinalizer makes Argo CD delete an Application's resources along with the Application. An optional suffix
@@ -11,14 +13,7 @@ const ResourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
 
 // Finalizers returns metadata.finalizers.
 func (a *Application) Finalizers() []string {
-	list, _ := a.metadata()["finalizers"].([]any)
-	var out []string
-	for _, f := range list {
-		if name, ok := f.(string); ok {
-			out = append(out, name)
-		}
-	}
-	return out
+	return kube.NestedStrings(a.metadata(), "finalizers")
 }
 
 // CascadeFinalizers returns the finalizers that cause a cascading delete: ResourcesFinalizer, alone or with any suffix,

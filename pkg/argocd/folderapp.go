@@ -3,6 +3,8 @@ package argocd
 import (
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
 // FolderApp describes an Application that applies a folder of the values repo. apl-operator creates one for each folder
@@ -82,14 +84,7 @@ const StallOption = respectIgnore
 
 // PolicyOptions returns spec.syncPolicy.syncOptions.
 func (a *Application) PolicyOptions() []string {
-	list, _ := child(a.spec(), "syncPolicy")["syncOptions"].([]any)
-	var out []string
-	for _, o := range list {
-		if option, ok := o.(string); ok {
-			out = append(out, option)
-		}
-	}
-	return out
+	return kube.NestedStrings(a.spec(), "syncPolicy", "syncOptions")
 }
 
 // Automation returns a copy of spec.syncPolicy.automated, or nil if it is not set. Automated sync may still be
@@ -111,20 +106,9 @@ func (a *Application) FieldManagers(keys ...string) []Manager {
 // FieldManagers is like Application.FieldManagers for an object of any kind.
 func FieldManagers(object map[string]any, keys ...string) []Manager {
 	var out []Manager
-	entries, _ := child(object, "metadata")["managedFields"].([]any)
-	for _, e := range entries {
-		entry, _ := e.(map[string]any)
-		fields, owned := child(entry, "fieldsV1"), true
-		for _, key := range keys {
-			var value any
-			if value, owned = fields["f:"+key]; !owned {
-				break
-			}
-			fields, _ = value.(map[string]any)
-		}
-		m := Manager{Name: text(entry, "manager"), Operation: text(entry, "operation")}
-		if owned && !slices.Contains(out, m) {
-			out = append(out, m)
+	for _, write := range writes(object, keys) {
+		if !slices.Contains(out, write.Manager) {
+			out = append(out, write.Manager)
 		}
 	}
 	return out

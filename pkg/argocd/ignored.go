@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -33,15 +34,7 @@ func (a *Application) Ignored() []Ignored {
 }
 
 func ignoredFields(entry map[string]any) Ignored {
-	texts := func(key string) (out []string) {
-		items, _ := entry[key].([]any)
-		for _, item := range items {
-			if s, ok := item.(string); ok {
-				out = append(out, s)
-			}
-		}
-		return out
-	}
+	texts := func(key string) []string { return kube.NestedStrings(entry, key) }
 	return Ignored{Pointers: texts("jsonPointers"), Expressions: texts("jqPathExpressions"), Managers: texts("managedFieldsManagers")}
 }
 

@@ -1,6 +1,10 @@
 package argocd
 
-import "time"
+import (
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+)
 
 // Write is an entry of metadata.managedFields.
 type Write struct {
@@ -12,10 +16,10 @@ type Write struct {
 }
 
 // Writes returns, in order, the managedFields entries that own the field addressed by keys or any field below it.
-func (a *Application) Writes(keys ...string) []Write {
-	var out []Write
-	entries, _ := a.metadata()["managedFields"].([]any)
-	for _, e := range entries {
+func (a *Application) Writes(keys ...string) []Write { return writes(a.object, keys) }
+
+func writes(object map[string]any, keys []string) (out []Write) {
+	for _, e := range kube.Nested[[]any](object, "metadata", "managedFields") {
 		entry, _ := e.(map[string]any)
 		fields, owned := child(entry, "fieldsV1"), true
 		_, status := fields["f:status"]

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -167,12 +168,7 @@ func hasSchema(i chart.Interface) bool {
 	if i.Schema != nil {
 		return true
 	}
-	for _, sub := range i.Subcharts {
-		if hasSchema(sub) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(i.Subcharts, hasSchema)
 }
 
 func (l *loaded) readManaged(w bundleJSON) (err error) {

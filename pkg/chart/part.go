@@ -6,6 +6,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -97,11 +98,11 @@ func (c *Chart) Switches() []values.Path {
 			}
 			for condition := range strings.SplitSeq(d.Condition, ",") {
 				if condition = strings.TrimSpace(condition); condition != "" {
-					out = append(out, keys(at, strings.Split(condition, ".")))
+					out = append(out, slices.Concat(at, tree.Path(strings.Split(condition, ".")...)))
 				}
 			}
 			for _, tag := range d.Tags {
-				out = append(out, keys(nil, []string{"tags", tag}))
+				out = append(out, tree.Path("tags", tag))
 			}
 			for _, sub := range c.Dependencies() {
 				if sub.Name() == d.Name && d.Alias != "" {
@@ -116,13 +117,6 @@ func (c *Chart) Switches() []values.Path {
 	walk(c.chart, nil)
 	slices.SortFunc(out, values.Path.Compare)
 	return slices.CompactFunc(out, func(a, b values.Path) bool { return a.Compare(b) == 0 })
-}
-
-func keys(at values.Path, more []string) values.Path {
-	for _, key := range more {
-		at = at.Key(key)
-	}
-	return at
 }
 
 // CRDs returns the files in the crds/ folders of the chart and all its subcharts. They are not templates.

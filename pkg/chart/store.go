@@ -43,7 +43,7 @@ type Store struct {
 	helm    helmConfig
 	trust   trust.Policy
 
-	trees   concurrent.Cache[string, *tree]
+	trees   concurrent.Cache[string, *storedTree]
 	indexes concurrent.Cache[string, *repo.IndexFile]
 }
 
@@ -159,15 +159,15 @@ func hasChart(root, inside string) error {
 	return nil
 }
 
-// tree is the cache folder that a source resolved to.
-type tree struct{ dir, origin, note string }
+// storedTree is the cache folder that a source resolved to.
+type storedTree struct{ dir, origin, note string }
 
 // tree returns the tree that holds the source's chart. Charts of the same repo and revision share a tree.
-func (s *Store) tree(ctx context.Context, source reference) (*tree, error) {
+func (s *Store) tree(ctx context.Context, source reference) (*storedTree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
 	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL))
-	return s.trees.Try(attempt, func() (*tree, error) { return s.lookUp(ctx, source, key) })
+	return s.trees.Try(attempt, func() (*storedTree, error) { return s.lookUp(ctx, source, key) })
 }
 
 // key returns the cache key of a source. It omits the path, so charts of one repo share a checkout.
@@ -176,7 +176,7 @@ func (s *Store) key(source reference) string {
 	return digestOf(fmt.Appendf(nil, "%d\n%s\n%s\n%s", source.kind(), plain, source.Chart, source.Revision))
 }
 
-func (s *Store) lookUp(ctx context.Context, source reference, key string) (*tree, error) {
+func (s *Store) lookUp(ctx context.Context, source reference, key string) (*storedTree, error) {
 	if s.cache.dir == "" {
 		return nil, fmt.Errorf("%w: no cache folder to download into", ErrUnreachable)
 	}
@@ -203,11 +203,11 @@ func (s *Store) lookUp(ctx context.Context, source reference, key string) (*tree
 	if err := s.cache.saveRef(key, r); err != nil {
 		return nil, err
 	}
-	return &tree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}, nil
+	return &storedTree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}, nil
 }
 
 // fromCache returns the tree that the source last resolved to, or ErrOffline.
-func (s *Store) fromCache(source reference, key string) (*tree, error) {
+func (s *Store) fromCache(source reference, key string) (*storedTree, error) {
 	r, ok, err := s.cache.loadRef(key)
 	if err != nil {
 		return nil, err
@@ -218,7 +218,7 @@ func (s *Store) fromCache(source reference, key string) (*tree, error) {
 	if !ok || !s.cache.has(r.Tree) {
 		return nil, ErrOffline
 	}
-	out := &tree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}
+	out := &storedTree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}
 	if !r.Fixed {
 		out.note = fmt.Sprintf("offline: using the cached version of %s: %s", source, r.Origin)
 	}

@@ -124,11 +124,3 @@ func asWarnings(list []placed) []placed {
 	}
 	return list
 }
-
-func keys(names ...string) values.Path {
-	var out values.Path
-	for _, name := range names {
-		out = out.Key(name)
-	}
-	return out
-}

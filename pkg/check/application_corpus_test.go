@@ -77,14 +77,14 @@ func TestCorpusApplications(t *testing.T) {
 
 // TestPublicCases holds what is expected of the cases about Applications.
 func TestPublicCases(t *testing.T) {
-	read := func(name, file string) tree {
+	read := func(name, file string) jsonMap {
 		object, err := values.DecodeObject(file, shared(t, "cases", name, file))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return object
 	}
-	rules := func(object tree) (out []string) {
+	rules := func(object jsonMap) (out []string) {
 		a, err := argocd.New(object)
 		if err != nil {
 			t.Fatal(err)
@@ -96,7 +96,7 @@ func TestPublicCases(t *testing.T) {
 		}
 		return out
 	}
-	expect := func(name string, object tree, want ...string) {
+	expect := func(name string, object jsonMap, want ...string) {
 		if got := rules(object); !slices.Equal(got, want) {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}
@@ -108,11 +108,11 @@ func TestPublicCases(t *testing.T) {
 
 	lists := read("B7", "valueFiles.yaml")
 	for name, want := range map[string][]string{"case1": {"[0]"}, "case2": {"[0]", "[1]", "[2]"}, "case3": {"[0]", "[1]"}} {
-		object := tree{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": tree{"name": "web-web", "namespace": "argocd"}, "spec": tree{
-			"destination": tree{"namespace": "web", "name": "in-cluster"},
+		object := jsonMap{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": jsonMap{"name": "web-web", "namespace": "argocd"}, "spec": jsonMap{
+			"destination": jsonMap{"namespace": "web", "name": "in-cluster"},
 			"sources": []any{
-				tree{"repoURL": "https://charts.example.test", "chart": "web", "targetRevision": "1", "helm": tree{"releaseName": "web", "valueFiles": lists[name]}},
-				tree{"repoURL": "https://git.example.test/values.git", "ref": "values"},
+				jsonMap{"repoURL": "https://charts.example.test", "chart": "web", "targetRevision": "1", "helm": jsonMap{"releaseName": "web", "valueFiles": lists[name]}},
+				jsonMap{"repoURL": "https://git.example.test/values.git", "ref": "values"},
 			},
 		}}
 		var full []string
@@ -123,7 +123,7 @@ func TestPublicCases(t *testing.T) {
 	}
 
 	var review struct {
-		Request struct{ Object, OldObject tree }
+		Request struct{ Object, OldObject jsonMap }
 	}
 	for _, name := range []string{"G1", "G9"} {
 		if err := json.Unmarshal(shared(t, "cases", name, "review.json"), &review); err != nil {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -46,7 +47,7 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	secrets := r.secretsOf(a)
 	list := slices.Concat(application(s), a.clusterFields(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
 	if r.duplicated[a.path] { // the duplicate was already reported, so drop findings about metadata.name
-		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(keys("metadata", "name")) == 0 })
+		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(tree.Path("metadata", "name")) == 0 })
 	}
 	return slices.Concat(a.locate(list, s.name()), secrets, a.textFindings())
 }
@@ -122,15 +123,15 @@ func (a *applicationFile) whyInvalid() placed {
 	label, _ := metadata["name"].(string)
 	switch {
 	case a.object["items"] != nil:
-		return errorAt(keys("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
+		return errorAt(tree.Path("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
 	case kind != argocd.Kind:
-		return errorAt(keys("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
+		return errorAt(tree.Path("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
 	case version != argocd.APIVersion:
-		return errorAt(keys("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
+		return errorAt(tree.Path("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
 	case label == "":
-		return errorAt(keys("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
+		return errorAt(tree.Path("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
 	}
-	return errorAt(keys("spec"), RuleShape, "spec is missing or not a map", "regenerate it: kubectl apl migrate")
+	return errorAt(tree.Path("spec"), RuleShape, "spec is missing or not a map", "regenerate it: kubectl apl migrate")
 }
 
 // textFindings reports extra documents, Argo CD's skip marker and duplicate keys.

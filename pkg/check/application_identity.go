@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -52,12 +54,7 @@ func readsCustom(a *argocd.Application) bool {
 func valueFileEntries(a *argocd.Application) []string {
 	var out []string
 	for _, helm := range helmOptions(a) {
-		list, _ := helm["valueFiles"].([]any)
-		for _, v := range list {
-			if entry, ok := v.(string); ok {
-				out = append(out, entry)
-			}
-		}
+		out = append(out, kube.NestedStrings(helm, "valueFiles")...)
 	}
 	return out
 }
@@ -113,13 +110,13 @@ func (s *subject) namespace() []placed {
 	if s.Namespace() == argocd.Namespace {
 		return nil
 	}
-	return shape(keys("metadata", "namespace"), fmt.Sprintf("the Application is not in namespace %s", argocd.Namespace),
+	return shape(tree.Path("metadata", "namespace"), fmt.Sprintf("the Application is not in namespace %s", argocd.Namespace),
 		"set namespace: "+argocd.Namespace)
 }
 
 // identity checks that the name, the destination namespace and the release name all match the intended app.
 func (s *subject) identity() []placed {
-	atNamespace := keys("spec", "destination", "namespace")
+	atNamespace := tree.Path("spec", "destination", "namespace")
 	own, err := s.ID()
 	switch {
 	case !s.known && app.ID{Namespace: s.DestinationNamespace(), Release: "x"}.Validate() != nil:
@@ -137,7 +134,7 @@ func (s *subject) identity() []placed {
 		return shape(s.releaseAt(), fmt.Sprintf("release name %q does not match app %s", s.Release(), s.id),
 			"set releaseName: "+s.id.Release)
 	case s.Name() != s.id.Name():
-		return shape(keys("metadata", "name"), fmt.Sprintf("the Application of %s must be named %s", s.id, s.id.Name()),
+		return shape(tree.Path("metadata", "name"), fmt.Sprintf("the Application of %s must be named %s", s.id, s.id.Name()),
 			"set name: "+s.id.Name()+"; if the old name is live, retire it first: Argo CD creates a new Application")
 	}
 	return nil
@@ -151,9 +148,9 @@ func (s *subject) at(i int) values.Path {
 	case s.inline:
 		return inlineSource()
 	case i < 0:
-		return keys("spec", "sources")
+		return tree.Path("spec", "sources")
 	}
-	return keys("spec", "sources").Index(i)
+	return tree.Path("spec", "sources").Index(i)
 }
 
-func inlineSource() values.Path { return keys("spec", "source") }
+func inlineSource() values.Path { return tree.Path("spec", "source") }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -18,7 +19,7 @@ func (r *run) misplaced(a *applicationFile) []placed {
 	if a.id == (app.ID{}) || a.path == layout.ApplicationFile(a.id) || r.duplicated[a.path] {
 		return nil
 	}
-	return shape(keys("metadata", "name"), "the Application is in the wrong file", gitMove(a.path, layout.ApplicationFile(a.id)))
+	return shape(tree.Path("metadata", "name"), "the Application is in the wrong file", gitMove(a.path, layout.ApplicationFile(a.id)))
 }
 
 // clusterFields warns about fields that the API server or a controller sets, because Argo CD would reapply them from
@@ -29,23 +30,23 @@ func (a *applicationFile) clusterFields() []placed {
 		out = append(out, asWarnings(shape(at, message, "remove it"))...)
 	}
 	for _, at := range []values.Path{
-		keys("status"), keys("operation"),
-		keys("metadata", "creationTimestamp"), keys("metadata", "deletionTimestamp"), keys("metadata", "generation"), keys("metadata", "managedFields"),
-		keys("metadata", "ownerReferences"), keys("metadata", "resourceVersion"), keys("metadata", "selfLink"), keys("metadata", "uid"),
+		tree.Path("status"), tree.Path("operation"),
+		tree.Path("metadata", "creationTimestamp"), tree.Path("metadata", "deletionTimestamp"), tree.Path("metadata", "generation"), tree.Path("metadata", "managedFields"),
+		tree.Path("metadata", "ownerReferences"), tree.Path("metadata", "resourceVersion"), tree.Path("metadata", "selfLink"), tree.Path("metadata", "uid"),
 	} {
 		if v, _ := values.Lookup(a.app.Object(), at); v != nil {
 			warn(at, "this field is set by the cluster and does not belong in git")
 		}
 	}
 	for _, key := range a.app.Records() {
-		warn(keys("metadata", "annotations", key), "this annotation records live state and does not belong in git")
+		warn(tree.Path("metadata", "annotations", key), "this annotation records live state and does not belong in git")
 	}
 	if hooks := a.app.HookFinalizers(); len(hooks) > 0 {
-		warn(keys("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
+		warn(tree.Path("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
 	}
 	paths := a.app.Annotation(argocd.RefreshPaths)
 	if want := argo.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
-		out = append(out, asWarnings(shape(keys("metadata", "annotations", argocd.RefreshPaths),
+		out = append(out, asWarnings(shape(tree.Path("metadata", "annotations", argocd.RefreshPaths),
 			"these paths omit the value files, so Argo CD may miss changes to them", "append "+strings.TrimPrefix(want, paths)))...)
 	}
 	return out

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -67,7 +68,7 @@ func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	cluster, _ := r.settingsDocument(platform.ClusterFile) // settingsFile reports this file's errors
 	for _, name := range apps.Names() {
 		for _, flag := range settings.Flags(name) {
-			at := slices.Concat(keys(name), flag)
+			at := slices.Concat(tree.Path(name), flag)
 			value, _ := apps.Lookup(name, flag)
 			if conflict := platform.FlagConflict(cluster, at, value); conflict != "" {
 				file, line, column := apps.Position(name, flag)
@@ -97,7 +98,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 	add := func(severity finding.Severity, name string, path values.Path, message, next string) {
 		_, line, column := apps.Position(name, path)
 		out = append(out, finding.Finding{Severity: severity, App: name, File: layout.AppsFile, Line: line, Column: column,
-			Path: slices.Concat(keys("apps", name), path).String(), Message: message, Next: next})
+			Path: slices.Concat(tree.Path("apps", name), path).String(), Message: message, Next: next})
 	}
 	known, former, names := settings.Known(releases), settings.Former(), apps.Names()
 	for _, name := range names {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -98,9 +99,7 @@ func (c *valueCheck) atChart(source argocd.Source) finding.Finding {
 func (c *valueCheck) atSource(source argocd.Source, keys ...string) finding.Finding {
 	a := c.unit.application
 	path, _ := values.ParsePath(source.At) // spec.source or spec.sources[N]
-	for _, key := range keys {
-		path = path.Key(key)
-	}
+	path = append(path, tree.Path(keys...)...)
 	f := finding.Finding{File: a.path, Path: path.String()}
 	f.Line, f.Column = a.position(path)
 	return f

@@ -16,7 +16,7 @@ import (
 // that the cluster assigned.
 func Declared(object map[string]any, tracking Tracking) map[string]any {
 	out := argocd.DeclaredForm(object)
-	metadata := at(out, "metadata")
+	metadata := kube.NestedMap(out, "metadata")
 	if list, ok := metadata["finalizers"].([]any); ok {
 		if list = declaredFinalizers(object, list); len(list) > 0 {
 			metadata["finalizers"] = list
@@ -38,7 +38,7 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 }
 
 // served reports whether the object was read from an API server. All fields of other objects count as set by the user.
-func served(object map[string]any) bool { return kube.FromCluster(at(object, "metadata")) }
+func served(object map[string]any) bool { return kube.FromCluster(kube.NestedMap(object, "metadata")) }
 
 // declaredFinalizers keeps only the finalizers that were applied, according to the last-applied annotation or
 // managedFields. Argo CD's resources finalizer is always kept on Argo CD objects, because Argo CD never adds it itself.
@@ -47,7 +47,7 @@ func declaredFinalizers(object map[string]any, list []any) []any {
 	if !served(object) {
 		return list
 	}
-	declared, _ := at(lastApplied(object), "metadata")["finalizers"].([]any)
+	declared, _ := kube.NestedMap(lastApplied(object), "metadata")["finalizers"].([]any)
 	return slices.DeleteFunc(slices.Clone(list), func(finalizer any) bool {
 		name, _ := finalizer.(string)
 		switch {
@@ -57,7 +57,7 @@ func declaredFinalizers(object map[string]any, list []any) []any {
 			return false
 		}
 		return !managedBy(object, func(manager map[string]any) bool {
-			_, owns := at(manager, "fieldsV1", "f:metadata", "f:finalizers")[`v:"`+name+`"`]
+			_, owns := kube.NestedMap(manager, "fieldsV1", "f:metadata", "f:finalizers")[`v:"`+name+`"`]
 			return owns && text(manager, "operation") == "Apply"
 		})
 	})
@@ -97,7 +97,7 @@ func cleanMetadata(template any) {
 	}
 	for _, item := range list {
 		object, _ := item.(map[string]any)
-		metadata := at(object, "metadata")
+		metadata := kube.NestedMap(object, "metadata")
 		if value, there := metadata["creationTimestamp"]; there && value == nil {
 			delete(metadata, "creationTimestamp")
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -115,8 +116,8 @@ func skipProject(o object) string {
 }
 
 func skipApplicationSet(o object) string {
-	made := at(o.tree, "spec", "template", "spec")
-	for _, name := range []string{o.id.Name, text(made, "project"), text(at(made, "destination"), "namespace")} {
+	made := kube.NestedMap(o.tree, "spec", "template", "spec")
+	for _, name := range []string{o.id.Name, text(made, "project"), text(kube.NestedMap(made, "destination"), "namespace")} {
 		if app.IsTeam(name) {
 			return "generates Applications for " + name
 		}
@@ -135,13 +136,13 @@ func isTalosCluster(o object, s Selection) bool {
 
 // ofTalosCluster reports whether o refers to the selected TalosCluster and is in the same namespace.
 func ofTalosCluster(o object, s Selection) bool {
-	return text(at(o.tree, "spec", "clusterRef"), "name") == s.TalosCluster && o.id.Namespace == s.Namespace
+	return text(kube.NestedMap(o.tree, "spec", "clusterRef"), "name") == s.TalosCluster && o.id.Namespace == s.Namespace
 }
 
 // skipTalosMachine skips unapproved machines: Ichor discovered them, but no user declared them. See
 // TalosMachineSpec.IsApproved in Ichor.
 func skipTalosMachine(o object) string {
-	if text(at(o.tree, "spec"), "approvalState") != "approved" {
+	if text(kube.NestedMap(o.tree, "spec"), "approvalState") != "approved" {
 		return "not approved"
 	}
 	return ""

@@ -7,13 +7,11 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
-	"slices"
-	"strings"
 
-	"github.com/Masterminds/semver/v3"
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/object"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
@@ -54,7 +52,8 @@ func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref,
 	if err != nil {
 		return "", "", err
 	}
-	revision = cmp.Or(highestTag(cmp.Or(revision, "HEAD"), ids), revision, "HEAD")
+	highest, _ := argo.HighestTag(revision, maps.Keys(ids))
+	revision = cmp.Or(highest, revision, "HEAD")
 	for _, name := range []string{revision, branchPrefix + revision, "refs/tags/" + revision, "refs/" + revision} {
 		if id := ids[name]; commit == "" {
 			ref, commit = name, id
@@ -68,21 +67,4 @@ func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref,
 		return "", "", fmt.Errorf("%w; abbreviated commit ids cannot be fetched: use all 40 digits", ErrNoRevision)
 	}
 	return "", "", ErrNoRevision
-}
-
-// highestTag returns the highest tag in a version range, or "". An exact version is a tag name, not a range.
-func highestTag(revision string, ids map[string]string) (highest string) {
-	_, notVersion := semver.NewVersion(revision)
-	wanted, err := semver.NewConstraint(revision)
-	if err != nil || notVersion == nil {
-		return ""
-	}
-	var best *semver.Version
-	for _, name := range slices.Sorted(maps.Keys(ids)) { // sorted, so that 1.0.0 wins over v1.0.0
-		tag, isTag := strings.CutPrefix(name, "refs/tags/")
-		if v, err := semver.NewVersion(tag); isTag && err == nil && wanted.Check(v) && (best == nil || v.GreaterThan(best)) {
-			best, highest = v, tag
-		}
-	}
-	return highest
 }

@@ -17,6 +17,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
 	"github.com/go-git/go-git/v5/storage/filesystem"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 )
 
 // entry is the mode and object ID at a path in a commit or the index. The zero value means that the path is absent.
@@ -110,15 +112,7 @@ func (s objectStore) decode(id string, into object.Object) (err error) {
 }
 
 func (s objectStore) blob(id string) ([]byte, error) {
-	var file object.File
-	if err := s.decode(id, &file.Blob); err != nil {
-		return nil, err
-	}
-	if file.Size > maxFile {
-		return nil, fmt.Errorf("blob %s is larger than %d bytes", id, maxFile)
-	}
-	text, err := file.Contents()
-	return []byte(text), err
+	return filelog.Blob(id, maxFile, s.decode)
 }
 
 // list returns the entries of a commit. It fails if the number of files and folders exceeds the limit.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -138,7 +139,7 @@ func (p *Plan) checkDeletable(ctx context.Context, a *App) error {
 func (p *Plan) notAdopted(a *App) error {
 	p.addNotAdopted(a)
 	if waiting := a.objectsIn(Waiting); len(waiting) > 0 {
-		return fmt.Errorf("%w: %s", ErrNotAdopted, shortList(names(waiting)))
+		return fmt.Errorf("%w: %s", ErrNotAdopted, shortList(phrase.Strings(waiting)))
 	}
 	return fmt.Errorf("%w: the Application changed or started syncing", ErrNotAdopted)
 }

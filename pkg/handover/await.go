@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // await polls until every object in the plan is adopted. Each round checks that apl-operator is still paused, and
@@ -70,7 +71,7 @@ func (p *Plan) timeoutError(apps []*App) error {
 	var waiting []string
 	for _, a := range apps {
 		p.addNotAdopted(a)
-		waiting = append(waiting, names(a.objectsIn(Waiting))...)
+		waiting = append(waiting, phrase.Strings(a.objectsIn(Waiting))...)
 	}
 	if len(waiting) == 0 {
 		return fmt.Errorf("%w within %s; nothing was deleted: %s is still syncing",

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -168,13 +169,6 @@ func (a *App) objectsIn(states ...State) (list []*Object) {
 	return list
 }
 
-func names(list []*Object) (out []string) {
-	for _, o := range list {
-		out = append(out, o.String())
-	}
-	return out
-}
-
 // checkObjects adds findings for objects that have no file, no longer exist, or whose file is not pushed.
 func (p *Plan) checkObjects(a *App) {
 	const write = "run kubectl apl artifacts, push, and retry"
@@ -188,14 +182,14 @@ func (p *Plan) checkObjects(a *App) {
 	switch {
 	case len(unfiled) == 0:
 	case filed == 0:
-		a.refuse(RuleNoFile, fmt.Sprintf("none of its resources has a file in the values repo: %s", shortList(names(unfiled))),
+		a.refuse(RuleNoFile, fmt.Sprintf("none of its resources has a file in the values repo: %s", shortList(phrase.Strings(unfiled))),
 			write)
 	default:
 		a.add(finding.Warning, RuleNoFile, "to manage them in git, "+write,
-			"resources without a file stay but are no longer managed: %s", shortList(names(unfiled)))
+			"resources without a file stay but are no longer managed: %s", shortList(phrase.Strings(unfiled)))
 	}
 	if gone := a.objectsIn(Gone); len(gone) > 0 {
-		a.add(finding.Info, RuleGone, "", "listed in the Application's status but not found: %s", shortList(names(gone)))
+		a.add(finding.Info, RuleGone, "", "listed in the Application's status but not found: %s", shortList(phrase.Strings(gone)))
 	}
 	var unpushed []string
 	for _, o := range a.objectsIn(Waiting, Adopted) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -27,7 +28,7 @@ func (p *Plan) pendingSteps(a *App) (list []step) {
 		}
 	}
 	if len(unprotected) > 0 {
-		add(Mark, "set Prune=false,Delete=false on "+shortList(names(unprotected)), p.mark(unprotected))
+		add(Mark, "set Prune=false,Delete=false on "+shortList(phrase.Strings(unprotected)), p.mark(unprotected))
 	}
 	policy := kube.NestedMap(a.live.Object(), "spec", "syncPolicy")
 	if automated := policy["automated"]; automated != nil { // even with enabled: false, which older Argo CD ignores

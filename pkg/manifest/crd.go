@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
 const crdGroup = "apiextensions.k8s.io"
@@ -79,7 +81,7 @@ func trimEqualSchemas(before, after map[string]any) {
 		return
 	}
 	for i := range a {
-		trimEqualProperties(child(child(a[i], "schema"), "openAPIV3Schema"), child(child(b[i], "schema"), "openAPIV3Schema"))
+		trimEqualProperties(kube.NestedMap(a[i], "schema", "openAPIV3Schema"), kube.NestedMap(b[i], "schema", "openAPIV3Schema"))
 	}
 }
 
@@ -87,21 +89,14 @@ func trimEqualProperties(before, after map[string]any) {
 	if before == nil || after == nil {
 		return
 	}
-	a, b := child(before, "properties"), child(after, "properties")
+	a, b := kube.NestedMap(before, "properties"), kube.NestedMap(after, "properties")
 	for name := range a {
-		x, y := child(a, name), child(b, name)
+		x, y := kube.NestedMap(a, name), kube.NestedMap(b, name)
 		if x != nil && reflect.DeepEqual(x, y) {
 			clear(x)
 			clear(y)
 		}
 		trimEqualProperties(x, y)
 	}
-	trimEqualProperties(child(before, "items"), child(after, "items"))
-}
-
-// child returns the map at a key of parent, or nil.
-func child(parent any, key string) map[string]any {
-	m, _ := parent.(map[string]any)
-	m, _ = m[key].(map[string]any)
-	return m
+	trimEqualProperties(kube.NestedMap(before, "items"), kube.NestedMap(after, "items"))
 }

@@ -79,7 +79,7 @@ func (p *planner) secretsNotice() []finding.Finding {
 	if len(p.withSecret) == 0 {
 		return nil
 	}
-	apps := ids(slices.SortedFunc(maps.Keys(p.withSecret), app.Compare))
+	apps := phrase.Strings(slices.SortedFunc(maps.Keys(p.withSecret), app.Compare))
 	return []finding.Finding{{
 		Rule: "artifacts-inline", Severity: finding.Info,
 		Message: "these stay inline, because each holds a Secret with data: " + phrase.List(apps, 3),

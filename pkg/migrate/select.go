@@ -24,7 +24,7 @@ func (p *planner) selectApps() error {
 	}
 	p.options.Apps = names
 	p.named = map[*argocd.Application]bool{}
-	for _, want := range append(slices.Clone(p.options.Apps), ids(p.options.Accept)...) {
+	for _, want := range append(slices.Clone(p.options.Apps), phrase.Strings(p.options.Accept)...) {
 		var found, platform []*argocd.Application
 		for _, a := range p.in.Applications {
 			id, err := a.ID()
@@ -50,23 +50,9 @@ func (p *planner) selectApps() error {
 	return nil
 }
 
-func ids(list []app.ID) []string {
-	out := make([]string, len(list))
-	for i, id := range list {
-		out[i] = id.String()
-	}
-	return out
-}
-
 // suggest returns a "did you mean" hint for an unknown app name.
 func (p *planner) suggest(want string) string {
-	var known []app.ID
-	for _, a := range p.in.Applications {
-		if id, err := a.ID(); err == nil {
-			known = append(known, id)
-		}
-	}
-	return phrase.SuggestApp(want, known)
+	return phrase.SuggestApp(want, appname.OfApplications(p.in.Applications))
 }
 
 // findConflicts finds apps that several Applications deploy, and apps that would share an Application file.
@@ -172,15 +158,10 @@ func (p *planner) withoutApplication() []finding.Finding {
 	if len(p.options.Apps) > 0 {
 		return nil
 	}
-	have := map[app.ID]bool{}
-	for _, a := range p.in.Applications {
-		if id, err := a.ID(); err == nil {
-			have[id] = true
-		}
-	}
+	have := appname.OfApplications(p.in.Applications)
 	var out []finding.Finding
 	for r := range p.in.Registry.All() {
-		if r.Present() && !have[r.ID] && !app.IsTeam(r.ID.Namespace) {
+		if r.Present() && !slices.Contains(have, r.ID) && !app.IsTeam(r.ID.Namespace) {
 			out = append(out, finding.Finding{
 				Rule: "release-without-application", Severity: finding.Warning, App: r.ID.String(),
 				Message: "the release is installed but has no Application",

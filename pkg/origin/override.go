@@ -50,7 +50,9 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 			continue
 		}
 		v, _ := values.Lookup(next.Values, path)
-		want = values.Merge(want, nested(path, v))
+		only := map[string]any{}
+		values.Put(only, path, v)
+		want = values.Merge(want, only)
 		out.Paths = append(out.Paths, path)
 	}
 	if len(out.Paths) > 0 {
@@ -68,13 +70,4 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 		return nil, err
 	}
 	return out, nil
-}
-
-// nested returns a tree that holds only the given value, at the given path.
-func nested(path values.Path, v any) map[string]any {
-	for _, step := range slices.Backward(path) {
-		v = map[string]any{step.Key: v}
-	}
-	tree, _ := v.(map[string]any)
-	return tree
 }

@@ -11,8 +11,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -97,17 +97,6 @@ func (c *checker) add(severity finding.Severity, rule, next, format string, args
 	c.findings = append(c.findings, finding.Finding{Rule: rule, Severity: severity, Message: fmt.Sprintf(format, args...), Next: next})
 }
 
-// ids returns the IDs of the migrating Applications. It skips those without an ID, for which the plan writes no files.
-func (c *checker) ids() []app.ID {
-	var out []app.ID
-	for _, a := range c.Moving {
-		if id, err := a.ID(); err == nil {
-			out = append(out, id)
-		}
-	}
-	return out
-}
-
 // reportUnchecked adds findings for the checks that could not run.
 func (c *checker) reportUnchecked() {
 	if c.Cluster == nil {
@@ -146,7 +135,7 @@ func label(a *argocd.Application) string {
 
 // files returns the paths of the Application files and value files that the plan writes.
 func (c *checker) files() (applications, values []string) {
-	for _, id := range c.ids() {
+	for _, id := range appname.OfApplications(c.Moving) {
 		applications = append(applications, layout.ApplicationFile(id))
 		values = append(values, layout.ManagedFile(id), layout.CustomFile(id))
 	}

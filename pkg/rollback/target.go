@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -177,11 +178,8 @@ func (t target) changed(live *argocd.Application) []string {
 }
 
 // otherChart returns the paths at which the live chart source differs from the backup's, ignoring values.
-func (t target) otherChart(live *argocd.Application) (paths []string) {
-	for _, p := range values.Differences(live.Rendered(), t.app.Rendered(), maxPaths) {
-		paths = append(paths, p.String())
-	}
-	return paths
+func (t target) otherChart(live *argocd.Application) []string {
+	return phrase.Strings(values.Differences(live.Rendered(), t.app.Rendered(), maxPaths))
 }
 
 // migrated reports whether an annotation has the value that the migration gave it.

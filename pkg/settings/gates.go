@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -52,11 +54,7 @@ func (g Gate) String() string {
 	if g.Always() {
 		return "no gate"
 	}
-	words := make([]string, 0, len(g.Flags))
-	for _, f := range g.Flags {
-		words = append(words, f.String())
-	}
-	return strings.Join(words, " or ")
+	return strings.Join(phrase.Strings(g.Flags), " or ")
 }
 
 // GateOf returns the gate of a release. It returns false if id is not a platform release, such as a team's release.
@@ -96,10 +94,7 @@ type gateRow struct {
 
 // appFlag returns the flag apps.NAME.enabled, or apps.NAME.KEYS if keys are given.
 func appFlag(name string, keys ...string) Flag {
-	path := values.Path{}.Key(name)
-	for _, key := range keys {
-		path = path.Key(key)
-	}
+	path := slices.Concat(tree.Path(name), tree.Path(keys...))
 	if len(keys) == 0 {
 		path = path.Key(enabledKey)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -101,9 +102,7 @@ func (p *planner) addApp(e *envelope) error {
 	if p.options.FlagsOnly {
 		a.Dropped = p.dropped(e, kept)
 	}
-	for _, id := range releasesOf(e.name, p.releases) {
-		a.Releases = append(a.Releases, id.String())
-	}
+	a.Releases = append(a.Releases, phrase.Strings(releasesOf(e.name, p.releases))...)
 	if len(a.Releases) == 0 {
 		line, column := e.doc.Position(values.Path{}.Key("metadata").Key("name"))
 		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "settings-unknown-app", Severity: finding.Warning, App: e.name,

@@ -2,10 +2,8 @@ package status
 
 import (
 	"context"
-	"runtime"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -35,18 +33,10 @@ func (r *reporter) read(id app.ID) repoApp {
 }
 
 // readAll reads apps from the repo in parallel, because parsing YAML takes most of a report's time.
-func (r *reporter) readAll(ids []app.ID) []repoApp {
+func (r *reporter) readAll(ctx context.Context, ids []app.ID) ([]repoApp, error) {
 	out := make([]repoApp, len(ids))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, id := range ids {
-		group.Go(func() error {
-			out[i] = r.read(id)
-			return nil
-		})
-	}
-	_ = group.Wait()
-	return out
+	err := concurrent.Each(ctx, ids, func(i int, id app.ID) { out[i] = r.read(id) })
+	return out, err
 }
 
 // countKeys returns the number of leaf values in a value file, or nil if there is no file.

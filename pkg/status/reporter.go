@@ -116,10 +116,11 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	}
 	done := 0
 	for part := range slices.Chunk(chosen, batchSize) {
-		for i, found := range r.readAll(part) {
-			if err := ctx.Err(); err != nil {
-				return nil, err
-			}
+		read, err := r.readAll(ctx, part)
+		if err != nil {
+			return nil, err
+		}
+		for i, found := range read {
 			if in.Progress != nil {
 				in.Progress(done, len(chosen))
 			}

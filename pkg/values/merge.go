@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"maps"
 	"strconv"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 )
 
 // Merge merges the second map into the first, as `helm -f base -f over` does (the unexported mergeMaps in
@@ -27,30 +29,18 @@ func Merge(base, over map[string]any) map[string]any {
 // Plain returns a deep copy of values with numbers as float64, as templates see them. Pass such a copy to Helm's
 // library, which modifies its arguments.
 func Plain(values map[string]any) map[string]any {
-	out := make(map[string]any, len(values))
-	for k, v := range values {
-		out[k] = plain(v)
-	}
-	return out
+	return deepcopy.Converted(values, asFloat)
 }
 
-func plain(v any) any {
-	switch x := v.(type) {
-	case map[string]any:
-		return Plain(x)
-	case []any:
-		out := make([]any, len(x))
-		for i := range x {
-			out[i] = plain(x[i])
-		}
-		return out
-	case json.Number:
-		// The number is in range, because Helm's parser has already read it as a float64.
-		f, err := strconv.ParseFloat(string(x), 64)
-		if err != nil {
-			return string(x)
-		}
-		return f
+func asFloat(v any) any {
+	number, isNumber := v.(json.Number)
+	if !isNumber {
+		return v
 	}
-	return v
+	// The number is in range, because Helm's parser has already read it as a float64.
+	f, err := strconv.ParseFloat(string(number), 64)
+	if err != nil {
+		return string(number)
+	}
+	return f
 }

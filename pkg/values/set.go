@@ -8,6 +8,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/strvals"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
@@ -54,28 +55,14 @@ func (a Assignment) apply(tree map[string]any) error {
 	return strvals.ParseInto(a.Name+"="+a.Value, tree)
 }
 
-func deepCopy(m map[string]any) map[string]any {
-	out := make(map[string]any, len(m))
-	for k, v := range m {
-		out[k] = copyOf(v)
-	}
-	return out
-}
-
-func copyOf(v any) any {
-	switch x := v.(type) {
-	case map[string]any:
-		return deepCopy(x)
-	case []any:
-		out := make([]any, len(x))
-		for i := range x {
-			out[i] = copyOf(x[i])
+// deepCopy also turns the int64 numbers of package strvals into those of a document.
+func deepCopy[T any](tree T) T {
+	return deepcopy.Converted(tree, func(v any) any {
+		if whole, isWhole := v.(int64); isWhole {
+			return json.Number(strconv.FormatInt(whole, 10))
 		}
-		return out
-	case int64: // strvals parses numbers as int64
-		return json.Number(strconv.FormatInt(x, 10))
-	}
-	return v
+		return v
+	})
 }
 
 // Name formats the path for Assignment.Name: a.b\.c[0]. The root and empty keys cannot be expressed.

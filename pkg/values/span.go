@@ -1,6 +1,7 @@
 package values
 
 import (
+	"slices"
 	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
@@ -101,12 +102,7 @@ func commented(n *yamlv3.Node, depth int) bool {
 	if n.HeadComment != "" || n.LineComment != "" || n.FootComment != "" || depth > maxDepth {
 		return true
 	}
-	for _, c := range n.Content {
-		if commented(c, depth+1) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Content, func(c *yamlv3.Node) bool { return commented(c, depth+1) })
 }
 
 // selfContained reports whether the lines of n can be copied on their own. They must have no duplicate keys. They must

@@ -124,7 +124,7 @@ func Put(tree map[string]any, path Path, v any) {
 		}
 		tree = below
 	}
-	tree[path[len(path)-1].Key] = copyOf(v)
+	tree[path[len(path)-1].Key] = deepCopy(v)
 }
 
 // Lookup returns the value at path, and whether it exists.

@@ -49,12 +49,8 @@ func Known(ctx context.Context, client any, namespace string) []app.ID {
 		return nil
 	}
 	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // After an error, no app is known.
-	var known []app.ID
-	for _, a := range list {
-		class, _ := a.Class()
-		if id, err := a.ID(); err == nil && class == argocd.Platform && id.Name() == a.Name() {
-			known = append(known, id)
-		}
-	}
-	return known
+	return appname.Platform(slices.DeleteFunc(list, func(a *argocd.Application) bool {
+		id, err := a.ID()
+		return err != nil || id.Name() != a.Name()
+	}))
 }

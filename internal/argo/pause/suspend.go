@@ -43,15 +43,7 @@ func (p Apps) Suspend(ctx context.Context, name string, suspension Suspension) e
 			refusal = ErrForeign
 			return nil
 		}
-		wanted := map[string]any{}
-		maps.Copy(wanted, annotations(a))
-		delete(wanted, argo.Paused)
-		wanted[argo.SkipReconcile] = "true"
-		wanted[argo.Suspended] = phrase.JSON(suspension)
-		if maps.Equal(wanted, annotations(a)) && a.Reported().Sync == "Unknown" {
-			return nil
-		}
-		return append(replaceAnnotations(a, wanted), unknownStatus(a)...)
+		return hold(a, argo.Suspended, suspension)
 	})
 	return errors.Join(err, refusal)
 }

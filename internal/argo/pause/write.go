@@ -48,15 +48,21 @@ func (p Apps) Pause(ctx context.Context, marks map[string]Mark) (changed []strin
 			return nil
 		}
 		mark.Until = mark.Until.UTC().Truncate(time.Second)
-		wanted := map[string]any{}
-		maps.Copy(wanted, annotations(a))
-		wanted[argo.SkipReconcile] = "true"
-		wanted[argo.Paused] = phrase.JSON(mark)
-		if maps.Equal(wanted, annotations(a)) && a.Reported().Sync == "Unknown" {
-			return nil
-		}
-		return append(replaceAnnotations(a, wanted), unknownStatus(a)...)
+		return hold(a, argo.Paused, mark)
 	})
+}
+
+// hold returns the patch that stops Argo CD, and stores the reason in an annotation. That replaces an earlier pause.
+func hold(a *argocd.Application, annotation string, reason any) []cluster.Operation {
+	wanted := map[string]any{}
+	maps.Copy(wanted, annotations(a))
+	delete(wanted, argo.Paused)
+	wanted[argo.SkipReconcile] = "true"
+	wanted[annotation] = phrase.JSON(reason)
+	if maps.Equal(wanted, annotations(a)) && a.Reported().Sync == "Unknown" {
+		return nil
+	}
+	return append(replaceAnnotations(a, wanted), unknownStatus(a)...)
 }
 
 // Release ends the pause of each named Application for whose mark due returns true; a nil due takes all. It asks for a

@@ -34,7 +34,7 @@ func start(t *testing.T, o gitserver.Options) *fixture {
 	f := &fixture{Clone: New(filepath.Join(t.TempDir(), "clone"), time.Now), t: t, server: gitserver.Start(t, o)}
 	f.server.Commit(t, "Start", files{"env/a.yaml": "a: 1\n", "apps/x/values.yaml": "x: 1\n"})
 	var err error
-	f.access, err = FromSecret(f.server.Secret())
+	f.access, err = FromSecret(f.server.Secret(), "")
 	f.check(err)
 	return f
 }

@@ -90,7 +90,7 @@ func TestHostURLs(t *testing.T) {
 	host := strings.TrimSuffix(f.access.URL, "/values.git")
 	for _, address := range []string{host + "/values", strings.Replace(host, "://", "://org@", 1) + "/org/My%20Project/_git/values"} {
 		var err error
-		f.access, err = FromSecretAt(f.server.Secret(), address)
+		f.access, err = FromSecret(f.server.Secret(), address)
 		f.check(err)
 		f.roundTrip("a", address)
 	}

@@ -21,13 +21,9 @@ const (
 var urlLogin = regexp.MustCompile(`(?i)^(https?://)[^/?#]*@`)
 
 // FromSecret reads the data of the platform's git Secret, with apl-operator's defaults for the keys that are missing.
-func FromSecret(data map[string][]byte) (Access, error) {
-	return FromSecretAt(data, "")
-}
-
-// FromSecretAt is like FromSecret, but reaches the repo at address, unless that is empty. The Secret's own URL still
-// decides on the default user, because the built-in server wants the same login under its public name.
-func FromSecretAt(data map[string][]byte, address string) (Access, error) {
+// It reaches the repo at address, unless that is empty. The Secret's own URL still decides on the default user, because
+// the built-in server wants the same login under its public name.
+func FromSecret(data map[string][]byte, address string) (Access, error) {
 	text := func(key string) string { return strings.TrimSpace(string(data[key])) }
 	// Spaces can be part of a login. A line break cannot: it is the end of the file that the key was made from.
 	login := func(key string) string { return strings.TrimRight(string(data[key]), "\r\n") }

@@ -55,7 +55,7 @@ func TestFromSecret(t *testing.T) {
 		"EmptyURL":   {reason: "the password may be meant for another host", keys: keys{"repoUrl": "", "password": "p"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := FromSecretAt(secretData(test.keys), test.address)
+			got, err := FromSecret(secretData(test.keys), test.address)
 			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Errorf("%s\n-want +got:\n%s", test.reason, diff)
 			}
@@ -71,7 +71,7 @@ func TestSecretWithOnlyAPassword(t *testing.T) {
 	const generated = "otter!@#$%&*:/+ü" // the platform's passwords have symbols
 	f := start(t, gitserver.Options{User: "otomi-admin", Password: generated})
 	var err error
-	f.access, err = FromSecretAt(secretData(map[string]string{"password": generated}), f.server.URL)
+	f.access, err = FromSecret(secretData(map[string]string{"password": generated}), f.server.URL)
 	f.check(err)
 	f.roundTrip("a", "1")
 	const want = "apl-controller <pipeline@cluster.local> pipeline@cluster.local"
@@ -94,7 +94,7 @@ func TestSpellingsOfTheURL(t *testing.T) {
 		"http://old:50% off@" + host + "/My%20Project/values.git",
 	} {
 		var err error
-		f.access, err = FromSecret(secretData(map[string]string{"repoUrl": address, "password": "otter-token"}))
+		f.access, err = FromSecret(secretData(map[string]string{"repoUrl": address, "password": "otter-token"}), "")
 		f.check(err)
 		f.roundTrip("address", address)
 	}

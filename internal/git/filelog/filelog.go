@@ -108,12 +108,17 @@ func (l *Log) Version(commit, file string) (string, error) {
 func (l *Log) Read(version string) ([]byte, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	return Blob(version, maxFile, l.decode)
+}
+
+// Blob returns the content of a blob that the function decodes, unless it has more than limit bytes.
+func Blob(id string, limit int64, decode func(id string, into object.Object) error) ([]byte, error) {
 	var file object.File
-	if err := l.decode(version, &file.Blob); err != nil {
+	if err := decode(id, &file.Blob); err != nil {
 		return nil, err
 	}
-	if file.Size > maxFile {
-		return nil, fmt.Errorf("blob %s is larger than %d MiB", version, maxFile>>20)
+	if file.Size > limit {
+		return nil, fmt.Errorf("blob %s is larger than %d bytes", id, limit)
 	}
 	text, err := file.Contents()
 	return []byte(text), err

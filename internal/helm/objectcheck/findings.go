@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -63,7 +64,7 @@ func (r Result) Immutable(detector *secret.Detector) []string {
 	for _, p := range updates {
 		id := p.object.written
 		id.Name = maskedName(m, id.Name)
-		field := strings.TrimSpace(m.Hide(id.String()) + " " + cut(m.PathText(p.At)))
+		field := strings.TrimSpace(m.Hide(id.String()) + " " + phrase.Cut(m.PathText(p.At), maxText))
 		out = append(out, field+": "+m.Hide(p.Message))
 	}
 	return out
@@ -119,7 +120,7 @@ func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 	if p.Custom && r.App.Custom != nil {
 		f.File = r.App.Custom.Name
 		if p.Key != nil {
-			f.Path = cut(m.PathText(p.Key))
+			f.Path = phrase.Cut(m.PathText(p.Key), maxText)
 			f.Line, f.Column = r.App.Custom.Position(p.Key)
 		}
 	}
@@ -147,7 +148,7 @@ func message(group []Problem, m *mask.Masker) string {
 	}
 	reason := m.Hide(p.Message)
 	if len(p.At) > 0 {
-		reason = cut(m.PathText(p.At)) + ": " + reason
+		reason = phrase.Cut(m.PathText(p.At), maxText) + ": " + reason
 	}
 	switch p.Type {
 	case dryrun.Dropped:
@@ -166,12 +167,5 @@ func (r Result) masker(detector *secret.Detector) *mask.Masker {
 }
 
 func maskedName(m *mask.Masker, name string) string {
-	return cut(m.Path(values.Path{{Key: name}})[0].Key)
-}
-
-func cut(text string) string {
-	if len(text) <= maxText {
-		return text
-	}
-	return strings.ToValidUTF8(text[:maxText], "") + "…"
+	return phrase.Cut(m.Path(values.Path{{Key: name}})[0].Key, maxText)
 }

@@ -56,7 +56,7 @@ func (r *run) judge(ctx context.Context, before *rendered, after rendered) (prob
 		}
 		result := r.dryRun(ctx, after, old, o)
 		sameName := func(other *object) bool { return other.ID == o.ID }
-		if slices.ContainsFunc(result.Problems, isImmutable) && !slices.ContainsFunc(reseeded(), sameName) {
+		if slices.ContainsFunc(result.Problems, dryrun.IsImmutable) && !slices.ContainsFunc(reseeded(), sameName) {
 			result = r.dryRun(ctx, after, nil, o) // A random name makes a new object in each sync.
 		}
 		counts.Count(result.Unchecked)
@@ -83,8 +83,6 @@ func (r *run) removed() (objects []manifest.Object) {
 	}
 	return objects
 }
-
-func isImmutable(p dryrun.Problem) bool { return p.Type == dryrun.Immutable }
 
 func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dryrun.Result {
 	if o.fixed != nil {

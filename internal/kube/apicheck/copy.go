@@ -5,6 +5,8 @@ import (
 	"math"
 	"regexp"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 )
 
 // copyObject returns a deep copy of a manifest, with numbers as an API server decodes them from kubectl's JSON.
@@ -12,23 +14,11 @@ func copyObject(object map[string]any) map[string]any {
 	if object == nil {
 		return nil
 	}
-	out := make(map[string]any, len(object))
-	for key, value := range object {
-		out[key] = copyValue(value)
-	}
-	return out
+	return deepcopy.Converted(object, asDecoded)
 }
 
-func copyValue(value any) any {
+func asDecoded(value any) any {
 	switch v := value.(type) {
-	case map[string]any:
-		return copyObject(v)
-	case []any:
-		out := make([]any, len(v))
-		for i, item := range v {
-			out[i] = copyValue(item)
-		}
-		return out
 	case string:
 		return shortenExponent(v)
 	case int:

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -26,7 +26,7 @@ type delivery struct {
 // of creating the object.
 func (d delivery) decodeInto(manifest map[string]any, typed runtime.Object) (problems, onCreate []dryrun.Problem) {
 	if !d.serverSide {
-		manifest = kube.NestedMap(withoutNulls(manifest))
+		manifest = deepcopy.WithoutNulls(manifest)
 	}
 	problems = apitypes.Decode(manifest, typed)
 	if !d.patch || !refuses(problems) {
@@ -48,27 +48,6 @@ func isNumber(value any) bool {
 		return true
 	}
 	return false
-}
-
-// withoutNulls returns a copy of a value without the keys that are null.
-func withoutNulls(value any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		out := make(map[string]any, len(v))
-		for key, child := range v {
-			if child != nil {
-				out[key] = withoutNulls(child)
-			}
-		}
-		return out
-	case []any:
-		out := make([]any, len(v))
-		for i, item := range v {
-			out[i] = withoutNulls(item)
-		}
-		return out
-	}
-	return value
 }
 
 // patched returns the earlier manifest with the patch of client-side apply, which merges list items that have the same

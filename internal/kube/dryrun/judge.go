@@ -39,18 +39,19 @@ func Judge(ctx context.Context, server Server, c Change) Result {
 		return result
 	}
 	mayHaveStopped := result.Unchecked != "" || result.Refused() // The dry run may not have reached the rules for updates.
-	if mayHaveStopped && !slices.ContainsFunc(result.Problems, isImmutable) {
+	if mayHaveStopped && !slices.ContainsFunc(result.Problems, IsImmutable) {
 		result.Problems = append(result.Problems, listedAsImmutable(c)...)
 	}
 	result.Problems = append(result.Problems, shrunkVolumes(c)...)
 	if c.Sync.ForcesAway(c.Before, c.Object) {
-		result.Forced = slices.ContainsFunc(result.Problems, isImmutable)
-		result.Problems = slices.DeleteFunc(result.Problems, isImmutable)
+		result.Forced = slices.ContainsFunc(result.Problems, IsImmutable)
+		result.Problems = slices.DeleteFunc(result.Problems, IsImmutable)
 	}
 	return result
 }
 
-func isImmutable(p Problem) bool { return p.Type == Immutable }
+// IsImmutable reports whether a problem is the change of an immutable field.
+func IsImmutable(p Problem) bool { return p.Type == Immutable }
 
 // behindUndecoded returns the problems that an API server does not reach, because a field does not decode. It validates the
 // object without such fields, and keeps the problems of the parts that this leaves as they are.

@@ -122,9 +122,15 @@ func sorted(ids []app.ID) []app.ID {
 }
 
 func list(ids []app.ID) string {
-	var names []string
-	for _, id := range sorted(ids) {
-		names = append(names, id.String())
+	return phrase.List(phrase.Strings(sorted(ids)), maxListed)
+}
+
+// OfApplications returns the IDs of the Applications that have one.
+func OfApplications(list []*argocd.Application) (ids []app.ID) {
+	for _, a := range list {
+		if id, err := a.ID(); err == nil {
+			ids = append(ids, id)
+		}
 	}
-	return phrase.List(names, maxListed)
+	return ids
 }

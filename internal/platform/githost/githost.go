@@ -99,13 +99,7 @@ func (s server) configuredHosts(applications []*argocd.Application) []string {
 	}
 	text := kube.NestedString(own.Object(), "spec", "source", "helm", "values")
 	tree, _ := values.DecodeObject("", []byte(text)) // Invalid values name no host.
-	hosts := []string{kube.NestedString(tree, s.hostsAt...)}
-	for _, item := range kube.Nested[[]any](tree, s.hostsAt...) {
-		if name, ok := item.(string); ok {
-			hosts = append(hosts, name)
-		}
-	}
-	return hosts
+	return append([]string{kube.NestedString(tree, s.hostsAt...)}, kube.NestedStrings(tree, s.hostsAt...)...)
 }
 
 // domainSuffix returns the platform's domain, or "" if the settings are missing or invalid.

@@ -22,13 +22,6 @@ func (r record) put(name string, value any) {
 	}
 }
 
-func (r record) get(name string) any {
-	if value, found := r[name]; found {
-		return value
-	}
-	return merge.Absent{}
-}
-
 func (r record) add(name string, item any) {
 	items, _ := r[name].([]any)
 	r[name] = append(items, item)
@@ -148,8 +141,8 @@ func decodeEdit(r record) (e merge.Edit, err error) {
 	case isText:
 		e.Lines = decodeLines(r)
 	default:
-		e.Value = r.get("set")
-		e.Was = r.get("was")
+		e.Value = merge.FieldOf(r, "set")
+		e.Was = merge.FieldOf(r, "was")
 	}
 	return e, err
 }
@@ -158,7 +151,7 @@ func decodeItems(r record) (*merge.Items, error) {
 	items := &merge.Items{Add: r.list("add"), Had: r.lines("had")}
 	isInHad := func(i int) bool { return i >= 0 && i < len(items.Had) }
 	for _, item := range slices.Concat(r.records("change"), r.records("remove")) {
-		change := merge.ItemChange{Index: index(item["index"]), Value: item.get("set"), Was: item["was"]}
+		change := merge.ItemChange{Index: index(item["index"]), Value: merge.FieldOf(item, "set"), Was: item["was"]}
 		if !isInHad(change.Index) {
 			return nil, errors.New("an index of remove or change is beyond the end of had")
 		}

@@ -62,20 +62,15 @@ func FindAPIs(ctx context.Context, apps *graph.Graph, pairs, compared []*graph.P
 // askedAPIs returns the charts of a pair that ask the cluster for APIs which Helm does not know by itself, and those APIs.
 func askedAPIs(p *graph.Pair) (charts map[*graph.Input]*render.Release, asked []string) {
 	charts = map[*graph.Input]*render.Release{}
-	for _, n := range []*graph.Node{p.Before, p.After} {
-		if n == nil {
+	for _, in := range slices.Concat(p.Before.AllInputs(), p.After.AllInputs()) {
+		loaded, _ := in.Release() // Rendering the source reports the error.
+		if loaded == nil {
 			continue
 		}
-		for _, in := range n.Inputs {
-			loaded, _ := in.Release() // Rendering the source reports the error.
-			if loaded == nil {
-				continue
-			}
-			own := slices.DeleteFunc(loaded.UnknownAPIs(), builtInAPI.MatchString)
-			if len(own) > 0 {
-				charts[in] = loaded
-				asked = append(asked, own...)
-			}
+		own := slices.DeleteFunc(loaded.UnknownAPIs(), builtInAPI.MatchString)
+		if len(own) > 0 {
+			charts[in] = loaded
+			asked = append(asked, own...)
 		}
 	}
 	slices.Sort(asked)

@@ -207,12 +207,17 @@ func assumptionsOf(s *render.Source) (assumptions []result.Assumption) {
 	return assumptions
 }
 
-// EncryptedFiles returns the encrypted files of all sources of a node, which may be nil.
-func EncryptedFiles(n *Node) (files []render.EncryptedFile) {
+// AllInputs returns the inputs of a node, which may be nil.
+func (n *Node) AllInputs() []*Input {
 	if n == nil {
 		return nil
 	}
-	for _, in := range n.Inputs {
+	return n.Inputs
+}
+
+// EncryptedFiles returns the encrypted files of all sources of a node, which may be nil.
+func EncryptedFiles(n *Node) (files []render.EncryptedFile) {
+	for _, in := range n.AllInputs() {
 		files = append(files, in.Encrypted...)
 	}
 	return files

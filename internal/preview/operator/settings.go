@@ -176,12 +176,8 @@ func sameValues(change Change, name string) bool {
 
 // amongSettings reports whether a path is in one of the folders from which the operator loads files.
 func amongSettings(name string) bool {
-	for _, dir := range []string{"apps", "catalogs", "databases", "settings", "teams", "users"} {
-		if strings.HasPrefix(name+"/", "env/"+dir+"/") {
-			return true
-		}
-	}
-	return false
+	dirs := []string{"apps", "catalogs", "databases", "settings", "teams", "users"}
+	return slices.ContainsFunc(dirs, func(dir string) bool { return strings.HasPrefix(name+"/", "env/"+dir+"/") })
 }
 
 func isTeamFile(name string) bool { return strings.HasPrefix(name, teamsDir+"/") }

@@ -33,10 +33,7 @@ type probe struct {
 
 // newProbes returns a probe for each input of a node, which may be nil.
 func newProbes(n, other *graph.Node) (probes []*probe) {
-	if n == nil {
-		return nil
-	}
-	for _, in := range n.Inputs {
+	for _, in := range n.AllInputs() {
 		probes = append(probes, &probe{in: in, of: n, other: other})
 	}
 	return probes

@@ -9,12 +9,12 @@ import (
 	"maps"
 	"os"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 
 	"github.com/Masterminds/semver/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
@@ -152,18 +152,12 @@ func (c *clone) resolve(revision string) (ref string, isBranch bool) {
 	if commitID.MatchString(revision) {
 		return revision, false
 	}
-	wanted, notRange := semver.NewConstraint(revision)
-	if _, notVersion := semver.NewVersion(revision); notRange != nil || notVersion == nil { // a version is a tag's name
-		return "", notVersion != nil
+	highest, isRange := argo.HighestTag(revision, maps.Keys(refs))
+	if highest != "" {
+		return "refs/tags/" + highest, false
 	}
-	var best *semver.Version
-	for _, name := range slices.Sorted(maps.Keys(refs)) {
-		v, err := semver.NewVersion(strings.TrimPrefix(name, "refs/tags/"))
-		if err == nil && wanted.Check(v) && (best == nil || v.GreaterThan(best)) {
-			best, ref = v, name
-		}
-	}
-	return ref, false
+	_, notVersion := semver.NewVersion(revision)
+	return "", !isRange && notVersion != nil
 }
 
 // at returns the files of a targetRevision, or nil if the clone lacks it.

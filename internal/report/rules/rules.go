@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -76,16 +77,10 @@ func load() (all []Rule) {
 		entries, _ := page["rules"].([]any)
 		for _, e := range entries {
 			all = append(all, Rule{
-				ID: field(e, "id"), Topic: field(page, "topic"), Severity: field(e, "severity"),
-				Meaning: field(e, "meaning"), Cause: field(e, "cause"), Fix: field(e, "fix"), Example: field(e, "example"),
+				ID: kube.NestedString(e, "id"), Topic: kube.NestedString(page, "topic"), Severity: kube.NestedString(e, "severity"),
+				Meaning: kube.NestedString(e, "meaning"), Cause: kube.NestedString(e, "cause"), Fix: kube.NestedString(e, "fix"), Example: kube.NestedString(e, "example"),
 			})
 		}
 	}
 	return all
-}
-
-func field(object any, key string) string {
-	fields, _ := object.(map[string]any)
-	text, _ := fields[key].(string)
-	return text
 }

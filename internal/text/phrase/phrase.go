@@ -24,6 +24,14 @@ func Join(separator string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), separator)
 }
 
+// Strings returns the text of each item.
+func Strings[T fmt.Stringer](items []T) (texts []string) {
+	for _, item := range items {
+		texts = append(texts, item.String())
+	}
+	return texts
+}
+
 // Cut limits text to the given number of characters. A shortened text ends in "…".
 func Cut(text string, most int) string {
 	if utf8.RuneCountInString(text) > most {
