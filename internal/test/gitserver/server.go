@@ -4,6 +4,7 @@ package gitserver
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/pem"
 	"io"
 	"log"
@@ -19,6 +20,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -100,9 +102,21 @@ func (s *Server) Down() {
 	listening := s.listening
 	s.listening = nil
 	s.mu.Unlock()
-	if listening != nil {
-		listening.CloseClientConnections()
-		listening.Close()
+	if listening == nil {
+		return
+	}
+	listening.CloseClientConnections()
+	listening.Close()
+	// A process that is being started holds a copy of the socket for a moment. A client would get a reset from that.
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	defer cancel()
+	for {
+		connection, err := new(net.Dialer).DialContext(ctx, "tcp", listening.Listener.Addr().String())
+		if err != nil {
+			return
+		}
+		_ = connection.Close() // Nothing was written.
+		time.Sleep(time.Millisecond)
 	}
 }
 
