@@ -144,7 +144,7 @@ func applicationCases(t *testing.T, cluster *testcluster.Cluster) []admissionCas
 
 	apply("the way in", "", "spec.source is ignored", []edit{inline}, nil)
 	update("the way in, whole", "", "", []edit{inline}, nil)
-	apply("the operator puts spec.source back", "", "spec.source is ignored", nil, []edit{leftover})
+	apply("the operator puts spec.source back", "", "", nil, []edit{leftover})
 	update("back to inline values", "apl.io/allow-inline", "", nil, []edit{inline})
 	update("back, with a reason", "", "allowed by the annotation", nil, []edit{inline, annotation(argocd.AllowInlineAnnotation, "rollback")})
 	update("back, with a blank reason", "apl.io/allow-inline", "", nil, []edit{inline, annotation(argocd.AllowInlineAnnotation, " ")})

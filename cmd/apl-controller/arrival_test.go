@@ -49,6 +49,8 @@ func TestHealthyMeansArrived(t *testing.T) {
 			p.patch("shop-web", `{"status": {"sync": {"status": "OutOfSync"}, "history": [{"id": 1, "deployedAt": "2026-01-05T10:00:00Z",
 				"source": {"repoURL": "charts", "path": "chart", "targetRevision": "v1.0.0", "helm": {"releaseName": "web"}}}]}}`)
 		},
+		// The stand-in for Argo CD records no sync, so the old one would leave every later Synced unconfirmed.
+		repair: func(p platform) { p.patch("shop-web", `{"status": {"history": null}}`) },
 		behind: 1, reason: "NotSynced", message: "Argo CD has not synced the values",
 	}, {
 		name: "someone deletes an Application file",

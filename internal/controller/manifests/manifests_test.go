@@ -33,6 +33,7 @@ func TestInstall(t *testing.T) {
 		"apl-controller: get,update leases/apl-controller",
 		"apl-controller: get,create,patch configmaps/apl-controller",
 		"apl-controller: create,patch events",
+		"apl-operator: get configmaps/apl-operator-state",
 		"apl-operator: get deployments/apl-operator",
 		"argocd: get,list,watch,patch applications",
 		"argocd: create,patch events",
