@@ -36,10 +36,10 @@ type Env struct {
 	Version string
 	// Build is the build information of this binary, or nil if it is unknown.
 	Build *debug.BuildInfo
-	// Executable is the path of a program that passes its arguments and standard streams to Main, and exits with its result.
-	// Kustomize and Jsonnet then run in processes of that program, which are killed at their limit of time or memory.
-	// If it is empty, they run in this process: each source still fails after a minute, but nothing bounds its memory,
-	// and a hostile one can end the process.
+	// Executable is the path of a program that passes its arguments and standard streams to Main, and exits with its
+	// result. Kustomize and Jsonnet then run in processes of that program, which are killed at their limit of time or
+	// memory. If it is empty, they run in this process: each source still fails after a minute, but nothing bounds its
+	// memory, and a hostile one can end the process.
 	Executable string
 }
 

@@ -1,5 +1,5 @@
-// Command licenses writes the licenses and notices of Go itself and of all modules that some programs link, on any of the
-// systems that are released. It fails if a module has no license.
+// Command licenses writes the licenses and notices of Go itself and of all modules that some programs link, on any of
+// the systems that are released. It fails if a module has no license.
 //
 // Usage: go run ./hack/licenses FILE PACKAGE...
 package main

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// Each calls a function for each item, on all cores, and waits. It starts no more calls once ctx is done, and then returns
-// its error.
+// Each calls a function for each item, on all cores, and waits. It starts no more calls once ctx is done, and then
+// returns its error.
 func Each[T any](ctx context.Context, items []T, do func(i int, item T)) error {
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))

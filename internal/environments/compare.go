@@ -124,8 +124,8 @@ func (p proven) judge(ctx context.Context, r Renderer) (judgement, error) {
 	return judgement{result, p.layers}, err
 }
 
-// judgePending compares the pending chart with itself at the old revision, if that has it. Otherwise the upgrade would be
-// blamed for the problems of the request.
+// judgePending compares the pending chart with itself at the old revision, if that has it. Otherwise the upgrade would
+// be blamed for the problems of the request.
 func (f *Fleet) judgePending(ctx context.Context, r Renderer, e *Environment, to string, warn func(finding.Finding)) (judgement, error) {
 	p, err := f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to), warn)
 	if err != nil {

@@ -1,8 +1,8 @@
 // Package merge finds the edits that lead from one value to another, and makes them again on a third. It also finds the
 // items that two versions of a list have in common.
 //
-// Values are decoded JSON. No function modifies them, and results share parts with them. docs/design/overrides.md has the
-// rules.
+// Values are decoded JSON. No function modifies them, and results share parts with them. docs/design/overrides.md has
+// the rules.
 package merge
 
 import (
@@ -15,8 +15,8 @@ import (
 // Absent stands for the value of a key that a map lacks.
 type Absent struct{}
 
-// Edit changes one list, one text, or one other value. It holds what it has replaced, but not the rest of the value that
-// it was made on.
+// Edit changes one list, one text, or one other value. It holds what it has replaced, but not the rest of the value
+// that it was made on.
 type Edit struct {
 	// Path leads from the edited value to the place of the edit. It has no index.
 	Path Path
@@ -72,8 +72,8 @@ func diff(before, after any, at Path) (edits []Edit) {
 	return []Edit{{Path: at, Value: after, Was: before}}
 }
 
-// Apply makes edits on a value, which may differ from the one that they were made on. In a decidable conflict, the result
-// has the edit, unless the edit's place is gone. After any other conflict, the result must not be used.
+// Apply makes edits on a value, which may differ from the one that they were made on. In a decidable conflict, the
+// result has the edit, unless the edit's place is gone. After any other conflict, the result must not be used.
 func Apply(edits []Edit, value any) (result any, conflicts []Conflict) {
 	a := &applier{}
 	result = a.apply(edits, value, 0)

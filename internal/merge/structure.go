@@ -6,8 +6,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// structureDigest identifies what a change of a text does to the YAML in it. It returns "" unless both texts are a map or
-// a list, without a duplicate key.
+// structureDigest identifies what a change of a text does to the YAML in it. It returns "" unless both texts are a map
+// or a list, without a duplicate key.
 func structureDigest(before, after string) string {
 	old, wasYAML := structureOf(before)
 	now, isYAML := structureOf(after)
@@ -17,7 +17,7 @@ func structureDigest(before, after string) string {
 	return Digest(effects(old, now))
 }
 
-// structureOf parses the text as the value of a key. By itself, "[section]" would be a list, and the rest would be ignored.
+// structureOf parses the text as the value of a key. By itself, "[section]" would be a list, and the rest ignored.
 func structureOf(content string) (value any, ok bool) {
 	var wrapped map[string]any
 	indented := strings.ReplaceAll("\n"+strings.TrimPrefix(content, "---\n"), "\n", "\n ")

@@ -43,8 +43,8 @@ func valueFileNames(n *graph.Node) (names []string) {
 	return names
 }
 
-// changedFiles returns the changed files that the app reads on either side, if the app differs. A chart's folder is read
-// whole, so its documentation and the value files of other apps are left out.
+// changedFiles returns the changed files that the app reads on either side, if the app differs. A chart's folder is
+// read whole, so its documentation and the value files of other apps are left out.
 func (c *description) changedFiles() (files []result.ChangedFile) {
 	if c.Result != result.Changed && c.Result != result.Added && c.Result != result.Removed {
 		return nil

@@ -51,8 +51,8 @@ func (p *platform) actions() graph.OperatorActions {
 	return actions
 }
 
-// withoutInline drops the Applications of -f that helmfile gives. A recording of the cluster has the inline Applications
-// too, but the same for both sides.
+// withoutInline drops the Applications of -f that helmfile gives. A recording of the cluster has the inline
+// Applications too, but the same for both sides.
 func (p *platform) withoutInline(outside map[string][]*argocd.Application) map[string][]*argocd.Application {
 	kept := map[string][]*argocd.Application{}
 	for file, apps := range outside {

@@ -60,8 +60,8 @@ type Request struct {
 	ClusterVersion string
 }
 
-// Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The numbers
-// are those of the steps in docs/design/architecture.md.
+// Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The
+// numbers are those of the steps in docs/design/architecture.md.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
 	workers := tools.New(request.Worker)
 	defer workers.Close()

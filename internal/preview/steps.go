@@ -33,8 +33,8 @@ func (r Request) optionsWith(operated *platform) graph.Options {
 	}
 }
 
-// pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it assumes
-// apps for unowned files. It does so last, so that a guess never changes what happens to a known app.
+// pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it
+// assumes apps for unowned files. It does so last, so that a guess never changes what happens to a known app.
 func pairApps(ctx context.Context, apps *graph.Graph, base, work *graph.Forest, names []string) (pairs []*graph.Pair, failedGuesses map[string]error) {
 	paired := apps.PairOwners(ctx, base, work)
 	if len(names) > 0 {
@@ -57,7 +57,7 @@ func splitPairs(pairs []*graph.Pair, answers effect.Answers) (compared, others [
 	return compared, others
 }
 
-// renderAll renders each pair with the APIs that were assumed for it, and returns the assumptions that its result rests on.
+// renderAll renders each pair with its assumed APIs, and returns the assumptions that its result rests on.
 func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, progress func(done, total int)) ([]*rendered.Comparison, [][]result.Assumption) {
 	comparisons := make([]*rendered.Comparison, len(pairs))
 	assumptions := make([][]result.Assumption, len(pairs))

@@ -77,8 +77,8 @@ func (c *description) droppedByDependencies(ctx context.Context, before, after *
 	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != ruleDead }), nil
 }
 
-// withDefaultsAsValues returns an app from which a trial can remove the keys of some findings, although they are defaults.
-// Removing such a key leaves a null, which is how a value file removes a default.
+// withDefaultsAsValues returns an app from which a trial can remove the keys of some findings, although they are
+// defaults. Removing such a key leaves a null, which is how a value file removes a default.
 func withDefaultsAsValues(app objectcheck.App, defaults object, findings []finding.Finding) objectcheck.App {
 	app.Values = values.Merge(defaults, app.Values)
 	app.SkipSchema = true

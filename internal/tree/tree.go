@@ -1,4 +1,4 @@
-// Package tree edits and compares values and objects by path. It has what package values would, if that were not public.
+// Package tree edits and compares values and objects by path. It is the internal complement of package values.
 package tree
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/values"

@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// restrictMemory makes the system refuse this process more than so many bytes. If that fails, only Serve's watch is left.
+// restrictMemory makes the system refuse this process more bytes than that. If it fails, Serve still watches.
 func restrictMemory(bytes int64) {
 	job, err := windows.CreateJobObject(nil, nil)
 	if err != nil {

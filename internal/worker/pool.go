@@ -1,5 +1,5 @@
-// Package worker runs jobs in child processes, for code that cannot be stopped or can end its process. A worker gets one
-// job at a time through its standard input, and exits when that closes, so it does not outlive a parent that is killed.
+// Package worker runs jobs in child processes, for code that cannot be stopped or can end its process. A worker gets
+// one job at a time through its standard input, and exits when that closes, so it does not outlive a killed parent.
 package worker
 
 import (
@@ -25,8 +25,8 @@ type Limits struct {
 // ErrGaveUp means that the job has ended its worker on purpose, as log.Fatal does.
 var ErrGaveUp = errors.New("the worker has exited")
 
-// Pool starts workers on demand, and reuses those that answer. It is safe for concurrent use. Package gob must be able to
-// encode the jobs and the answers.
+// Pool starts workers on demand, and reuses those that answer. It is safe for concurrent use. Package gob must be able
+// to encode the jobs and the answers.
 type Pool[Job, Answer any] struct {
 	command []string
 	limits  Limits

@@ -24,8 +24,8 @@ type Target struct {
 	APIVersions []string
 }
 
-// Capabilities returns the target with its empty fields read from the cluster, as the Argo CD in a namespace passes them
-// to Helm. client can be nil.
+// Capabilities returns the target with its empty fields read from the cluster, as the Argo CD in a namespace passes
+// them to Helm. client can be nil.
 func (t Target) Capabilities(ctx context.Context, client *cluster.Client, namespace string) (*migrate.Capabilities, error) {
 	out := &migrate.Capabilities{KubeVersion: t.KubeVersion, APIVersions: t.APIVersions, Source: "flags"}
 	if client == nil || t.KubeVersion != "" && len(t.APIVersions) > 0 {

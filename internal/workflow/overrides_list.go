@@ -57,7 +57,7 @@ type ListedOverride struct {
 	NeedsAttention bool   `json:"needsAttention"`
 	Why            string `json:"why,omitempty"`
 	Next           string `json:"next,omitempty"`
-	// LastChange is the last commit in which someone set the override. The platform's updates of a followed one do not count.
+	// LastChange is the last commit in which someone set the override. Updates that follow the platform do not count.
 	LastChange *history.Commit `json:"lastChange,omitempty"`
 }
 

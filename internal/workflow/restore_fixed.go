@@ -25,8 +25,8 @@ const ruleRestoreFixed = "restore-fixed"
 // byteSize matches the sizes that a volume can have.
 var byteSize = regexp.MustCompile(`^[0-9.]+[MGTP]i?$`)
 
-// fixedAtCreation warns of the overrides that come too late on a new cluster, where the operator creates each object with
-// the managed values alone. It also warns if it cannot tell.
+// fixedAtCreation warns of the overrides that come too late on a new cluster, where the operator creates each object
+// with the managed values alone. It also warns if it cannot tell.
 func (r *reviewer) fixedAtCreation(ctx context.Context, id app.ID, changes []gitrepo.Change) []finding.Finding {
 	c := r.readChange(ctx, id, changes)
 	if len(c.after.custom.Values) == 0 {

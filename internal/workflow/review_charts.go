@@ -43,8 +43,8 @@ func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart
 	return r.cache.Chart(ctx, source)
 }
 
-// oldChart returns the chart from before a change, or nil. Without it, every failure counts as new. A checkout that lacks
-// its revision would pass off the new chart as the old one, and so excuse every failure that the new one brings.
+// oldChart returns the chart from before a change, or nil. Without it, every failure counts as new. A checkout that
+// lacks its revision would pass off the new chart as the old one, and so excuse every failure that the new one brings.
 func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
 	if c.before.application == nil {
 		return nil

@@ -27,7 +27,7 @@ func unchecked(cause string) finding.Finding {
 	return finding.Finding{Rule: RuleUnchecked, Severity: finding.Info, Message: "objects are not checked: " + cause}
 }
 
-// judgeObjects renders an app and dry-runs its objects. The old chart may be nil. It returns an error if it cannot finish.
+// judgeObjects renders an app and dry-runs its objects. The old chart may be nil. It fails if it cannot finish.
 func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *chart.Chart) ([]finding.Finding, error) {
 	valueFiles, _ := c.after.source.Helm()["valueFiles"].([]any)
 	switch {

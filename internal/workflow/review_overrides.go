@@ -63,7 +63,7 @@ func (r *reviewer) deadOverrides(ctx context.Context, c change, before *objectch
 	return append(dead, lossOfData(lost, after.Custom, key)), nil
 }
 
-// hiddenDefaults returns a finding for each override that hides a default which an upgrade changes. The old chart may be nil.
+// hiddenDefaults returns a finding for each override that hides a changed default. The old chart may be nil.
 func (r *reviewer) hiddenDefaults(c change, old, loaded *chart.Chart) []finding.Finding {
 	if r.submitted || old == nil || old == loaded {
 		return nil
@@ -96,8 +96,8 @@ func droppedKeys(ctx context.Context, c change, before, after objectcheck.App) (
 	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != overrides.RuleDead }), nil
 }
 
-// keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or nil.
-// It asks only the templates, so it also finds a key that the new chart still lists among its defaults.
+// keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or
+// nil. It asks only the templates, so it also finds a key that the new chart still lists among its defaults.
 func keyBehind(ctx context.Context, objects []manifest.Object, before, after objectcheck.App) values.Path {
 	var keys []values.Path
 	for _, leaf := range values.Leaves(after.Custom.Values, nil) {

@@ -46,7 +46,7 @@ type EditResult struct {
 	Effect *result.Report `json:"effect,omitempty"`
 	// Choices is nil unless the edit changes overrides.yaml.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
-	// NewSecrets holds the keys of the new values that look generated and reach a Secret, although the scan lets them pass.
+	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan.
 	NewSecrets []string `json:"newSecrets,omitempty"`
 	// Pushed is the branch that has the commit, with --push.
 	Pushed string `json:"pushed,omitempty"`
@@ -207,7 +207,7 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 	return checked, nil
 }
 
-// resume detects a killed run that has left exactly this edit uncommitted, or a part of it. It then uses the files from HEAD.
+// resume detects a killed run that left this edit, or a part of it, uncommitted. It then uses the files from HEAD.
 func (s *AppValues) resume(ctx context.Context, request *customedit.Request) {
 	file, choicesFile := layout.CustomFile(s.App.ID), platform.OverridesFile(s.App.ID)
 	repo, err := s.deps.Repo()

@@ -51,7 +51,7 @@ func (s *AppValues) concerns(f finding.Finding, paths []values.Path) bool {
 	})
 }
 
-// findings parses the text of a custom file, and checks it without rendering. The document is nil if Helm cannot parse it.
+// findings parses a custom file, and checks it without rendering. The document is nil if Helm cannot parse it.
 func (s *AppValues) findings(ctx context.Context, file string, text []byte) (*values.Document, []finding.Finding) {
 	a := s.App
 	custom, out := s.rules.Text(a.ID, file, text)

@@ -42,8 +42,9 @@ func (l *documentReader) types(item stream.Item) {
 	}
 }
 
-// dryRun checks an object in full, or returns why it cannot. The Applications of the folders use server-side apply, which
-// refuses an unknown field. For a custom resource that is only a note, because the cluster's CRD can be another than the repo's.
+// dryRun checks an object in full, or returns why it cannot. The Applications of the folders use server-side apply,
+// which refuses an unknown field. For a custom resource that is only a note, because the cluster's CRD can be another
+// than the repo's.
 func (l *documentReader) dryRun(ctx context.Context, item stream.Item) (unchecked string) {
 	change := dryrun.Change{Object: item.Object, Sync: &syncrules.Options{ServerSideApply: true}, KubeVersion: l.checker.KubeVersion, Definitions: l.checker.Definitions}
 	result := dryrun.Judge(ctx, l.checker.Server, change)

@@ -42,8 +42,8 @@ func (c *valueCheck) app(managed, custom *values.Document) objectcheck.App {
 	return objectcheck.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
 }
 
-// renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values that
-// violate the schema.
+// renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values
+// that violate the schema.
 func (c *valueCheck) renders(source argocd.Source) bool {
 	invalid := slices.ContainsFunc(c.findings, func(f finding.Finding) bool { return f.Rule == RuleSchema })
 	return c.run.options.Render != nil && !invalid && renderable(source, c.loaded)

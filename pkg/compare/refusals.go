@@ -20,15 +20,15 @@ const maxProblems = 5 // of one rule and one object
 
 const willFail = "the sync will fail: "
 
-// ask returns what the API server has against a rendered object. before and after are the live object without and with the
-// apply, or nil if the cluster lacks it.
+// ask returns what the API server has against a rendered object. before and after are the live object without and with
+// the apply, or nil if the cluster lacks it.
 func (o *objectComparer) ask(ctx context.Context, rendered manifest.Object, live, before, after map[string]any) dryrun.Answer {
 	change := dryrun.Change{ID: rendered.ID, Object: rendered.Tree, Sync: &o.sync, KubeVersion: o.Capabilities.KubeVersion, Definitions: o.definitions}
 	answer := dryrun.Ask(ctx, &o.server, change, live)
 	if live == nil || !o.sync.TriesUpdate(live, rendered.Tree) {
 		return answer
 	}
-	// The manifest lacks what the cluster has filled in, such as the volume of a claim, so it cannot be judged as the update.
+	// The manifest lacks what the cluster has filled in, such as a claim's volume, so it is no valid update.
 	change.Object = after
 	change.Before = before
 	answer.Immutable = dryrun.Ask(ctx, &o.server, change, nil).Immutable
@@ -44,7 +44,7 @@ func (o *objectComparer) explain(ctx context.Context, rendered manifest.Object, 
 	return fmt.Errorf("%s%s: %s", willFail, o.masker().PathText(invalid[0].At), invalid[0].Message)
 }
 
-// reportAnswer warns about a breaking CustomResourceDefinition change, or else about what the API server refuses or drops.
+// reportAnswer warns about a breaking change of a CRD, or else about what the API server refuses or drops.
 func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 	name := o.texts.Hide(object.ID.String())
 	if breaks := manifest.Breaking(object.ID, object.live, object.repo); object.Change == Changed && breaks != "" {
@@ -85,7 +85,7 @@ func newDefinitions(rendered []manifest.Object, cluster Cluster) dryrun.Definiti
 }
 
 func liveDefinition(ctx context.Context, cluster Cluster, group, kind string) []*dryrun.Definition {
-	// A CRD is named after its plural. One with an unusual plural, or that the user may not read, leaves its kind unchecked.
+	// A CRD is named after its plural. With an unusual plural, or without the right to read it, the kind is unchecked.
 	guess, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Kind: kind})
 	for _, plural := range slices.Compact([]string{guess.Resource, strings.ToLower(kind) + "s"}) {
 		metadata := map[string]any{"name": phrase.Join(".", plural, group)}

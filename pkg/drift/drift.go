@@ -132,7 +132,7 @@ const (
 type AppReport struct {
 	App      string            `json:"app"`
 	Findings []finding.Finding `json:"findings"` // sorted by position
-	// Objects counts the new chart's objects that were checked as the API server would. It is nil if the app was not rendered.
+	// Objects counts the new chart's objects that were judged for the API server. It is nil if the app was not rendered.
 	Objects *finding.Objects `json:"objects,omitempty"`
 }
 

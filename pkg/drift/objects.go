@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// tryNew renders the app on the new chart, as helmtemplate.Input.Try does, and reports what the API server would refuse of it.
+// tryNew renders the app on the new chart, as helmtemplate.Input.Try does, and reports the API server's refusals.
 func (u *appCheck) tryNew(ctx context.Context) (objectcheck.App, error) {
 	after := u.trial(u.in.New)
 	if u.in.Gate.Server == nil {
@@ -26,8 +26,8 @@ func (u *appCheck) tryNew(ctx context.Context) (objectcheck.App, error) {
 	return result.App, err
 }
 
-// reportObjects makes an error only of a refusal that needs both the custom values and the new chart. Of the problems that
-// the old chart has too, it mentions only those that the custom file can mend.
+// reportObjects makes an error only of a refusal that needs both the custom values and the new chart. Of the problems
+// that the old chart has too, it mentions only those that the custom file can mend.
 func (u *appCheck) reportObjects(result objectcheck.Result) {
 	findings := func(keep func(objectcheck.Problem) bool) []finding.Finding {
 		problems := slices.DeleteFunc(slices.Clone(result.Problems), func(p objectcheck.Problem) bool { return !keep(p) })

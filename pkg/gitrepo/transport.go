@@ -34,7 +34,7 @@ func (r *Repo) goGitRemote(progress io.Writer, address string) *gogit.Remote {
 	return gogit.NewRemote(storage, &config.RemoteConfig{Name: "origin", URLs: []string{address}})
 }
 
-// watchedStorage reports go-git's work on objects as progress, because go-git itself reports only the server's messages.
+// watchedStorage reports go-git's work on objects as progress, because go-git reports only the server's messages.
 type watchedStorage struct {
 	*filesystem.Storage
 	progress io.Writer

@@ -10,8 +10,8 @@ import (
 // inlineArtifacts reports whether the release is an -artifacts release without an Application file.
 func (d *decision) inlineArtifacts() bool { return d.release.Artifacts() && d.file == nil }
 
-// hasManifests reports whether the objects of an -artifacts release have a file each, so that it must not become an app.
-// It reads all manifests, but only for a release that would otherwise be moved.
+// hasManifests reports whether the objects of an -artifacts release have a file each, so that it must not become an
+// app. It reads all manifests, but only for a release that would otherwise be moved.
 func (d *decision) hasManifests() (bool, error) {
 	files, canList := d.in.Repo.(publish.Files)
 	if !d.inlineArtifacts() || !canList {

@@ -33,7 +33,7 @@ func (r *reporter) confirmCommand() string {
 	return r.reconcileCommand()
 }
 
-// refusalNext returns the way out of a refusal. For a field that is fixed at creation, it names the object to create again.
+// refusalNext returns the way out of a refusal. For an immutable field, it names the object to create again.
 func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal) string {
 	if !refused.Immutable || refused.Kind == "" {
 		return "revert the change or remove the cause, then run " + r.reconcileCommand()

@@ -87,8 +87,8 @@ func (p *Plan) prove(ctx context.Context, before, after []*source) (proof.Result
 	return c.Run(ctx)
 }
 
-// side returns all the sources that one set gives an Application. It leaves out a source that cannot be rendered, if the
-// other set has it too.
+// side returns all the sources that one set gives an Application. It leaves out a source that cannot be rendered, if
+// the other set has it too.
 func (p *Plan) side(ctx context.Context, set string, sources, others []*source) (proof.Side, error) {
 	whole := proof.Side{Name: set}
 	for _, s := range sources {

@@ -17,8 +17,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 )
 
-// allowed names the functions that a template may call, each also with the prefix "must". Those left out are random, read
-// the clock, or can be slow.
+// allowed names the functions that a template may call, each also with the prefix "must". Those left out are random,
+// read the clock, or can be slow.
 const allowed = `abbrev add add1 addf adler32sum all any append atoi b32dec b32enc b64dec b64enc base camelcase cat ceil
 	chunk clean coalesce compact concat contains deepCopy deepEqual default dict dig dir div divf empty ext
 	fail first float64 floor fromJson fromYaml fromYamlArray get has hasKey hasPrefix hasSuffix indent initial
@@ -30,7 +30,7 @@ const allowed = `abbrev add add1 addf adler32sum all any append atoi b32dec b32e
 	toRawJson toString toStrings toYaml trim trimAll trimPrefix trimSuffix trunc tuple typeIs typeOf unset until untitle
 	upper urlJoin urlParse values without wrap`
 
-// functions returns the functions of the controller's templates: those that may run, and stand-ins that refuse the others.
+// functions returns the template functions that may run, and stand-ins that refuse the others.
 func functions() (funcs, refused template.FuncMap) {
 	funcs = sprig.TxtFuncMap()
 	for _, name := range []string{"env", "expandenv", "getHostByName"} { // Argo CD lacks them too

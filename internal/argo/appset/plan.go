@@ -1,6 +1,6 @@
-// Package appset generates the Applications of an ApplicationSet, and moves Applications from one set to another without
-// deleting any. Only one order is safe: delete the old set with --cascade=orphan, then reconcile the new one. Each run
-// reads its progress from the cluster.
+// Package appset generates the Applications of an ApplicationSet, and moves Applications from one set to another
+// without deleting any. Only one order is safe: delete the old set with --cascade=orphan, then reconcile the new one.
+// Each run reads its progress from the cluster.
 package appset
 
 import (

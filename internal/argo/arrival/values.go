@@ -17,8 +17,8 @@ type commitPair struct {
 	before, after string
 }
 
-// compareWithSync returns Arrived if a commit has the values of a sync, Unconfirmed if it has others, or Unreadable. The
-// move itself causes no sync, so the last sync can still have inline values.
+// compareWithSync returns Arrived if a commit has the values of a sync, Unconfirmed if it has others, or Unreadable.
+// The move itself causes no sync, so the last sync can still have inline values.
 func (j *Judge) compareWithSync(ctx context.Context, id app.ID, sync argocd.Deployed, commit string) State {
 	if sync.Commit != "" {
 		return j.compareCommits(ctx, id, sync.Commit, commit)

@@ -1,5 +1,5 @@
-// Package compareoptions reads and extends resource.compareoptions of argocd-cm. One of these options keeps the root app
-// from stalling (docs/design/argocd.md).
+// Package compareoptions reads and extends resource.compareoptions of argocd-cm. One of these options keeps the root
+// app from stalling (docs/design/argocd.md).
 package compareoptions
 
 import (

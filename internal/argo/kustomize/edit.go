@@ -60,8 +60,8 @@ func (o *Options) Substitute(replace func(string) string) {
 // ErrDependsOnVersion is the error of Edit for labels that kustomize edit refuses in 5.7.1, and takes in 5.8.
 var ErrDependsOnVersion = errors.New("commonLabels has several labels without a selector, which some versions of Kustomize refuse; set forceCommonLabels")
 
-// Edit changes a kustomization as Argo CD does with kustomize edit. It leaves out Components, which depend on the files.
-// An error starts with the name of the option.
+// Edit changes a kustomization as Argo CD does with kustomize edit. It leaves out Components, which depend on the
+// files. An error starts with the name of the option.
 func (o *Options) Edit(k *types.Kustomization) error {
 	k.NamePrefix = cmp.Or(o.NamePrefix, k.NamePrefix)
 	k.NameSuffix = cmp.Or(o.NameSuffix, k.NameSuffix)

@@ -1,5 +1,5 @@
-// Package kustomize holds what the renderer needs to prepare a build: the parser of kustomizations, the edits that Argo CD
-// makes, the build options, and the syntax of remote bases. Package tools runs the build.
+// Package kustomize holds what the renderer needs to prepare a build: the parser of kustomizations, the edits that Argo
+// CD makes, the build options, and the syntax of remote bases. Package tools runs the build.
 package kustomize
 
 import (
@@ -13,8 +13,8 @@ import (
 // Version is the version of Kustomize that Argo CD 3.2 comes with.
 const Version = "v5.7.0"
 
-// Snapshot is all that the library can read in a build. The library starts git and uses the network for any URL that it
-// meets, and no option prevents that. So each reference must be a path to what has been read. The keys are absolute slash paths.
+// Snapshot is all that the library can read in a build. The library starts git and uses the network for any URL, and no
+// option prevents that. So each reference must be a path to what has been read. Keys are absolute slash paths.
 type Snapshot struct {
 	// Kustomizations holds the kustomization of each folder. Their references must start with "./".
 	Kustomizations map[string]*types.Kustomization
@@ -24,7 +24,7 @@ type Snapshot struct {
 // ErrCrash means that the library has panicked, or has ended its process.
 var ErrCrash = errors.New("the input crashes Kustomize; " + seeDetails)
 
-// schemaLock is held for reading while the library's built-in OpenAPI schema is in use, and for writing while another one is.
+// schemaLock is held for reading while the built-in OpenAPI schema is in use, and for writing while another is.
 var schemaLock sync.RWMutex //nolint:gochecknoglobals // The library keeps one schema for the process.
 
 // UseLibrary runs a function that can use the library's schema. Those that use the built-in one run in parallel.

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// Suspension is the value of the annotation argo.Suspended: a pause that a person has asked for, and only a person ends.
-// A suspended Application has no Mark. So it is Foreign to all code that ends pauses, that of older releases included.
+// Suspension is the value of the annotation argo.Suspended: a pause that only a person begins and ends. A suspended
+// Application has no Mark. So it is Foreign to all code that ends pauses, that of older releases included.
 type Suspension struct {
 	Reason string `json:"reason,omitempty"`
 	// Until is when the suspension becomes overdue. It does not end then.
@@ -34,7 +34,7 @@ func SuspensionOf(a *argocd.Application) (Suspension, bool) {
 // ErrForeign means that someone else has set argo.SkipReconcile on an Application.
 var ErrForeign = errors.New("someone else has set the annotation " + argo.SkipReconcile)
 
-// Suspend suspends an Application, or updates its suspension. It replaces a pause, whose end would otherwise release the app.
+// Suspend suspends an Application, or updates its suspension. It replaces a pause, whose end would release the app.
 func (p Apps) Suspend(ctx context.Context, name string, suspension Suspension) error {
 	suspension.Until = suspension.Until.UTC().Truncate(time.Second)
 	var refusal error

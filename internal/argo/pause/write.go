@@ -39,8 +39,8 @@ type Apps struct {
 	Namespace string
 }
 
-// Pause gives each named Application its mark, and the sync status Unknown, for which apl-operator's hooks wait. It skips
-// an Application that is gone or Foreign, or whose pause would have ended already.
+// Pause gives each named Application its mark, and the sync status Unknown, for which apl-operator's hooks wait. It
+// skips an Application that is gone or Foreign, or whose pause would have ended already.
 func (p Apps) Pause(ctx context.Context, marks map[string]Mark) (changed []string, err error) {
 	return p.each(ctx, "pause", slices.Sorted(maps.Keys(marks)), func(a *argocd.Application) []cluster.Operation {
 		mark := marks[a.Name()]

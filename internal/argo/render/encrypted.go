@@ -35,8 +35,8 @@ var (
 	sopsMetadata = regexp.MustCompile(`(?m)^sops(:.*(\n([ \t].*|\r)?$)*|_\w+=.*)`)
 )
 
-// opaque returns a file that SOPS has encrypted with a placeholder for each value, and without the metadata. YAML keeps its
-// lines. It returns any other file as it is.
+// opaque returns a file that SOPS has encrypted with a placeholder for each value, and without the metadata. YAML keeps
+// its lines. It returns any other file as it is.
 func (s *Source) opaque(file File) File {
 	if !bytes.Contains(file.Text, []byte("ENC[AES256_GCM,")) {
 		return file
@@ -68,7 +68,7 @@ var digestPattern = regexp.MustCompile(`encrypted[0-9a-f]{15}`)
 // HasStandIn reports whether a text has the placeholder for an encrypted string.
 func HasStandIn(text string) bool { return digestPattern.MatchString(text) }
 
-// standIn returns a placeholder for an encrypted value, with the type that SOPS has recorded. A string keeps its quotes.
+// standIn returns a placeholder for an encrypted value, of the type that SOPS recorded. A string keeps its quotes.
 func standIn(value []byte) []byte {
 	bare := bytes.Trim(value, `"'`)
 	switch string(sopsValue.FindSubmatch(value)[1]) {
@@ -85,8 +85,8 @@ func standIn(value []byte) []byte {
 // secretsScheme matches the schemes with which helm-secrets decrypts a file, and a key that it imports first.
 var secretsScheme = regexp.MustCompile(`^secrets(://|\+(gpg|age)-import(-kubernetes)?://[^?]*\?)`)
 
-// readSecretsFile reads a value file whose entry has a scheme. helm-secrets takes a path from the chart's folder, which is
-// optional after a question mark. The error wraps ErrPlugin where only the plugin knows what happens.
+// readSecretsFile reads a value file whose entry has a scheme. helm-secrets takes a path from the chart's folder, which
+// is optional after a question mark. The error wraps ErrPlugin where only the plugin knows what happens.
 func (s *loading) readSecretsFile(entry, scheme string) (File, error) {
 	refusal := refusalError{ErrPlugin, "a value file with the scheme " + scheme + " needs a Helm plugin, and plugins are not run"}
 	rest := secretsScheme.ReplaceAllString(entry, "")
@@ -113,8 +113,8 @@ func (s *loading) readSecretsFile(entry, scheme string) (File, error) {
 	return File{name, text}, err
 }
 
-// replaceEncrypted gives the encrypted value files of a chart their placeholders. Argo CD can decrypt one without a scheme too,
-// through a wrapper around Helm.
+// replaceEncrypted gives the encrypted value files of a chart their placeholders. Argo CD can decrypt one without a
+// scheme too, through a wrapper around Helm.
 func (s *loading) replaceEncrypted() {
 	if !s.loader.Assume {
 		return
@@ -124,8 +124,8 @@ func (s *loading) replaceEncrypted() {
 	}
 }
 
-// doubtStandIns returns the error of a chart if it fails in the same way without its encrypted files. Otherwise the real
-// values may render, and the source is not supported.
+// doubtStandIns returns the error of a chart if it fails in the same way without its encrypted files. Otherwise the
+// real values may render, and the source is not supported.
 func (s *loading) doubtStandIns(ctx context.Context, files Chart, failure error) error {
 	if len(s.Encrypted) == 0 {
 		return failure

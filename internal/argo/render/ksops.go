@@ -24,8 +24,8 @@ var (
 	encryptedIdentity = regexp.MustCompile(`(?m)^(apiVersion|kind): *["']?ENC\[`)
 )
 
-// followKsops adds the objects that ksops would decrypt to the resources of a kustomization, with placeholders for their
-// values. It reports whether it could.
+// followKsops adds the objects that ksops would decrypt to the resources of a kustomization, with placeholders for
+// their values. It reports whether it could.
 func (w *kustomizeWalk) followKsops(k *kustomization, config map[string]any) bool {
 	var texts [][]byte
 	for _, entry := range kube.Nested[[]any](config, "files") {

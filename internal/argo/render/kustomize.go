@@ -110,7 +110,7 @@ func (s *loading) loadKustomize(ctx context.Context) {
 	s.fail(w.refused)
 	s.fail(w.skipped)
 	s.renderer = w.result
-	// The Applications of a source that is not built are taken as their files have them. A patch can make them read others.
+	// The Applications of a source that is not built are taken as in their files. A patch can make them read others.
 	if s.Err != nil && s.Declares == Likely && w.patchesSource {
 		s.ReadsAnything = true
 	}

@@ -96,8 +96,8 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	return c
 }
 
-// findChart returns a chart from its folder below the kustomization, or else from its repo. After an error, the checkout
-// has no files.
+// findChart returns a chart from its folder below the kustomization, or else from its repo. After an error, the
+// checkout has no files.
 func (w *kustomizeWalk) findChart(ctx context.Context, k *kustomization, entry types.HelmChart, dir string) (checkout Checkout, isPulled bool) {
 	source := chart.Source{RepoURL: k.repo.url, Revision: k.repo.revision, Path: path.Join(k.dir, dir)}
 	switch info, err := fs.Stat(k.repo.files, source.Path); {

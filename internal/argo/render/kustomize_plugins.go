@@ -106,8 +106,8 @@ func (w *kustomizeWalk) followBuiltIn(ctx context.Context, k *kustomization, con
 	}
 }
 
-// followExternal skips the source for a plugin that is a program, unless placeholders can replace what ksops decrypts. It
-// reads the files that the configuration names, which are all that ksops reads.
+// followExternal skips the source for a plugin that is a program, unless placeholders can replace what ksops decrypts.
+// It reads the files that the configuration names, which are all that ksops reads.
 func (w *kustomizeWalk) followExternal(k *kustomization, config File, plugin kustomize.Plugin) {
 	tree, _ := values.DecodeObject(config.Name, plugin.YAML) // The library has written it.
 	if plugin.Kind == kindKsops && w.loader.Assume && w.followKsops(k, tree) {

@@ -42,8 +42,8 @@ func (s *loading) loadPlugin(ctx context.Context) {
 	s.Err = s.inPlugin(s.Err)
 }
 
-// inPlugin makes an error one of a source that is not supported, if its tool was only assumed for a plugin. The plugin may
-// do more than run that tool.
+// inPlugin makes an error one of a source that is not supported, if its tool was only assumed for a plugin. The plugin
+// may do more than run that tool.
 func (s *Source) inPlugin(err error) error {
 	if err == nil || s.PluginRuns == "" {
 		return err

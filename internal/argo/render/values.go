@@ -26,8 +26,8 @@ const (
 	FieldParameters   = "parameters"
 )
 
-// Merge merges the values of a source in Argo CD's order: the value files, the inline values, the parameters. The result
-// has the name of the inline values, and the comments of the last document that has a text.
+// Merge merges the values of a source in Argo CD's order: the value files, the inline values, the parameters. The
+// result has the name of the inline values, and the comments of the last document that has a text.
 func Merge(files []*values.Document, inline *values.Document, parameters []values.Assignment) (*values.Document, error) {
 	if len(files) == 0 {
 		return inline.Set(parameters)

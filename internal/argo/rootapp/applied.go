@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// AwaitApplied refreshes the root app, and waits until the named Application is as the head of the branch defines it. It
-// needs no clone, so push.Repo and push.Commit are not used. Without a root app, it returns at once.
+// AwaitApplied refreshes the root app, and waits until the named Application is as the head of the branch defines it.
+// It needs no clone, so push.Repo and push.Commit are not used. Without a root app, it returns at once.
 func AwaitApplied(ctx context.Context, push Push, name string, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
 	hasReadHead := false

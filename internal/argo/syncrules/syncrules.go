@@ -40,8 +40,8 @@ func deletes(o *unstructured.Unstructured, policy common.HookDeletePolicy) bool 
 	return hook.IsHook(o) && (o.GetName() == "" || slices.Contains(hook.DeletePolicies(o), policy))
 }
 
-// Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of an
-// existing object.
+// Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of
+// an existing object.
 func Partial(object map[string]any) bool {
 	return hasOption(object, common.SyncOptionsDisableValidation)
 }

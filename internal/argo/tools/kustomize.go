@@ -48,7 +48,7 @@ type build struct {
 	// Files has each kustomization under its usual name, and Folders the folders of those.
 	Files   map[string][]byte
 	Folders map[string]bool
-	// HasOwnSchema is true if a kustomization sets openapi, and HasVersionLabel if the top one asks for the managed-by label.
+	// HasOwnSchema is true if a kustomization sets openapi, and HasVersionLabel if the top one wants managed-by.
 	HasOwnSchema, HasVersionLabel bool
 }
 
@@ -117,7 +117,7 @@ type fileSystem struct {
 	build              *build
 }
 
-// CleanedAbs knows only the folders that have a kustomization. Without load restrictions, the library asks for no others.
+// CleanedAbs knows only folders with a kustomization. Without load restrictions, the library asks for no others.
 func (f fileSystem) CleanedAbs(name string) (filesys.ConfirmedDir, string, error) {
 	if !f.build.Folders[filepath.ToSlash(name)] {
 		return "", "", fs.ErrNotExist

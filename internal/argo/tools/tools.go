@@ -1,5 +1,6 @@
-// Package tools runs Kustomize and go-jsonnet, as Argo CD's repo server does. Their input is untrusted, and neither can be
-// stopped, so they run in worker processes. They get only the files that were loaded for them, and no error quotes a value.
+// Package tools runs Kustomize and go-jsonnet, as Argo CD's repo server does. Their input is untrusted, and neither can
+// be stopped, so they run in worker processes. They get only the files that were loaded for them, and no error quotes a
+// value.
 package tools
 
 import (
@@ -28,8 +29,8 @@ type Tools struct {
 	pool   *worker.Pool[job, answer] // It is nil without an executable.
 }
 
-// New returns tools that start the executable when they need a worker. If it is "", they run in this process, with no bound
-// on memory, and a job that runs out of time goes on in the background. The caller must call Close.
+// New returns tools that start the executable when they need a worker. If it is "", they run in this process, with no
+// bound on memory, and a job that runs out of time goes on in the background. The caller must call Close.
 func New(executable string) *Tools {
 	return newTools(executable, worker.Limits{Time: maxTime, Memory: maxMemory})
 }

@@ -21,8 +21,8 @@ const (
 var ErrStalled = errors.New("the git server has stalled")
 
 // Run calls transfer, and cancels it once it has written nothing to progress for the time limit, which is 40 seconds if
-// it is 0. The error is then ErrStalled. go-git's SSH client can block whatever its context says, so a transfer that does not
-// return soon after a cancellation is left behind. It must therefore not change its caller's variables.
+// it is 0. The error is then ErrStalled. go-git's SSH client can block whatever its context says, so a transfer that
+// does not return soon after a cancellation is left behind. It must therefore not change its caller's variables.
 func Run[T any](ctx context.Context, limit time.Duration, transfer func(ctx context.Context, progress io.Writer) (T, error)) (T, error) {
 	limit = cmp.Or(limit, defaultLimit)
 	ctx, cancel := context.WithCancelCause(ctx)

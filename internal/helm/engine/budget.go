@@ -84,8 +84,8 @@ func (b *budget) spend(n int) error {
 	return b.weigh()
 }
 
-// weigh returns an error if the heap has grown too much. That is known only for the whole process, so only a render that
-// has itself produced as much is asked.
+// weigh returns an error if the heap has grown too much. That is known only for the whole process, so only a render
+// that has itself produced as much is asked.
 func (b *budget) weigh() error {
 	if b.heapAtStart.GrewBy(maxMemory) {
 		return b.refuse("more than %d MiB of memory", maxMemory>>20)

@@ -46,8 +46,8 @@ type render struct {
 	called map[string]bool
 }
 
-// Render runs the templates, which are keyed by name. If a bound is exceeded, the error wraps limit.ErrLimit and quotes no
-// value. If ctx ends, the error wraps its cause. Other errors have the form of Helm 3's, and can quote values.
+// Render runs the templates, which are keyed by name. If a bound is exceeded, the error wraps limit.ErrLimit and quotes
+// no value. If ctx ends, the error wraps its cause. Other errors have the form of Helm 3's, and can quote values.
 func Render(ctx context.Context, major helm.Major, files map[string]File, options Options) (result Result, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {

@@ -13,8 +13,8 @@ type Single struct {
 	functions template.FuncMap
 }
 
-// NewSingle returns a Single whose templates have two sets of functions. Those that get a guard must have the parameters
-// of Helm's function of the same name, if there is one.
+// NewSingle returns a Single whose templates have two sets of functions. Those that get a guard must have the
+// parameters of Helm's function of the same name, if there is one.
 func NewSingle(ctx context.Context, guarded, unguarded template.FuncMap) *Single {
 	r := &render{budget: newBudget(ctx), called: map[string]bool{}}
 	functions := r.guardAll(guarded, nil)

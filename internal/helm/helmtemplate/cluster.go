@@ -13,8 +13,8 @@ import (
 // Kubernetes is the version to render for without a cluster. Its API types are compiled in.
 const Kubernetes = "1.36.0"
 
-// UnknownAPIs returns the APIs that the chart asks the cluster for, unless the release names those that the cluster has.
-// A command must not blame an app for what only follows from lacking them.
+// UnknownAPIs returns the APIs that the chart asks the cluster for, unless the release names those that the cluster
+// has. A command must not blame an app for what only follows from lacking them.
 func (in Input) UnknownAPIs() []string {
 	if len(in.APIVersions) > 0 {
 		return nil
@@ -22,9 +22,9 @@ func (in Input) UnknownAPIs() []string {
 	return in.Chart.APIVersions()
 }
 
-// Try renders the release for a cluster that is not fully known, so that it fails only for its values. An empty KubeVersion
-// becomes one that the chart supports. If the render fails, Try assumes that the cluster serves all UnknownAPIs. It returns
-// the input of the last render.
+// Try renders the release for a cluster that is not fully known, so that it fails only for its values. An empty
+// KubeVersion becomes one that the chart supports. If the render fails, Try assumes that the cluster serves all
+// UnknownAPIs. It returns the input of the last render.
 func (in Input) Try(ctx context.Context) (Input, error) {
 	return in.try(func(in Input) ([]chart.Document, error) { return in.Documents(ctx) })
 }

@@ -25,8 +25,8 @@ type App struct {
 	Output *random.Side
 }
 
-// NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have an
-// Application. The chart's schema is skipped, because package check has better findings for it.
+// NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have
+// an Application. The chart's schema is skipped, because package check has better findings for it.
 func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
 	out := App{Custom: a.Custom, Sync: syncrules.OptionsOf(a.Application)}
 	out.Chart = loaded

@@ -1,6 +1,6 @@
 // Package objectcheck renders an app and dry-runs its objects. It finds out which problems a change brings, and which
-// custom key causes a problem, makes the chart fail or has no effect. An app without problems costs one render, and one dry
-// run for each object.
+// custom key causes a problem, makes the chart fail or has no effect. An app without problems costs one render, and one
+// dry run for each object.
 package objectcheck
 
 import (
@@ -70,8 +70,8 @@ func (c Checker) Check(ctx context.Context, app App) (Result, error) {
 }
 
 // CheckChange is like Check for an app that goes from one state to another, with other values or another chart. An
-// object of both states is judged as an update, unless a sync creates it again. An earlier state that does not render is
-// no error: the objects then count as not checked, and a problem is new only if the value at its Key has changed.
+// object of both states is judged as an update, unless a sync creates it again. An earlier state that does not render
+// is no error: the objects then count as not checked, and a problem is new only if the value at its Key has changed.
 func (c Checker) CheckChange(ctx context.Context, before, after App) (Result, error) {
 	return c.check(ctx, &before, after)
 }
@@ -151,7 +151,7 @@ func (r *run) markNew(ctx context.Context, problems []Problem, before *App) {
 	}
 }
 
-// Refusals returns the problems that fail a sync and that the change brings, whether or not the custom values cause them.
+// Refusals returns the new problems that fail a sync, whether or not the custom values cause them.
 func (r Result) Refusals() []Problem {
 	return slices.DeleteFunc(slices.Clone(r.Problems), func(p Problem) bool { return !p.Refuses() || !p.New })
 }

@@ -29,9 +29,9 @@ const (
 	maxText     = 1_000 // It limits the bytes of a name or path.
 )
 
-// Findings describes some of the result's problems, with secrets masked. One cause makes one finding, however many objects
-// it hits. Rule and severity follow Problem.Custom and Problem.Type, not Problem.New, so pass only the problems that
-// matter. The caller sets App, and the position of a finding of RuleChart, which has no File.
+// Findings describes some of the result's problems, with secrets masked. One cause makes one finding, however many
+// objects it hits. Rule and severity follow Problem.Custom and Problem.Type, not Problem.New, so pass only the problems
+// that matter. The caller sets App, and the position of a finding of RuleChart, which has no File.
 func (r Result) Findings(problems []Problem, detector *secret.Detector) []finding.Finding {
 	if len(problems) == 0 {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The weights of the signs that a key causes a problem. They only decide the order in which keys are tried. Each step that
-// the ends of the two paths have in common adds one.
+// The weights of the signs that a key causes a problem. They only decide the order in which keys are tried. Each step
+// that the ends of the two paths have in common adds one.
 const (
 	// isSwitch puts booleans last: turning a feature off also avoids a mistake in that feature's values.
 	isSwitch  = -1

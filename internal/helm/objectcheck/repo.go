@@ -25,8 +25,8 @@ type Charts interface {
 	Chart(ctx context.Context, source chart.Source) (*chart.Chart, error)
 }
 
-// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It reads nothing until a kind is
-// asked for, and then renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
+// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It reads nothing until a kind
+// is asked for, and then renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
 // defines nothing. A Repo keeps what it has read, so make one for each run. It is safe for concurrent use.
 type Repo struct {
 	// Files is the repo. Its Read must be safe for concurrent use if the Repo is used that way.
@@ -64,7 +64,7 @@ type sharedRender struct {
 	result func() (rendered, error)
 }
 
-// Checker returns a checker that knows the repo's CRDs. It does not render an app again that the Repo has rendered, or the reverse.
+// Checker returns a checker that knows the repo's CRDs. It shares its renders with the Repo.
 func (r *Repo) Checker(server dryrun.Server) Checker {
 	return Checker{Server: server, Definitions: r, KubeVersion: r.KubeVersion}
 }

@@ -40,8 +40,8 @@ func (s Side) Secrets(ctx context.Context, changed []values.Path, shown *marker.
 	return append(texts, marker.Texts(secrets)...), fields
 }
 
-// SecretsAmong returns those of the side's values that reach a Secret. If the side does not render, it returns them all,
-// and known is false.
+// SecretsAmong returns those of the side's values that reach a Secret. If the side does not render, it returns them
+// all, and known is false.
 func (s Side) SecretsAmong(ctx context.Context, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true

@@ -10,8 +10,8 @@ import (
 	"text/template"
 )
 
-// Generating a key can take a second, so pinned keys and certificates are only PEM blocks of the usual size. Sprig still
-// checks the arguments: it is called with a cheap real key in place of each pinned one.
+// Generating a key can take a second, so pinned keys and certificates are only PEM blocks of the usual size. Sprig
+// still checks the arguments: it is called with a cheap real key in place of each pinned one.
 
 // pinnedMark starts the content of a pinned block.
 const pinnedMark = "pinned"

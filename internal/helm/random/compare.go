@@ -17,8 +17,8 @@ type Side struct {
 }
 
 // Compare returns the differences between two sides, and the fields and names that are random on either and have not
-// changed. Unlike manifest.Compare of the two outputs, it also looks with the second seed. So it finds a fixed value that
-// equals the pinned one, and a change in a branch that the first seed does not take.
+// changed. Unlike manifest.Compare of the two outputs, it also looks with the second seed. So it finds a fixed value
+// that equals the pinned one, and a change in a branch that the first seed does not take.
 func Compare(ctx context.Context, before, after Side) (differences, random []manifest.Difference, err error) {
 	differences, err = manifest.Compare(before.Texts, after.Texts)
 	if err != nil || !before.varies && !after.varies {

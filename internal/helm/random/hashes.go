@@ -11,8 +11,8 @@ import (
 	"text/template"
 )
 
-// pepper goes into each pinned result that is derived from a password. A real hash has a salt and is slow. A pinned one that a
-// report shows would otherwise let a reader try passwords quickly.
+// pepper goes into each pinned result that is derived from a password. A real hash has a salt and is slow. A pinned one
+// that a report shows would otherwise let a reader try passwords quickly.
 //
 //nolint:gochecknoglobals // all renders of a process must use the same
 var pepper = sync.OnceValue(rand.Text)

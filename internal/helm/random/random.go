@@ -1,6 +1,6 @@
-// Package random separates random output from changes. It renders charts with their random functions and the clock pinned:
-// each then returns a value of the usual shape that depends only on a seed and on its arguments. So two renders of the
-// same input are equal, and a hash or certificate differs only if its inputs do. A second seed shows what is random.
+// Package random separates random output from changes. It renders charts with random functions and the clock pinned:
+// each returns a value of the usual shape that depends only on a seed and on its arguments. So two renders of the same
+// input are equal, and a hash or certificate differs only if its inputs do. A second seed shows what is random.
 //
 // Pinned passwords are predictable and pinned keys are no keys. Such output is for comparing, and must never be written
 // to git or sent to a cluster.
@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// Render renders something with the given template functions in place of the usual ones. It can be called several times.
+// Render renders something with the given template functions in place of the usual ones. It can run repeatedly.
 type Render func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error)
 
 // Output is the result of a render.

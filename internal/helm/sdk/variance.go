@@ -10,8 +10,8 @@ const (
 	Chance                 // also in random numbers, the time or the order of a map, which can repeat
 )
 
-// varianceOf returns the variance of a render that called the functions. Those for dates use the clock if they are given
-// no date.
+// varianceOf returns the variance of a render that called the functions. Those for dates use the clock if they are
+// given no date.
 func varianceOf(called []string) (most Variance) {
 	for _, function := range called {
 		switch function {

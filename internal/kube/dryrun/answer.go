@@ -11,8 +11,8 @@ const (
 // DropsField is the message of RuleDropped.
 const DropsField = "the API server drops an unknown field"
 
-// Answer holds the problems of one object, sorted by whether its change brings them. The zero value is an object that was
-// checked, and has none.
+// Answer holds the problems of one object, sorted by whether its change brings them. The zero value is an object that
+// was checked, and has none.
 type Answer struct {
 	Unchecked bool
 	// Forced is as in a Result.

@@ -1,5 +1,6 @@
-// Package dryrun judges whether an API server refuses an object or its update, and whether a change is the cause. Package
-// apicheck has the server. The two are apart so that the rules, which the webhook shares, do not link the API server's code.
+// Package dryrun judges whether an API server refuses an object or its update, and whether a change is the cause.
+// Package apicheck has the server. The two are apart so that the rules, which the webhook shares, do not link the API
+// server's code.
 package dryrun
 
 import (
@@ -45,7 +46,7 @@ func (r Result) Refused() bool {
 	return slices.ContainsFunc(r.Problems, Problem.Refuses)
 }
 
-// Problem is one reason why an object is refused, or loses a field. Package apitypes finds some too, so it has the type.
+// Problem is one reason why an object is refused, or loses a field. Package apitypes finds some too, and defines it.
 type Problem = apitypes.Problem
 
 // The types of problems.

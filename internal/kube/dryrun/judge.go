@@ -18,7 +18,7 @@ type Change struct {
 	Object map[string]any
 	// Before is the manifest that the cluster has of the object, or nil. Judge decides whether the sync updates it.
 	Before map[string]any
-	// Sync holds the options of the Application. It is nil if no sync sends the object, as for an app that a set generates.
+	// Sync holds the options of the Application. It is nil if no sync sends the object, as for a generated app.
 	Sync *syncrules.Options
 	// KubeVersion and Definitions are as in a Request.
 	KubeVersion string
@@ -53,8 +53,8 @@ func Judge(ctx context.Context, server Server, c Change) Result {
 // IsImmutable reports whether a problem is the change of an immutable field.
 func IsImmutable(p Problem) bool { return p.Type == Immutable }
 
-// behindUndecoded returns the problems that an API server does not reach, because a field does not decode. It validates the
-// object without such fields, and keeps the problems of the parts that this leaves as they are.
+// behindUndecoded returns the problems that an API server does not reach, because a field does not decode. It validates
+// the object without such fields, and keeps the problems of the parts that this leaves as they are.
 func behindUndecoded(ctx context.Context, server Server, request Request, first Result) (problems []Problem) {
 	whole := request.Object
 	if !first.Refused() || len(apitypes.Object(whole)) == 0 {

@@ -104,7 +104,7 @@ func (p Located) Value() any {
 	return v
 }
 
-// field returns the problem's path without indexes. With items, it identifies list items by their name or their content.
+// field returns the problem's path without indexes. With items, it identifies list items by name or content.
 func (p Located) field(items bool) string {
 	var out strings.Builder
 	for i, step := range p.At {

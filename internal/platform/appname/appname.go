@@ -74,8 +74,8 @@ func idOf(name string, known []app.ID) (app.ID, error) {
 // NeedsList reports whether only a list of the apps can tell which one has the name.
 func NeedsList(name string) bool { return !strings.Contains(name, "/") }
 
-// Expand returns the names, with namespace/release in place of each release name. Full names stay as they are, and so do
-// unknown ones, which the caller reports.
+// Expand returns the names, with namespace/release in place of each release name. Full names stay as they are, and so
+// do unknown ones, which the caller reports.
 func Expand(names []string, known []app.ID) ([]string, error) {
 	return expand(names, known, nil)
 }

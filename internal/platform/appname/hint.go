@@ -24,8 +24,8 @@ func Hint(name string, known []app.ID) string {
 	return cmp.Or(Similar(name, known), "; the apps are "+list(known))
 }
 
-// Similar is like Hint, but returns "" if no app is similar. The console has apps that are only a part of a release, such
-// as grafana. For those, Similar names the release.
+// Similar is like Hint, but returns "" if no app is similar. The console has apps that are only a part of a release,
+// such as grafana. For those, Similar names the release.
 func Similar(name string, known []app.ID) string {
 	release := strings.ToLower(path.Base(name))
 	target, _ := rawvalues.TargetOf(release, nil)

@@ -14,8 +14,8 @@ import (
 // maxSettings limits the edits of an app's settings that are kept as the possible causes of its next update.
 const maxSettings = 20
 
-// noteSettings gives a commit the earlier commits that have edited the app's own settings, such as env/apps/APP.yaml. It adds
-// the commit itself if that is such an edit.
+// noteSettings gives a commit the earlier commits that have edited the app's own settings, such as env/apps/APP.yaml.
+// It adds the commit itself if that is such an edit.
 func (p *player) noteSettings(n *node) {
 	var edits []*node
 	for _, parent := range n.parents {

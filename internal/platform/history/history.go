@@ -1,5 +1,5 @@
-// Package history finds out who changed an app's values and chart, when and why. It reads only the app's own files from git,
-// and no chart. So the values are the custom ones merged over the managed ones, without the chart's defaults.
+// Package history finds out who changed an app's values and chart, when and why. It reads only the app's own files from
+// git, and no chart. So the values are the custom ones merged over the managed ones, without the chart's defaults.
 package history
 
 import (

@@ -28,8 +28,8 @@ type Origin struct {
 	IsExact bool
 	// Commit is nil if the override is not committed, or if there is no history.
 	Commit *filelog.Commit
-	// Older yields the managed values before Managed, newest first. It is nil unless Commit has changed overrides.yaml too.
-	// Such a commit can have been made for one of them, and then been rebased or squashed.
+	// Older yields the managed values before Managed, newest first. It is nil unless Commit has changed overrides.yaml
+	// too. Such a commit can have been made for one of them, and then been rebased or squashed.
 	Older iter.Seq[any]
 }
 

@@ -1,5 +1,5 @@
-// Package secretvalues finds the secrets in an app's value files that no scan can: those under a harmless key, which only
-// a render shows to reach a Secret. Reports that list values mask them.
+// Package secretvalues finds the secrets in an app's value files that no scan can: those under a harmless key, which
+// only a render shows to reach a Secret. Reports that list values mask them.
 package secretvalues
 
 import (
@@ -17,8 +17,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Find returns the values of an app that look generated and reach a Secret, whatever their keys. It looks at the
-// custom values, and at the managed ones that overlap the given paths. If the app does not render, it returns all that look
+// Find returns the values of an app that look generated and reach a Secret, whatever their keys. It looks at the custom
+// values, and at the managed ones that overlap the given paths. If the app does not render, it returns all that look
 // generated, and known is false. The chart can be nil. An app without such values is not rendered.
 func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) (found []marker.Value, known bool) {
 	var managed, custom []marker.Value

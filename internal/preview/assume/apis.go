@@ -59,7 +59,7 @@ func FindAPIs(ctx context.Context, apps *graph.Graph, pairs, compared []*graph.P
 	return assumed
 }
 
-// askedAPIs returns the charts of a pair that ask the cluster for APIs which Helm does not know by itself, and those APIs.
+// askedAPIs returns the charts of a pair that ask the cluster for APIs which Helm does not know, and those APIs.
 func askedAPIs(p *graph.Pair) (charts map[*graph.Input]*render.Release, asked []string) {
 	charts = map[*graph.Input]*render.Release{}
 	for _, in := range slices.Concat(p.Before.AllInputs(), p.After.AllInputs()) {

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// assumeRootPrograms adds a root for each folder with Jsonnet files that no known app reads, and that yield Applications.
+// assumeRootPrograms adds a root for each folder of Jsonnet that no known app reads, and that yields Applications.
 func (r guesser) assumeRootPrograms(ctx context.Context, base, work *graph.Forest) {
 	guesses := r.rootPrograms(ctx, reachOf(base, work))
 	loadGuesses(ctx, guesses)

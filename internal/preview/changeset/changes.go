@@ -1,4 +1,4 @@
-// Package changeset holds the files that differ between the sides of a preview, and recognizes those that an app could deploy.
+// Package changeset holds the files that differ between two sides, and recognizes those that an app could deploy.
 package changeset
 
 import (

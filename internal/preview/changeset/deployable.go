@@ -36,8 +36,8 @@ func IsData(name string) bool {
 	return ext == ".yaml" || ext == ".yml" || ext == ".json"
 }
 
-// isDeployable reports whether a tree has a file that an app could read: a manifest, a value file, or a part of a chart,
-// a kustomization or a Jsonnet program. A YAML file counts unless it is known to be another tool's.
+// isDeployable reports whether a tree has a file that an app could read: a manifest, a value file, or a part of a
+// chart, a kustomization or a Jsonnet program. A YAML file counts unless it is known to be another tool's.
 func isDeployable(tree *source.Tree, name string) bool {
 	info, err := tree.Lstat(name)
 	if err != nil {

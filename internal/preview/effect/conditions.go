@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// awaitSync makes the effects of a sync depend on the next one, if only ignored fields would start it. It reports whether
-// that is so.
+// awaitSync makes the effects of a sync depend on the next one, if only ignored fields would start it. It reports
+// whether that is so.
 func awaitSync(edited, rerun []Object) bool {
 	compared := slices.DeleteFunc(slices.Clone(edited), func(o Object) bool { return o.onlyIgnored })
 	if !startsSync(edited) || startsSync(compared) {

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// NewDefinitions finds the CRDs of the work tree. Those that apps render come first, since a file that none applies can be stale.
-// An app that is not compared is rendered only if its files may have the CRD.
+// NewDefinitions finds the CRDs of the work tree. Those that apps render come first, since a file that none applies can
+// be stale. An app that is not compared is rendered only if its files may have the CRD.
 func NewDefinitions(apps *graph.Graph, pairs, compared []*graph.Pair) dryrun.Definitions {
 	isCompared := map[*graph.Pair]bool{}
 	for _, p := range compared {

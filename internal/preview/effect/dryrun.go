@@ -83,8 +83,8 @@ func (j Judge) ask(ctx context.Context, c *rendered.Comparison, e Edit) dryrun.A
 
 func isAboutVersion(p dryrun.Problem) bool { return p.At.String() == "apiVersion" }
 
-// asksForAPI reports whether a chart of the app asks which versions of a kind the cluster serves, and gets no answer. It
-// then falls back to an old version here, but not in the cluster.
+// asksForAPI reports whether a chart of the app asks which versions of a kind the cluster serves, and gets no answer.
+// It then falls back to an old version here, but not in the cluster.
 func asksForAPI(c *rendered.Comparison, kind string) bool {
 	isOfKind := func(api string) bool { return strings.HasSuffix(api, "/"+kind) }
 	return slices.ContainsFunc(c.After.Releases, func(r *rendered.Release) bool {
@@ -95,8 +95,8 @@ func asksForAPI(c *rendered.Comparison, kind string) bool {
 // Answers holds what the API server has against the new manifests of Applications and sets.
 type Answers map[*graph.Pair]dryrun.Answer
 
-// AskAboutDeclarations dry-runs the Applications and sets that the change edits or adds. They need not be among the objects
-// of any app, since a root has no owner and the apps of a set are generated.
+// AskAboutDeclarations dry-runs the Applications and sets that the change edits or adds. They need not be among the
+// objects of any app, since a root has no owner and the apps of a set are generated.
 func AskAboutDeclarations(ctx context.Context, server dryrun.Server, pairs []*graph.Pair) Answers {
 	edited := slices.DeleteFunc(slices.Clone(pairs), func(p *graph.Pair) bool { return p.Interest == graph.Unselected || !hasNewManifest(p) })
 	found := make([]dryrun.Answer, len(edited))

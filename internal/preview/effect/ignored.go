@@ -29,8 +29,8 @@ type ignoring struct {
 	respected bool
 }
 
-// findIgnoring returns the rules that both sides have. The app can sync before it gets a new one, and the jq expressions
-// of a change are not to be run.
+// findIgnoring returns the rules that both sides have. The app can sync before it gets a new one, and the jq
+// expressions of a change are not to be run.
 func findIgnoring(c *rendered.Comparison) ignoring {
 	if c.Before.Destination() == nil || c.After.Destination() == nil {
 		return ignoring{}
@@ -52,7 +52,7 @@ func findIgnoring(c *rendered.Comparison) ignoring {
 	return found
 }
 
-// compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are not compared, but applied whole.
+// compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are applied whole.
 func (g ignoring) compared(e Edit) Edit {
 	isParsed := e.Before.Tree != nil && e.After.Tree != nil
 	areHooks := e.Before.Hook || e.After.Hook

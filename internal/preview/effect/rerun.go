@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// rerunBy returns the unchanged objects that a sync deletes and creates again, because other objects of the app are edited.
-// It returns the hooks without data as IDs only.
+// rerunBy returns the unchanged objects that a sync deletes and creates again, because other objects of the app are
+// edited. It returns the hooks without data as IDs only.
 func rerunBy(c *rendered.Comparison, edited []Object) (objects []Object, hooks []manifest.ID) {
 	if c.Before.Node == nil || c.After.Destination() == nil {
 		return nil, nil

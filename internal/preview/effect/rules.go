@@ -17,7 +17,7 @@ import (
 // rule returns the risks of one kind that a change to an object has. It reads nothing but its argument.
 type rule func(change) []Risk
 
-// rules returns all rules, in the order of their risks in a report. Each has a file rule_*.go, and cases in rules_test.go.
+// rules returns all rules, in the order of a report. Each has a file rule_*.go, and cases in rules_test.go.
 func rules() []rule { return []rule{lostData, refusals, breakingDefinition, restart, newImages} }
 
 func risksOf(c change) (risks []Risk) {
@@ -53,7 +53,7 @@ type change struct {
 	app    *argocd.Application
 	// recreatedFor is why the sync deletes the object and creates it again, or "".
 	recreatedFor string
-	// appCondition is what the existence of the app or its branch depends on, and specCondition what its new spec waits for.
+	// appCondition is what the app or its branch needs to exist, and specCondition what its new spec waits for.
 	appCondition, specCondition string
 }
 

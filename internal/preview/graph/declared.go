@@ -24,8 +24,8 @@ const (
 	kindSet   = "ApplicationSet"
 )
 
-// Declaration is the manifest of an Application or an ApplicationSet, or the error of a file that seems to hold some. It
-// is never modified, because both sides can have it.
+// Declaration is the manifest of an Application or an ApplicationSet, or the error of a file that seems to hold some.
+// It is never modified, because both sides can have it.
 type Declaration struct {
 	Name, File string
 	Line       int

@@ -20,7 +20,7 @@ func ObjectsWith(texts []manifest.Text, text string) []manifest.Object {
 // CompareIDs orders objects by their IDs.
 func CompareIDs(a, b manifest.ID) int { return cmp.Compare(a.String(), b.String()) }
 
-// IndexObjects parses the documents of one side. Unless all is set, it skips current CRDs and the documents that the other side has.
+// IndexObjects parses the documents of one side. Unless all is set, it skips current CRDs and unchanged documents.
 func IndexObjects(texts, others []manifest.Text, all bool) map[manifest.ID]manifest.Object {
 	shared := map[manifest.Text]bool{}
 	for _, t := range others {

@@ -135,8 +135,8 @@ func (p *Pair) fateInSync(ctx context.Context, tree object) Fate {
 	return Fate{condition: p.AwaitedSync()}
 }
 
-// AwaitedSync returns the condition for a change that needs the new spec of the pair, if an owner only applies that in a
-// sync by hand. Otherwise it returns "".
+// AwaitedSync returns the condition for a change that needs the new spec of the pair, if an owner only applies that in
+// a sync by hand. Otherwise it returns "".
 func (p *Pair) AwaitedSync() string {
 	if p.SameSpec() || p.Owner == nil || p.Owner.After == nil {
 		return ""

@@ -1,5 +1,5 @@
-// Package graph finds the Applications and ApplicationSets of both sides of a change, from the roots down, and pairs them
-// owner by owner. It also decides the fate of what an owner no longer has.
+// Package graph finds the Applications and ApplicationSets of both sides of a change, from the roots down, and pairs
+// them owner by owner. It also decides the fate of what an owner no longer has.
 package graph
 
 import (
@@ -66,7 +66,7 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 // Ignores reports whether .apl.yaml keeps a file from being listed as unowned.
 func (g *Graph) Ignores(name string) bool { return g.Ignored != nil && g.Ignored(name) }
 
-// operatorDeletes reports whether apl-operator deletes the Application of a node. It adds the resources finalizer first.
+// operatorDeletes reports whether apl-operator deletes a node's Application. It adds the resources finalizer first.
 func (g *Graph) operatorDeletes(n *Node) bool {
 	_, isDeleted := g.Operator.Deletes[n.Name]
 	return isDeleted && n.App != nil

@@ -75,7 +75,7 @@ func (in *Input) SetAPIVersions(versions []string) {
 	}
 }
 
-// WorkTreeDocuments yields the documents of the wanted sources of the work tree. It renders a source when it reaches it.
+// WorkTreeDocuments yields the documents of the wanted sources of the work tree. It renders each on demand.
 func WorkTreeDocuments(ctx context.Context, pairs []*Pair, wanted func(*Pair, *Input) bool) iter.Seq[manifest.Text] {
 	return func(yield func(manifest.Text) bool) {
 		for _, p := range pairs {

@@ -104,8 +104,8 @@ func (n *Node) MayBeReached() bool {
 	return (readsClusters && c.Clusters()) || slices.ContainsFunc(n.scope, c.Touch)
 }
 
-// ChangedElsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That repo may
-// be this one after all.
+// ChangedElsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That
+// repo may be this one after all.
 func (n *Node) ChangedElsewhere() string {
 	for _, reader := range n.Readers() {
 		for _, place := range reader.Elsewhere {

@@ -12,9 +12,9 @@ import (
 
 var errLoop = limit.Errorf("its Applications lead back to the same source, over %d levels deep; correct their path", maxDepth)
 
-// followLoops fails a node whose children render their own source again and again under new names. Loading level by level
-// would take exponential time to reach maxDepth, so it follows such children to the bottom at once. A source may well come
-// up a few times, as a generic chart for Applications does.
+// followLoops fails a node whose children render their own source again and again under new names. Loading level by
+// level would take exponential time to reach maxDepth, so it follows such children to the bottom at once. A source may
+// well come up a few times, as a generic chart for Applications does.
 func (n *Node) followLoops(ctx context.Context) {
 	for _, child := range n.Children {
 		// Waiting only for the nodes that this one has found first rules out a deadlock.

@@ -50,8 +50,8 @@ func (w *pairing) AddAssumed(ctx context.Context, roots []*Pair) {
 	dropRepeated(known, w.pairs[first:])
 }
 
-// dropRepeatedByGiven hides the apps of a root of -f that a root in git has too. That happens if the live root differs a
-// little from its file. An app that the root drops stays, since its fate depends on the root.
+// dropRepeatedByGiven hides the apps of a root of -f that a root in git has too. That happens if the live root differs
+// a little from its file. An app that the root drops stays, since its fate depends on the root.
 func (w *pairing) dropRepeatedByGiven() {
 	isGiven := func(p *Pair) bool { return p.Owner == nil && w.Outside[p.Node().File] != nil }
 	var inGit, given []*Pair

@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// pairRoots pairs the roots in files, and returns those that only the work tree has. The owner of a root is unknown, but
-// is taken to apply one folder. Several clusters often share a name, so an equal destination or spec is preferred.
+// pairRoots pairs the roots in files, and returns those that only the work tree has. The owner of a root is unknown,
+// but is taken to apply one folder. Several clusters often share a name, so an equal destination or spec is preferred.
 func (w *pairing) pairRoots(ctx context.Context, base, work *Forest) (added []*Node) {
 	inFolder := func(n *Node) string { return path.Dir(n.File) + "\n" + n.ID() }
 	pairs := match(base.Roots, work.Roots,

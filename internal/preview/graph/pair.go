@@ -40,8 +40,8 @@ func (p *Pair) Node() *Node {
 	return p.Before
 }
 
-// Name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app of
-// the platform.
+// Name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app
+// of the platform.
 func (p *Pair) Name() string {
 	n := p.Node()
 	if n.App != nil && !n.Guessed {

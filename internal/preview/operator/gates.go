@@ -58,7 +58,7 @@ func disabledReleases(base, work *side) []Deletion {
 	return deleted
 }
 
-// disabledElsewhere returns a deletion if the change turns off a flag that only later versions of the platform can read.
+// disabledElsewhere returns a deletion if the change turns off a flag that only later platform versions can read.
 func disabledElsewhere(id app.ID, base, work *side) []Deletion {
 	before, errBefore := enabled.Read(base.readFile)
 	after, errAfter := enabled.Read(work.readFile)

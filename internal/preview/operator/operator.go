@@ -1,4 +1,4 @@
-// Package operator works out what apl-operator does with a change to the settings of a values repo. From the settings alone
+// Package operator works out what apl-operator does with a change to a values repo's settings. From the settings alone
 // it finds the releases that the operator deletes. With the platform's helmfile it also computes, for both sides, the
 // files and Applications that the operator's values lead to. It follows src/cmd/apply-as-apps.ts of linode/apl-core.
 package operator

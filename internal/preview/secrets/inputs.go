@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// renderInputs returns the texts that an Application passes to a tool other than Helm: patches, variables and parameters.
-// The node may be nil.
+// renderInputs returns the texts that an Application passes to a tool other than Helm: patches, variables and
+// parameters. The node may be nil.
 func renderInputs(n *graph.Node) (texts []string) {
 	if n == nil {
 		return nil
@@ -34,8 +34,8 @@ func renderInputs(n *graph.Node) (texts []string) {
 	return texts
 }
 
-// unknownInputs returns the texts to take for secrets among the renderInputs of an app that does not render: those with a
-// token, and those that the change edits, unless they are ordinary.
+// unknownInputs returns the texts to take for secrets among the renderInputs of an app that does not render: those with
+// a token, and those that the change edits, unless they are ordinary.
 func unknownInputs(c *rendered.Comparison) []string {
 	if c.Before.Failed == nil && c.After.Failed == nil {
 		return nil

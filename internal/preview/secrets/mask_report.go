@@ -5,8 +5,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 )
 
-// HideInReport masks the secrets of all apps in the names and sentences of a report. The maskers of the apps have covered
-// their values and objects.
+// HideInReport masks the secrets of all apps in the names and sentences of a report. The maskers of the apps have
+// covered their values and objects.
 func HideInReport(report *result.Report, secrets mask.Contents) {
 	for i := range report.Apps {
 		hideInEntry(&report.Apps[i], secrets)

@@ -170,8 +170,8 @@ func (c *subject) search(ctx context.Context, shown *marker.Shown) {
 	}
 }
 
-// passedDown returns the values of parent apps that are a part of a secret. A parent writes them to the inline values of
-// an Application, whose own render has shown where they end up.
+// passedDown returns the values of parent apps that are a part of a secret. A parent writes them to the inline values
+// of an Application, whose own render has shown where they end up.
 func passedDown(probes []*probe, secrets []marker.Value) []marker.Value {
 	var decoded []string
 	for _, text := range marker.Texts(secrets) {

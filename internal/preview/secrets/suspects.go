@@ -36,8 +36,8 @@ type fileMatch struct {
 	words    []string
 }
 
-// findSuspects returns the entries of the plain Secrets of apps that were not rendered, and a probe for each of their charts
-// whose inputs have a text that the report would show. Only those can make that text a secret.
+// findSuspects returns the entries of the plain Secrets of apps that were not rendered, and a probe for each of their
+// charts whose inputs have a text that the report would show. Only those can make that text a secret.
 func findSuspects(pairs []*graph.Pair, shown *marker.Shown) (data []string, probes []*probe) {
 	if shown.Empty() {
 		return nil, nil
@@ -134,7 +134,7 @@ func filesOf(s *graph.Side, in *graph.Input) (files []render.File) {
 	return files
 }
 
-// filesBelow returns a file, or the files below a folder. It leaves out those that cannot be read, as no app shows them.
+// filesBelow returns a file, or the files below a folder. It leaves out unreadable ones, as no app shows them.
 func filesBelow(s *graph.Side, path string) (files []render.File) {
 	_ = fs.WalkDir(s.Tree, path, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
 		if text, err := s.Tree.ReadFile(name); err == nil {

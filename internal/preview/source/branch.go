@@ -14,7 +14,7 @@ const Head = "HEAD"
 // Here is a URL for this repo at the branch that the change is for, even if the clone has no remote.
 const Here = "(this repo)"
 
-// target decides which branches a change is for. Where git does not show that, a branch counts, so that no effect is missed.
+// target decides which branches a change is for. Where git does not show that, a branch counts, to miss no effect.
 type target struct {
 	// named is the branch that --base names, and standard the default branch. Either is empty if it is not known.
 	named, standard string

@@ -130,8 +130,8 @@ func (c *clone) commit(ctx context.Context, revision string) string {
 	return id
 }
 
-// resolve returns the ref or commit ID that Argo CD's targetRevision names in this clone, or "". It also reports whether
-// the revision is a branch or HEAD, which need not be in the clone. Like Argo CD, it prefers the remote's branch.
+// resolve returns the ref or commit ID that Argo CD's targetRevision names in this clone, or "". It also reports
+// whether that is a branch or HEAD, which need not be in the clone. Like Argo CD, it prefers the remote's branch.
 func (c *clone) resolve(revision string) (ref string, isBranch bool) {
 	if revision == "" || revision == "HEAD" {
 		return "HEAD", true

@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// OpenEdit returns a repo whose sides are the work tree with other texts of some files. Nothing is written. Options.Dir is
-// the root of the files. Unlike Open, it also works without git, and outside a clone. If Options.Base is set, that
+// OpenEdit returns a repo whose sides are the work tree with other texts of some files. Nothing is written. Options.Dir
+// is the root of the files. Unlike Open, it also works without git, and outside a clone. If Options.Base is set, that
 // revision is the base instead, which does need git.
 func OpenEdit(ctx context.Context, o Options, before, after map[string][]byte) (*Repo, error) {
 	hasBase := o.Base != ""

@@ -20,8 +20,8 @@ const (
 	maxDownload  = 32 << 20
 )
 
-// BuildOptions returns the options with which Argo CD runs Kustomize: those of the user, or else those that the files of
-// the side set. A repo can hold several installations, so an option counts if one of them has it.
+// BuildOptions returns the options with which Argo CD runs Kustomize: those of the user, or else those that the files
+// of the side set. A repo can hold several installations, so an option counts if one of them has it.
 func (r *Reader) BuildOptions() kustomize.Flags {
 	side := r.side
 	return side.buildOptions.Get(struct{}{}, func() kustomize.Flags {

@@ -13,8 +13,8 @@ import (
 )
 
 // Data returns the decoded entries of all Secrets and Secret templates in the documents, sorted and without repeats.
-// Names and labels are no part of it, nor is the key of an entry that has a value. It passes over documents that are not
-// objects.
+// Names and labels are no part of it, nor is the key of an entry that has a value. It passes over documents that are
+// not objects.
 func Data(documents []manifest.Text) []string {
 	data, _ := dataCache{}.read(documents) // the other documents still count
 	return data
@@ -69,7 +69,7 @@ func entriesOf(object map[string]any) []string {
 			}
 		}
 		out = append(out, texts...)
-		// Kustomize takes each further line of a text in an env file for a key. At most base64's padding is left as its value.
+		// Kustomize takes each further line of a text in an env file for a key. Its value is at most base64's padding.
 		if key := path[len(path)-1].Key; strings.Trim(texts[0], `="'`) == "" && len(mask.Tokens(key)) > 0 {
 			out = append(out, key)
 		}

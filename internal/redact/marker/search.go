@@ -38,8 +38,8 @@ type search struct {
 // Secrets returns the candidates that reach the data of a Secret, or of a Secret template in another object. The
 // candidates must be from Values(r.Effective). If none of them does, that takes one render, and none without a Secret.
 //
-// A candidate that cannot be tested counts as a secret: the chart rejects all its markers, the search is at its limit, or
-// ctx is done.
+// A candidate that cannot be tested counts as a secret: the chart rejects all its markers, the search is at its limit,
+// or ctx is done.
 func (r Release) Secrets(ctx context.Context, candidates []Value) []Value {
 	if len(candidates) == 0 {
 		return nil

@@ -28,8 +28,8 @@ func (v Value) Text() string { return mask.Spellings(v.Content)[0] }
 // smallestSecret is the smallest number that can be a secret. Smaller ones count replicas, retries and seconds.
 const smallestSecret = 1000
 
-// Values lists what can be a secret in a tree from values.Plain. That leaves out booleans, small numbers, and keys that
-// have no token, since they name settings. It also leaves out a plain word that Helm's convention makes a part of each name.
+// Values lists what can be a secret in a tree from values.Plain. It leaves out booleans, small numbers, keys without a
+// token (they name settings), and a plain word that Helm's convention makes a part of each name.
 func Values(tree map[string]any) []Value {
 	return appendValues(nil, tree, nil)
 }

@@ -14,8 +14,8 @@ import (
 )
 
 // Contents holds texts that are known to be in a Secret. Unlike a detected secret, such a text can be any word, such as
-// a user name or a port. So only its Tokens are masked wherever they appear, and a text without one only where it stands
-// as a value of its own. The zero value holds nothing.
+// a user name or a port. So only its Tokens are masked wherever they appear, and a text without one only where it
+// stands as a value of its own. The zero value holds nothing.
 type Contents struct {
 	tokens redact.Index // in lower case, with the digests of all texts
 	words  []string     // longest first
@@ -89,8 +89,8 @@ var (
 	messagePart = regexp.MustCompile(`[^\s"'` + "`" + `,;()\[\]{}<>]+`)
 )
 
-// HideTokens masks secrets in a name, a path or a sentence. It masks only those that look generated (see Tokens), so that
-// a password such as "admin" does not hide that word everywhere.
+// HideTokens masks secrets in a name, a path or a sentence. It masks only those that look generated (see Tokens), so
+// that a password such as "admin" does not hide that word everywhere.
 func (c Contents) HideTokens(text string) string {
 	if !c.HasToken(text) {
 		return text

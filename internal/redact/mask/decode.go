@@ -94,8 +94,8 @@ func isReadable(text string) bool {
 	return utf8.ValidString(text) && !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) })
 }
 
-// Digests returns the starts of the hashes that Helm's sha1sum, sha256sum and sha512sum give for a text. Templates often
-// cut a hash, and a short password can be guessed from the rest.
+// Digests returns the starts of the hashes that Helm's sha1sum, sha256sum and sha512sum give for a text. Templates
+// often cut a hash, and a short password can be guessed from the rest.
 func Digests(text string) []string {
 	const size = 4 // bytes
 	data := []byte(text)

@@ -80,8 +80,8 @@ func (m *Masker) Reveals(path values.Path, value any) bool {
 }
 
 // Changed returns copies of the two values of a changed field, without secrets. It reports false if neither may be
-// shown. That is so if either value is a secret, since an old password can give away the new one, and if the values differ
-// only in their secrets.
+// shown. That is so if either value is a secret, since an old password can give away the new one, and if the values
+// differ only in their secrets.
 func (m *Masker) Changed(path values.Path, before, after any) (shownBefore, shownAfter any, ok bool) {
 	if m.Reveals(path, before) || m.Reveals(path, after) {
 		return nil, nil, false

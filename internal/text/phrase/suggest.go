@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// Suggest returns the end of an error message, which proposes the known word that is nearest in spelling. It returns "" if
-// none is similar.
+// Suggest returns the end of an error message, which proposes the known word that is nearest in spelling. It returns ""
+// if none is similar.
 func Suggest(typed string, known []string) string {
 	if nearest := schema.Nearest(typed, known); nearest != typed {
 		return question(nearest)
@@ -17,7 +17,7 @@ func Suggest(typed string, known []string) string {
 	return ""
 }
 
-// SuggestApp is like Suggest for up to three apps: the nearest in spelling, then those that share the namespace or the release.
+// SuggestApp is like Suggest for up to three apps: the nearest in spelling, then those with the namespace or release.
 func SuggestApp(typed string, known []app.ID) string {
 	namespace, release, _ := strings.Cut(typed, "/")
 	var related, all []string
