@@ -282,6 +282,7 @@ check-fmt: ## Fail when a file is not gofmt-ed
 .PHONY: vet
 vet: ## Run go vet
 	$(GO) vet -tags apiserver,e2e,long ./...
+	$(GO) vet -tags apiserver ./internal/test/e2e # as make bench builds it
 
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
