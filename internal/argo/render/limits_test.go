@@ -55,7 +55,11 @@ func TestKustomizeGrowth(t *testing.T) {
 		"a type in itself": {
 			"crds: [other]", configMap, "T: {Schema: {properties: {kind: {}, apiVersion: {}, metadata: {}, spec: {$ref: T}}}}",
 		},
-		"a reference to itself": {"openapi: {path: other}", configMap, "definitions: {T: {$ref: '#/definitions/T'}}"},
+		"a reference to itself": {
+			"openapi: {path: other}\npatches: [{path: objects}]", configMap,
+			"definitions: {T: {$ref: '#/definitions/T'}, C: {x-kubernetes-group-version-kind: [{group: '', version: v1, kind: ConfigMap}]," +
+				" properties: {data: {$ref: '#/definitions/T'}}}}",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := kustomized("", "resources: [objects]\n"+c.fields, files{"web/objects": c.objects, "web/other": c.other})
