@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -22,12 +23,12 @@ import (
 
 // baseFlags are the flags of "diff --base".
 type baseFlags struct {
-	revision, schemaDir string
-	helmfile            string
-	buildOptions        string
-	repos, failOn       []string
-	mergeBase           bool
-	target              objectFlags
+	revision, schemaDir  string
+	helmfile             string
+	buildOptions, argoCD string
+	repos, failOn        []string
+	mergeBase            bool
+	target               objectFlags
 }
 
 const buildOptionsFlag = "build-options"
@@ -39,7 +40,8 @@ func (b *baseFlags) add(f flags) {
 	f.complete("fail-on", cobra.FixedCompletions(result.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
-	f.mark(rare, buildOptionsFlag)
+	f.StringVar(&b.argoCD, "argocd-version", "", "with --base, the version of Argo CD (default: "+argoversion.Reference+")")
+	f.mark(rare, buildOptionsFlag, "argocd-version")
 	b.addHelmfile(f)
 	f.schemaDir(&b.schemaDir)
 	f.mark(rare, "schema-dir")
@@ -55,6 +57,10 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	failOn, err := o.parseFailOn()
+	if err != nil {
+		return err
+	}
+	argoCD, err := b.argoVersion()
 	if err != nil {
 		return err
 	}
@@ -79,7 +85,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	defer repo.Close()
 	result, err := o.runPreview(ctx, repo, preview.Request{
-		Apps: names, Outside: outside, Clusters: clusters, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
+		Apps: names, Outside: outside, Clusters: clusters, ArgoCD: argoCD, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
 		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion, Manifests: o.view().Wide,
 		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(), Worker: o.env.Executable,
@@ -89,6 +95,18 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	return o.finishPreview(result, repo.Root, failOn)
+}
+
+// argoVersion returns the version of --argocd-version, which is unknown without the flag.
+func (b *baseFlags) argoVersion() (argoversion.Version, error) {
+	if b.argoCD == "" {
+		return argoversion.Version{}, nil
+	}
+	version, err := argoversion.Parse(b.argoCD)
+	if err != nil {
+		return version, fmt.Errorf("--argocd-version: %w", err)
+	}
+	return version, nil
 }
 
 // parseFailOn returns nil if --fail-on is not set.

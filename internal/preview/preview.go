@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
@@ -37,7 +38,9 @@ type Request struct {
 	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
 	Outside map[string][]*argocd.Application
 	// Clusters holds the cluster Secrets of -f. With them, the clusters of a generator are no assumption.
-	Clusters    []appset.Cluster
+	Clusters []appset.Cluster
+	// ArgoCD is the version of Argo CD. If it is not known, the report says where an older one gives another result.
+	ArgoCD      argoversion.Version
 	Helm        helm.Major
 	KubeVersion string
 	APIVersions []string
@@ -75,6 +78,18 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 		return nil, err
 	}
 
+	compare := func(version argoversion.Version) (*result.Report, error) {
+		request.ArgoCD = version
+		return compareSides(ctx, repo, changed, operated, workers, request)
+	}
+	if request.ArgoCD.IsKnown() {
+		return compare(request.ArgoCD)
+	}
+	return withAssumedVersion(compare)
+}
+
+// compareSides takes the steps that depend on the version of Argo CD.
+func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Changes, operated *platform, workers *tools.Tools, request Request) (*result.Report, error) {
 	// 3. Find the roots, and all that they own.
 	apps := graph.New(repo, changed, request.loader(workers), request.optionsWith(operated))
 	base, work := apps.FindForests(ctx)
@@ -114,7 +129,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 	// 9. Describe each app without its secrets.
 	d := &describer{apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers, detector: request.Detector, schemas: request.Schemas}
 	descriptions := make([]*description, len(comparisons))
-	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
+	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
 		descriptions[i] = d.describe(ctx, c, assumptions[i], effects[i], maskers[i])
 	})
 	if err != nil {
@@ -129,8 +144,12 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 	operated.addTo(report, pairs)
 	reportClusters(ctx, apps, report, pairs, comparisons)
 	secrets.HideInReport(report, contents)
+	sortEntries(report)
+	return report, nil
+}
+
+func sortEntries(report *result.Report) {
 	slices.SortStableFunc(report.Apps, func(a, b result.App) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
-	return report, nil
 }

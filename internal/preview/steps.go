@@ -18,7 +18,7 @@ import (
 
 func (r Request) loader(workers *tools.Tools) *render.Loader {
 	return &render.Loader{
-		Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace,
+		ArgoCD: r.ArgoCD, Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace,
 		Kustomize: workers, Jsonnet: workers, Assume: true,
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
@@ -85,6 +85,7 @@ func (r Request) startReport(apps *graph.Graph, others []*graph.Pair) *result.Re
 	report.Behind = apps.Repo.Behind
 	report.Helm = r.Helm.Version()
 	report.KubeVersion = r.KubeVersion
+	report.ArgoCD = r.ArgoCD.String()
 	for _, p := range others {
 		if p.Interest != graph.Selected || p.Orphan {
 			continue

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -35,7 +36,7 @@ func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
 	if err != nil {
 		return nil, err
 	}
-	list, err := g.selectClusters(registered, gen.Selector)
+	list, err := g.selectClusters(registered, gen.Selector, gen.FlatList)
 	if err != nil {
 		return nil, err
 	}
@@ -54,15 +55,12 @@ func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
 }
 
 // selectClusters returns the parameters of the clusters that a selector matches, in the order of the names of their
-// Secrets. A local cluster without a Secret comes first, and only if the selector is empty.
-func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelSelector) (list []object, err error) {
+// Secrets. A local cluster without a Secret is among them only if the selector is empty. Only a flat list shows the order.
+func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelSelector, isOrdered bool) (list []object, err error) {
 	isEmpty := len(selector.MatchLabels)+len(selector.MatchExpressions) == 0
 	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, SecretTypeLabel, ClusterType))
 	if err != nil {
 		return nil, errors.New("clusters.selector: not a valid label selector")
-	}
-	if isEmpty && !slices.ContainsFunc(registered, func(c Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
-		list = append(list, object{"name": argocd.InClusterName, "nameNormalized": argocd.InClusterName, "server": localServer, "project": ""})
 	}
 	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
 		if c.BadConfig {
@@ -72,7 +70,14 @@ func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelS
 			list = append(list, g.clusterParameters(c))
 		}
 	}
-	return list, nil
+	if !isEmpty || slices.ContainsFunc(registered, func(c Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
+		return list, nil
+	}
+	local := object{"name": argocd.InClusterName, "nameNormalized": argocd.InClusterName, "server": localServer, "project": ""}
+	if isOrdered && len(list) > 0 && g.version.Has(argoversion.LocalClusterLast) {
+		return append(list, local), nil
+	}
+	return slices.Insert(list, 0, local), nil
 }
 
 func (g *generation) clusterParameters(c Cluster) object {

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -31,6 +32,7 @@ var ErrUnsupported = errors.New("not supported")
 // generation holds the state of one call of Generate.
 type generation struct {
 	*renderer
+	version  argoversion.Version
 	spec     object
 	clusters Clusters
 	files    Files
@@ -38,17 +40,17 @@ type generation struct {
 	mergo    func(object, ...object) (any, error)
 }
 
-// Generate returns the Applications that the controller of Argo CD 3.2 generates for a set with list, git, matrix and
+// Generate returns the Applications that the controller of Argo CD generates for a set with list, git, matrix and
 // merge generators, sorted by name. An error that wraps neither ErrUnsupported nor an error of files means that the
 // controller fails too. The set may be untrusted. Errors name files and Applications, and quote no other parameter.
 func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.Application, error) {
-	return GenerateForClusters(ctx, set, files, nil)
+	return GenerateForClusters(ctx, argoversion.Version{}, set, files, nil)
 }
 
-// GenerateForClusters is like Generate, and also runs cluster generators. Only those call clusters.
-func GenerateForClusters(ctx context.Context, set map[string]any, files Files, clusters Clusters) ([]*argocd.Application, error) {
+// GenerateForClusters is like Generate for a version of Argo CD, and also runs cluster generators. Only those call clusters.
+func GenerateForClusters(ctx context.Context, version argoversion.Version, set map[string]any, files Files, clusters Clusters) ([]*argocd.Application, error) {
 	spec := kube.NestedMap(set, "spec")
-	g := generation{renderer: newRenderer(ctx, spec), spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
+	g := generation{renderer: newRenderer(ctx, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
 	g.mergo = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // as in the controller
 	defer g.timer.Stop()
 	apps := map[string]*argocd.Application{}

@@ -5,12 +5,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	sigsjson "sigs.k8s.io/json"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
 // generator has the supported fields of an item of spec.generators.
@@ -52,7 +57,7 @@ func (g *generation) parameters(item any, outer object, depth int) ([]object, er
 	}
 	selector := gen.Selector // The controller does not expand it.
 	if len(outer) > 0 {
-		item, err = g.tree(item, outer, "")
+		item, err = g.interpolate(item, outer)
 		if err != nil {
 			return nil, err
 		}
@@ -66,6 +71,33 @@ func (g *generation) parameters(item any, outer object, depth int) ([]object, er
 		return list, err
 	}
 	return g.selected(list, selector)
+}
+
+// interpolate expands a matrix's second generator with the parameters of the first. Newer versions leave a value alone
+// that needs other parameters, so that the generator can expand it with its own.
+func (g *generation) interpolate(item any, outer object) (any, error) {
+	rest := maps.Clone(kube.NestedMap(item))
+	late := map[[2]string]any{}
+	for _, kind := range []string{"git", "clusters"} {
+		generator := maps.Clone(kube.NestedMap(item, kind))
+		own := maps.Clone(kube.NestedMap(generator, "values"))
+		for key, value := range own {
+			if text, _ := value.(string); g.lacksParameter(text, outer) && g.version.Has(argoversion.OwnValuesInMatrix) {
+				late[[2]string{kind, key}] = text
+				own[key] = ""
+				generator["values"] = own
+				rest[kind] = generator
+			}
+		}
+	}
+	expanded, err := g.tree(rest, outer, "")
+	if err != nil {
+		return nil, err
+	}
+	for at, text := range late {
+		kube.NestedMap(expanded, at[0], "values")[at[1]] = text
+	}
+	return expanded, nil
 }
 
 // run returns the parameters of the one generator in an item. The depth counts the matrices and merges around it.
@@ -206,6 +238,9 @@ func (g *generation) selected(list []object, selector *metav1.LabelSelector) ([]
 		}
 		list = slices.DeleteFunc(list, func(params object) bool {
 			value, found := flatten(object{}, "", params)[rule.Key].(string)
+			if !found {
+				value, found = g.inTexts(params, rule.Key)
+			}
 			return wanted != (found && (len(rule.Values) == 0 || slices.Contains(rule.Values, value)))
 		})
 		if err := g.spend(0); err != nil {
@@ -213,6 +248,19 @@ func (g *generation) selected(list []object, selector *metav1.LabelSelector) ([]
 		}
 	}
 	return list, nil
+}
+
+// inTexts looks up a key such as metadata.labels.tier in the parameters that Argo CD holds as maps of strings. With
+// goTemplate, these are the labels and annotations of a cluster, and the values of a generator.
+func (g *generation) inTexts(params object, key string) (string, bool) {
+	for _, at := range [][]string{{"metadata", "labels"}, {"metadata", "annotations"}, {"values"}} {
+		name, isBelow := strings.CutPrefix(key, strings.Join(at, ".")+".")
+		value, found := kube.Nested[map[string]string](params, at...)[name]
+		if isBelow && found && g.version.Has(argoversion.SelectorSeesLabels) {
+			return value, true
+		}
+	}
+	return "", false
 }
 
 // flatten adds the leaves of value to out as text, under keys such as a.b.0, and returns out.

@@ -120,6 +120,21 @@ func (r *renderer) execute(text string, params object) (_ string, err error) {
 	return out, r.spend(len(out))
 }
 
+// lacksParameter reports whether a Go template uses a parameter that is not there.
+func (r *renderer) lacksParameter(text string, params object) bool {
+	if !r.goTemplate || !strings.Contains(text, "{{") || mutating.MatchString(text) {
+		return false
+	}
+	t, err := r.parse(text)
+	if err != nil {
+		return false // Expanding the text reports that.
+	}
+	_, err = r.engine.Execute(t.Option("missingkey=error"), params)
+	return err != nil && missingKey.MatchString(err.Error())
+}
+
+var missingKey = regexp.MustCompile(`map has no entry for key|can't evaluate field`)
+
 func (r *renderer) parse(text string) (*template.Template, error) {
 	if err := r.spend(len(text) + functionsSize); err != nil {
 		return nil, err

@@ -1,5 +1,7 @@
 package fieldtypes
 
+import "maps"
+
 // shape is what a value must look like.
 type shape interface {
 	// name returns the type of the value itself.
@@ -48,7 +50,7 @@ func application() fields {
 				"jqPathExpressions jsonPointers managedFieldsManagers": listOf{text},
 			}},
 			"sourceHydrator": fields{
-				"drySource!":  fields{"path! repoURL! targetRevision!": text},
+				"drySource!":  withTools(fields{"path! repoURL! targetRevision!": text}),
 				"syncSource!": fields{"path! targetBranch!": text},
 				"hydrateTo":   fields{"targetBranch!": text},
 			},
@@ -70,10 +72,11 @@ func metadata() fields {
 	return fields{"name namespace": text, "annotations labels": mapOf{text}, "finalizers": listOf{text}}
 }
 
-func source() fields {
-	return fields{
-		"chart name path ref repoURL! targetRevision": text,
+func source() fields { return withTools(fields{"chart name path ref repoURL! targetRevision": text}) }
 
+// withTools adds the options of the tools to the fields of a source.
+func withTools(own fields) fields {
+	maps.Copy(own, fields{
 		"helm":      helm(),
 		"kustomize": kustomize(),
 		"directory": fields{
@@ -86,7 +89,8 @@ func source() fields {
 			"env":        listOf{fields{"name! value!": text}},
 			"parameters": listOf{fields{"name string": text, "array": listOf{text}, "map": mapOf{text}}},
 		},
-	}
+	})
+	return own
 }
 
 func helm() fields {

@@ -10,15 +10,14 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/openapi"
 )
 
-// Version is the version of Kustomize that Argo CD 3.2 comes with.
-const Version = "v5.7.0"
-
 // Snapshot is all that the library can read in a build. The library starts git and uses the network for any URL, and no
 // option prevents that. So each reference must be a path to what has been read. Keys are absolute slash paths.
 type Snapshot struct {
 	// Kustomizations holds the kustomization of each folder. Their references must start with "./".
 	Kustomizations map[string]*types.Kustomization
 	Files          map[string][]byte
+	// Version is the version of Kustomize that the label managed-by names. It is empty if the build sets no such label.
+	Version string
 }
 
 // ErrCrash means that the library has panicked, or has ended its process.

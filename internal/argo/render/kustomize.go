@@ -99,6 +99,9 @@ func (s *loading) loadKustomize(ctx context.Context) {
 		w.checkAnnotations(top)
 		w.result.dir = top.path()
 		w.result.file = top.file.Name
+		if slices.Contains(top.BuildMetadata, types.ManagedByLabelOption) {
+			w.result.snapshot.Version = s.loader.ArgoCD.Kustomize()
+		}
 	}
 	if options.Version != "" && !strings.HasPrefix(strings.TrimPrefix(options.Version, "v"), "5.") {
 		w.skip(Unsupported("%s.kustomize.version names another program than Kustomize 5", s.At))

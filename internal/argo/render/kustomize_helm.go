@@ -9,9 +9,12 @@ import (
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/kustomize/api/konfig"
+
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -25,6 +28,8 @@ type inflatedChart struct {
 	loader    *Loader
 	files     Chart
 	rendering chart.Rendering
+	// inherited is the namespace of the kustomizations around the entry, or "".
+	inherited string
 	// valueFiles starts with valuesFile, or with the chart's own values if that is not set.
 	valueFiles []File
 }
@@ -37,6 +42,7 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 	for _, entry := range k.HelmCharts {
 		charts = append(charts, kustomize.Chart{HelmGlobals: *globals, HelmChart: entry})
 	}
+	inField := len(charts)
 	charts = append(charts, k.charts...)
 	k.HelmCharts = nil
 	k.charts = nil
@@ -44,18 +50,57 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 		return
 	}
 	dir := w.newMount()
-	component := &types.Kustomization{TypeMeta: types.TypeMeta{APIVersion: types.ComponentVersion, Kind: types.ComponentKind}}
+	output := &types.Kustomization{Transformers: []string{"./" + chartMarker}}
 	for i, entry := range charts {
 		w.need(kustomize.EnableHelm, k, entry.Name)
-		if inflated := w.loadChart(ctx, k, entry.HelmChart, cmp.Or(entry.ChartHome, types.HelmDefaultHome)); inflated != nil {
-			name := fmt.Sprintf("./%d/%s.yaml", i, path.Base(entry.Name))
-			component.Resources = append(component.Resources, name)
-			w.result.charts = append(w.result.charts, inflated.files)
-			w.result.generated[path.Join(dir, name)] = inflated.render
+		inflated := w.loadChart(ctx, k, entry.HelmChart, cmp.Or(entry.ChartHome, types.HelmDefaultHome))
+		if inflated == nil {
+			continue
 		}
+		if i < inField { // A chart among the generators gets no namespace.
+			inflated.inherited = cmp.Or(k.Namespace, k.inherited)
+		}
+		name := fmt.Sprintf("./%d/%s.yaml", i, path.Base(entry.Name))
+		output.Resources = append(output.Resources, name)
+		w.charts++
+		w.result.charts = append(w.result.charts, inflated.files)
+		w.result.generated[path.Join(dir, chartsFolder, name)] = inflated.render
 	}
-	w.result.snapshot.Kustomizations[dir] = component
+	w.result.generated[path.Join(dir, chartsFolder, chartMarker)] = w.loader.markCharts
+	w.result.snapshot.Kustomizations[path.Join(dir, chartsFolder)] = output
+	w.result.snapshot.Kustomizations[dir] = &types.Kustomization{
+		TypeMeta:  types.TypeMeta{APIVersion: types.ComponentVersion, Kind: types.ComponentKind},
+		Resources: []string{"./" + chartsFolder},
+	}
 	k.Components = slices.Insert(k.Components, 0, k.relative(dir))
+}
+
+// The folder of the snapshot that has the output of charts, and the transformer in it.
+const chartsFolder, chartMarker = "charts", "marker.yaml"
+
+// markCharts returns a transformer for the output of charts. It sets the annotation by which Kustomize 5.8 leaves their
+// namespaces alone, and which the library removes at the end.
+func (l *Loader) markCharts(context.Context, engine.Options) ([]byte, error) {
+	annotations := map[string]string{}
+	if l.ArgoCD.Has(argoversion.ChartNamespaces) {
+		annotations[konfig.HelmGeneratedAnnotation] = "true"
+	}
+	return []byte(phrase.JSON(map[string]any{
+		"apiVersion": "builtin", "kind": "AnnotationsTransformer", "metadata": map[string]any{"name": "charts"},
+		"annotations": annotations, "fieldSpecs": []any{map[string]any{"path": "metadata/annotations", "create": true}},
+	})), nil
+}
+
+// checkInherited skips a source that includes one chart under two namespaces. The snapshot has one copy of each folder.
+func (w *kustomizeWalk) checkInherited(k *kustomization) {
+	first, hasCharts := w.inherited[k.path()]
+	if !hasCharts {
+		return
+	}
+	w.charts++
+	if first != k.inherited && k.Namespace == "" && w.loader.ArgoCD.Has(argoversion.ChartNamespaces) {
+		w.skip(Unsupported("%s has a chart, and is included under two namespaces, which is not supported", k.file.Name))
+	}
 }
 
 // loadChart reads a chart and its value files. It reads those even if the chart is missing, and then returns nil.
@@ -124,7 +169,7 @@ func (w *kustomizeWalk) findChart(ctx context.Context, k *kustomization, entry t
 	return checkout, isPulled
 }
 
-// chartRendering returns the flags of helm template. Kustomize 5.7 passes no namespace but that of the entry.
+// chartRendering returns the flags of helm template, with no namespace but that of the entry.
 func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
 	options := w.options.Kustomize
 	rendering := chart.Rendering{
@@ -153,6 +198,9 @@ func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]b
 	}
 	rendering := c.rendering
 	rendering.Engine = options
+	if c.Namespace == "" && c.inherited != "" && c.loader.ArgoCD.Has(argoversion.ChartNamespaces) {
+		rendering.Namespace = c.inherited
+	}
 	rendering.Values, err = c.values()
 	if err != nil {
 		return nil, err

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 )
 
@@ -103,7 +104,7 @@ func TestKustomizeOptions(t *testing.T) {
 		{"components: [../gone]", "", `"../gone" does not exist`},
 		{"components: [../gone, ../parts/x], ignoreMissingComponents: true", "", "name: d-x "},
 		{"version: v3.5.4", "", "names another program than Kustomize 5"},
-		{"", "buildMetadata: [managedByLabel]", "managed-by: kustomize-v5.7.0"},
+		{"", "buildMetadata: [managedByLabel]", "managed-by: kustomize-v5.8.1"},
 	} {
 		if got := built(t, kustomized(c.options, "resources: [d.yaml]\n"+c.fields, nil)); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.options, got, c.want)
@@ -137,9 +138,35 @@ func TestKustomizeCharts(t *testing.T) {
 	all["web/generator.yaml"] = "{apiVersion: builtin, kind: HelmChartInflationGenerator, metadata: {name: g}, name: c, valuesFile: two.yaml}"
 	check(t, kustomized("", "generators: [generator.yaml]", all), "release-name=two ")
 	check(t, kustomized("", "transformers: [generator.yaml]", all), "fails: ")
-	if got := built(t, kustomized("namespace: own", "helmCharts: [{name: c}]", all)); !strings.Contains(got, " default 34 kind: ConfigMap metadata: name: release-name namespace: own") {
-		t.Errorf("the namespace of the kustomization must apply to the objects, not to the release: %s", got)
+}
+
+// The results are those of kustomize build 5.7.1 and 5.8.1. Each has the release's namespace, and then the object's.
+func TestKustomizeChartNamespaces(t *testing.T) {
+	all := files{
+		"web/sub/kustomization.yaml":        "helmCharts: [{name: c}]",
+		"web/sub/charts/c/Chart.yaml":       "{apiVersion: v2, name: c, version: 1.0.0}",
+		"web/sub/charts/c/values.yaml":      "{}",
+		"web/sub/charts/c/templates/a.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {v: "{{ .Release.Namespace }}"}}`,
+		"web/one/kustomization.yaml":        "{namespace: one, nameSuffix: -one, resources: [../sub]}",
 	}
+	const home = "helmGlobals: {chartHome: sub/charts}, "
+	for fields, want := range map[string][2]string{
+		"{namespace: own, " + home + "helmCharts: [{name: c}]}":                   {"default own", "own"},
+		"{namespace: own, " + home + "helmCharts: [{name: c, namespace: entry}]}": {"entry own", "entry"},
+		"{namespace: own, resources: [sub]}":                                      {"default own", "own"},
+		"{namespace: own, resources: [one]}":                                      {"default own", "one"},
+		"{resources: [sub]}":                                                      {"default", "default"},
+	} {
+		for i, version := range []string{"3.2", "3.4"} {
+			a := kustomized("", fields, all)
+			a.argoCD = argoversion.MustParse(version)
+			got := strings.NewReplacer("apiVersion: v1 data: v: ", "", " kind: ConfigMap metadata: name: a", "", "-one", "", " namespace:", "").Replace(built(t, a))
+			if strings.TrimSpace(got) != want[i] {
+				t.Errorf("%s with Argo CD %s: got %q, want %q", fields, version, got, want[i])
+			}
+		}
+	}
+	check(t, kustomized("", "{resources: [sub, one]}", all), "unsupported: web/sub/kustomization.yaml has a chart, and is included under two namespaces")
 }
 
 // references holds a kustomization for each field that can name a file or a folder, with REF in its place.

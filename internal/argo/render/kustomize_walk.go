@@ -2,6 +2,7 @@ package render
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,6 +37,10 @@ type kustomizeWalk struct {
 	// sizes holds the bytes of each folder of the snapshot with all its bases, or 0 while it is being read.
 	sizes map[string]int
 	size  int
+	// inherited holds the namespace that each folder with a chart at or below it has got from the first that includes it.
+	inherited map[string]string
+	// charts counts the charts that were read, each time that they were included.
+	charts int
 	// mounts counts the folders of the snapshot outside the repo of the source.
 	mounts int
 	// patchesSource is true if a patch may change the source of an Application.
@@ -62,12 +67,14 @@ type kustomization struct {
 	file File
 	// charts holds the charts among its plugins that have not been read yet.
 	charts []kustomize.Chart
+	// inherited is the namespace of the nearest kustomization that includes this one and sets any.
+	inherited string
 }
 
 func (k *kustomization) path() string { return path.Join(k.repo.mount, k.dir) }
 
 func newKustomizeWalk(s *loading) *kustomizeWalk {
-	w := &kustomizeWalk{loading: s, repos: map[kustomize.Remote]*kustomizeRepo{}, sizes: map[string]int{}}
+	w := &kustomizeWalk{loading: s, repos: map[kustomize.Remote]*kustomizeRepo{}, sizes: map[string]int{}, inherited: map[string]string{}}
 	w.result = &kustomizeSource{
 		snapshot:  kustomize.Snapshot{Kustomizations: map[string]*types.Kustomization{}, Files: map[string][]byte{}},
 		generated: map[string]func(context.Context, engine.Options) ([]byte, error){},
@@ -169,7 +176,8 @@ func (w *kustomizeWalk) follow(ctx context.Context, k *kustomization) {
 	if isKnown && size == 0 {
 		w.refuse(&values.Error{Name: k.file.Name, Message: "the kustomization includes itself"})
 	}
-	start := w.size
+	w.checkInherited(k)
+	start, chartsBefore := w.size, w.charts
 	if !w.count(max(size, folderCost, len(k.file.Text))) || isKnown || ctx.Err() != nil {
 		w.skip(ctx.Err())
 		return
@@ -195,6 +203,9 @@ func (w *kustomizeWalk) follow(ctx context.Context, k *kustomization) {
 		w.refuse(&values.Error{Name: k.file.Name, Message: "a chart can only be one of the generators"})
 	}
 	w.sizes[k.path()] = w.size - start
+	if w.charts > chartsBefore {
+		w.inherited[k.path()] = k.inherited
+	}
 }
 
 // resource reads an entry that can be a file or a folder, and returns its new reference.
@@ -202,6 +213,7 @@ func (w *kustomizeWalk) resource(ctx context.Context, from *kustomization, entry
 	folder, file := w.resolve(ctx, from, entry)
 	switch {
 	case folder != nil:
+		folder.inherited = cmp.Or(from.Namespace, from.inherited)
 		w.follow(ctx, folder)
 		return from.relative(folder.path())
 	case file != nil:

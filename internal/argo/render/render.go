@@ -1,4 +1,4 @@
-// Package render turns the sources of an Application into objects, as the repo server of Argo CD 3.2 does. It has one
+// Package render turns the sources of an Application into objects, as the repo server of Argo CD does. It has one
 // renderer for each tool.
 //
 // Load reads all files that a source needs, and parses few of them. So a caller learns what an app reads by watching
@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
@@ -54,6 +55,7 @@ type Chart struct {
 
 // Loader loads the sources of Applications. It is safe for concurrent use, and must not be copied.
 type Loader struct {
+	ArgoCD      argoversion.Version
 	Helm        helm.Major
 	KubeVersion string
 	APIVersions []string

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -65,6 +66,7 @@ type app struct {
 	files                    files
 	// worker is the executable that runs Kustomize and Jsonnet, or "" for this process.
 	worker string
+	argoCD argoversion.Version
 }
 
 func (a app) load(t *testing.T) (*render.Source, *repo, error) {
@@ -95,7 +97,7 @@ func (a app) load(t *testing.T) (*render.Source, *repo, error) {
 	}
 	workers := tools.New(a.worker)
 	t.Cleanup(workers.Close)
-	loader := &render.Loader{KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers}
+	loader := &render.Loader{ArgoCD: a.argoCD, KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers}
 	return loader.Load(t.Context(), r, application, a.namespace, sources[0]), r, nil
 }
 

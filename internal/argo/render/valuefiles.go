@@ -24,7 +24,7 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 			s.fail(Unsupported("helm.valueFiles names a file twice, so its precedence depends on the version of Argo CD"))
 		}
 		var err error
-		if isPattern(entry) {
+		if s.expands(entry) {
 			found[i], err = s.readMatches(ctx, entry)
 		} else {
 			var file File
@@ -39,7 +39,7 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 		s.fail(err)
 	}
 	for i, entry := range options.ValueFiles {
-		if isPattern(entry) {
+		if s.expands(entry) {
 			files = withMatches(files, found[i], named)
 		} else {
 			files = append(files, found[i]...)
@@ -79,7 +79,7 @@ func (s *loading) readValueFile(ctx context.Context, entry string) (File, error)
 	switch {
 	case !fs.ValidPath(name) || name == ".":
 		return File{}, fmt.Errorf("the value file %s is not a file inside its repo", phrase.Printable(entry))
-	case isPattern(name): // The folder of the source, or a variable, has made it one.
+	case s.expands(name): // The folder of the source, or a variable, has made it one.
 		s.ReadsAnything = true
 		return File{}, Unsupported("the path of a value file has *, ? or [, whose meaning depends on the version of Argo CD")
 	}

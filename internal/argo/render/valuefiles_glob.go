@@ -11,14 +11,21 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// isPattern reports whether an entry of helm.valueFiles is a glob pattern. Argo CD expands those since 3.4. To earlier
-// versions they are missing files, so a repo with one is meant for that version.
+// isPattern reports whether an entry of helm.valueFiles is a glob pattern.
 func isPattern(entry string) bool {
 	return strings.ContainsAny(entry, "*?[") && !strings.Contains(entry, "://")
+}
+
+// expands reports whether Argo CD expands an entry of helm.valueFiles. To older versions a pattern is a missing file, so a
+// repo that has one is not meant for them, unless the version is known.
+func (s *loading) expands(entry string) bool {
+	version := s.loader.ArgoCD
+	return isPattern(entry) && (!version.IsKnown() || version.Has(argoversion.ValueFilePatterns))
 }
 
 // readMatches returns the files of a pattern, in the order of the library that Argo CD uses: by name, and those of a

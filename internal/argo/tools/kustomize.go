@@ -48,13 +48,14 @@ type build struct {
 	// Files has each kustomization under its usual name, and Folders the folders of those.
 	Files   map[string][]byte
 	Folders map[string]bool
-	// HasOwnSchema is true if a kustomization sets openapi, and HasVersionLabel if the top one wants managed-by.
-	HasOwnSchema, HasVersionLabel bool
+	// HasOwnSchema is true if a kustomization sets openapi.
+	HasOwnSchema bool
+	// Version is as in a snapshot.
+	Version string
 }
 
 func newBuild(snapshot kustomize.Snapshot, dir string) (*build, error) {
-	b := &build{Dir: dir, Files: map[string][]byte{}, Folders: map[string]bool{}}
-	b.HasVersionLabel = slices.Contains(snapshot.Kustomizations[dir].BuildMetadata, types.ManagedByLabelOption)
+	b := &build{Dir: dir, Files: map[string][]byte{}, Folders: map[string]bool{}, Version: snapshot.Version}
 	maps.Copy(b.Files, snapshot.Files)
 	for folder, k := range snapshot.Kustomizations {
 		if slices.ContainsFunc(k.Images, isTooLong) {
@@ -95,9 +96,9 @@ func (b *build) objects() ([]string, error) {
 	}
 	var objects []string
 	for _, object := range built.Resources() {
-		if b.HasVersionLabel { // The library does not know which program it replaces.
+		if b.Version != "" { // The library does not know which program it replaces.
 			labels := object.GetLabels()
-			labels[konfig.ManagedbyLabelKey] = "kustomize-" + kustomize.Version
+			labels[konfig.ManagedbyLabelKey] = "kustomize-" + b.Version
 			if err := object.SetLabels(labels); err != nil {
 				return nil, kustomize.WithoutValues(err)
 			}

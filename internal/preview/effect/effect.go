@@ -29,6 +29,7 @@ type Object struct {
 	// Before and After are the manifests that the fields and risks are about. They can be nil.
 	Before, After               object
 	Hook, Recreated, MayRestart bool
+	RunsOnDeletion              bool
 	// IsNew is true if a report can show the whole manifest.
 	IsNew  bool
 	Kept   string

@@ -17,6 +17,9 @@ import (
 
 // removed describes an object that is no longer rendered.
 func removed(ctx context.Context, p *graph.Pair, id manifest.ID, o manifest.Object) Object {
+	if p.After == nil && p.Fate.Kept == "" && p.Before.RunsOnDeletion(o.Tree) {
+		return Object{ID: id, Change: manifest.Added, Hook: true, RunsOnDeletion: true}
+	}
 	f := p.FateOf(ctx, o.Tree)
 	if o.Hook && !graph.HasSkipHook(o.Tree) && p.After != nil {
 		f = graph.Fate{Kept: "a hook is not pruned"}

@@ -69,12 +69,12 @@ func (p *Pair) fateInDeletion(ctx context.Context, tree object) Fate {
 	case f.IsFinal():
 	case !cascades(p.Before) && !p.Fate.finalized && !p.Before.Side.Graph.operatorDeletes(p.Before):
 		return Fate{Kept: "the Application has no resources finalizer"}
-	case HasOption(tree, neverDelete), KeptByHelm(tree):
+	case p.Before.hasDeletionOption(tree, neverDelete), KeptByHelm(tree):
 		return Fate{Kept: "it is protected from deletion"}
 	case p.losesCluster():
 		return p.fateWithoutCluster(f)
 	case f.Kept == "" && p.HoldsBack(ctx).Confirm:
-		return Fate{Kept: "an object has " + confirmDelete, condition: "once the deletion is confirmed"}
+		return Fate{Kept: p.HoldsBack(ctx).holder + " has " + confirmDelete, condition: "once the deletion is confirmed"}
 	}
 	return f
 }
@@ -121,6 +121,10 @@ func (p *Pair) fateInSync(ctx context.Context, tree object) Fate {
 		return Fate{Kept: "the Application leaves its cluster"}
 	case HasOption(tree, NeverPrune):
 		return Fate{Kept: "it has " + NeverPrune}
+	case p.After.hasDeletionOption(tree, NeverPrune) && p.Before.prunesAtOnce(tree):
+		return Fate{condition: "if the app syncs before it gets " + NeverPrune}
+	case p.After.hasDeletionOption(tree, NeverPrune):
+		return Fate{Kept: "the Application has " + NeverPrune}
 	case app != nil && p.Before.App != nil && Prunes(p.Before.App) && !Prunes(app):
 		return Fate{condition: "if the app syncs before it gets its new policy, or else " + byHand}
 	case app == nil, !Prunes(app):
@@ -128,11 +132,16 @@ func (p *Pair) fateInSync(ctx context.Context, tree object) Fate {
 	case p.HoldsBack(ctx).empty && app.Automation()["allowEmpty"] != true:
 		return Fate{Kept: "automated sync does not prune all objects without allowEmpty", condition: byHand}
 	case p.HoldsBack(ctx).Confirm:
-		return Fate{Kept: "an object has " + ConfirmPrune, condition: "once the pruning is confirmed"}
+		return Fate{Kept: p.HoldsBack(ctx).holder + " has " + ConfirmPrune, condition: "once the pruning is confirmed"}
 	case unsure:
 		return Fate{condition: "if the old and the new destination are one cluster"}
 	}
 	return Fate{condition: p.AwaitedSync()}
+}
+
+// prunesAtOnce reports whether the node's own sync would prune an object.
+func (n *Node) prunesAtOnce(tree object) bool {
+	return n.App != nil && Prunes(n.App) && !n.hasDeletionOption(tree, NeverPrune)
 }
 
 // AwaitedSync returns the condition for a change that needs the new spec of the pair, if an owner only applies that in
@@ -181,6 +190,8 @@ type heldBack struct {
 	once sync.Once
 	// empty is true if only hooks are left, and Confirm if one that goes must be confirmed.
 	empty, Confirm bool
+	// holder is what asks for the confirmation.
+	holder string
 }
 
 // HoldsBack returns the reasons for which the app deletes none of its objects by itself.
@@ -196,12 +207,16 @@ func (p *Pair) HoldsBack(ctx context.Context) *heldBack {
 			h.empty = err == nil && hasOnlyHooks(after)
 		}
 		before, _ := p.Before.Objects(ctx)
-		for _, o := range ObjectsWith(before, option) {
-			stays := slices.ContainsFunc(ObjectsWith(after, o.ID.Name), func(other manifest.Object) bool { return other.ID == o.ID })
-			if HasOption(o.Tree, option) && !stays {
-				h.Confirm = true
-			}
+		word := option
+		h.holder = "an object"
+		if p.Node().hasDeletionOption(nil, option) {
+			word = ""
+			h.holder = "the Application"
 		}
+		h.Confirm = slices.ContainsFunc(ObjectsWith(before, word), func(o manifest.Object) bool {
+			isSame := func(other manifest.Object) bool { return other.ID == o.ID }
+			return p.Node().hasDeletionOption(o.Tree, option) && !slices.ContainsFunc(ObjectsWith(after, o.ID.Name), isSame)
+		})
 	})
 	return h
 }

@@ -21,7 +21,7 @@ func (n *Node) loadSet(ctx context.Context) {
 	g := n.Side.Graph
 	n.reads = n.Side.Reader()
 	set := values.Merge(n.Tree, object{"metadata": object{"namespace": n.namespace}})
-	apps, err := appset.GenerateForClusters(ctx, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
+	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
 		n.Side.trust(url)
 		checkout, err := n.reads.Repo(ctx, url, revision)
 		return checkout.Files, err

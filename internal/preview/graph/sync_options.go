@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -19,6 +20,27 @@ const (
 // HasOption reports whether an object's own sync options have one.
 func HasOption(tree object, option string) bool {
 	return annotated(tree, argocd.SyncOptionsAnnotation, option)
+}
+
+// hasDeletionOption reports whether one of the options above applies to an object of the node. The object's own option
+// of that name wins over the Application's.
+func (n *Node) hasDeletionOption(tree object, option string) bool {
+	name, _, _ := strings.Cut(option, "=")
+	hasOwn := strings.Contains(kube.NestedString(tree, "metadata", "annotations", argocd.SyncOptionsAnnotation), name+"=")
+	if hasOwn {
+		return HasOption(tree, option)
+	}
+	return n.App != nil && n.App.HasSyncOption(option) && n.Side.Graph.Loader.ArgoCD.Has(argoversion.PruneOptionsOfApp)
+}
+
+// RunsOnDeletion reports whether an object is a hook that Argo CD runs when it deletes the node's Application. It adds a
+// finalizer for that, so the hook runs even if the deletion keeps all objects.
+func (n *Node) RunsOnDeletion(tree object) bool {
+	if annotated(tree, argoHook, "PostDelete") || annotated(tree, helmHook, "post-delete") {
+		return true
+	}
+	isPreDelete := annotated(tree, argoHook, "PreDelete") || annotated(tree, helmHook, "pre-delete")
+	return isPreDelete && n.Side.Graph.Loader.ArgoCD.Has(argoversion.PreDeleteHooks)
 }
 
 // KeptByHelm reports whether an object has Helm's annotation against deletion.

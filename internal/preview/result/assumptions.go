@@ -24,6 +24,7 @@ const (
 	AssumedClusters    AssumptionKind = "clusters"
 	AssumedAPI         AssumptionKind = "api"
 	AssumedBuildOption AssumptionKind = "build-option"
+	AssumedArgoCD      AssumptionKind = "argocd-version"
 )
 
 // Assume adds the assumptions that the entry does not have yet.

@@ -20,7 +20,9 @@ type Report struct {
 	// Helm and KubeVersion are the versions that charts were rendered with and for.
 	Helm        string `json:"helm"`
 	KubeVersion string `json:"kubeVersion"`
-	Apps        []App  `json:"apps"`
+	// ArgoCD is the version of Argo CD that the report holds for.
+	ArgoCD string `json:"argoCD,omitempty"`
+	Apps   []App  `json:"apps"`
 	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
 	Unchanged int `json:"unchanged"`
 	// Notes holds what a reader must know to judge the report, and what belongs to no single app.
@@ -132,6 +134,8 @@ type Object struct {
 	manifest.ID
 	Change manifest.Change `json:"change"`
 	Hook   bool            `json:"hook,omitempty"`
+	// RunsOnDeletion is true for a hook that the deletion of its Application runs. Its change is "added".
+	RunsOnDeletion bool `json:"runsOnDeletion,omitempty"`
 	// Recreated is true if the sync deletes a changed object, and creates it again.
 	Recreated bool `json:"recreated,omitempty"`
 	// Kept explains why a removed object stays in the cluster.

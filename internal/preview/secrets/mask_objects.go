@@ -13,6 +13,7 @@ import (
 // Object returns the entry of an object, without secrets.
 func (m *Masker) Object(o effect.Object) result.Object {
 	out := result.Object{ID: m.ID(o.ID), Change: o.Change, Hook: o.Hook, Recreated: o.Recreated, Kept: o.Kept, MayRestart: o.MayRestart}
+	out.RunsOnDeletion = o.RunsOnDeletion
 	if m.showsManifests && o.IsNew {
 		out.Manifest = m.maskedManifest(o.ID, o.After)
 	}

@@ -192,7 +192,10 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	var fields, crds []change
 	for _, o := range a.Objects {
 		name := objectName(o)
-		if o.Hook {
+		switch {
+		case o.RunsOnDeletion:
+			name += " (hook, which the deletion of the Application runs)"
+		case o.Hook:
 			name += " (hook)"
 		}
 		if o.Recreated {

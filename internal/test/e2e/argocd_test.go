@@ -45,6 +45,8 @@ type argoCD struct {
 	t   *testing.T
 	dir string
 	env []string
+	// version is the version of the programs in ARGOCD_ASSETS, such as v3.2.11.
+	version string
 
 	patience time.Duration // how long eventually waits
 
@@ -60,6 +62,9 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 		t.Fatal("ARGOCD_ASSETS is not set; run make test-e2e")
 	}
 	a := &argoCD{Cluster: testcluster.Start(t), t: t, dir: t.TempDir(), patience: 3 * time.Minute}
+	printed, err := exec.CommandContext(t.Context(), filepath.Join(assets, "argocd"), "version", "--client", "--short").Output()
+	a.check(err)
+	a.version, _, _ = strings.Cut(strings.TrimPrefix(strings.TrimSpace(string(printed)), "argocd: "), "+")
 	for _, kind := range []string{"application", "applicationset", "appproject"} {
 		a.Install(t, a.read(filepath.Join(assets, "crds", kind+"-crd.yaml")))
 	}

@@ -21,7 +21,7 @@ import (
 
 // predict runs the command on the work tree, and returns its result in the form of changes.
 func (f *fleet) predict() (lines []string) {
-	out, err := f.command("cd repo; kubectl-apl diff --base origin/main --fetch -o json").Output()
+	out, err := f.command("cd repo; kubectl-apl diff --base origin/main --fetch -o json --argocd-version " + f.version).Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); !ok || exit.ExitCode() != 1 {
 		f.t.Fatalf("want exit code 1, got %#v\n%s", err, out)
 	}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -49,9 +50,14 @@ func (f *fleet) generators(server string) {
 	}
 	files := func(context.Context, string, string) (fs.FS, error) { return os.DirFS(dir), nil }
 	clusters := func() ([]appset.Cluster, error) { return appset.ReadClusters(secrets), nil }
+	version, err := argoversion.Parse(f.version)
+	f.check(err)
 	for name, set := range sets {
-		apps, err := appset.GenerateForClusters(f.t.Context(), set, files, clusters)
+		apps, err := appset.GenerateForClusters(f.t.Context(), version, set, files, clusters)
 		fails := strings.HasPrefix(name, "fails")
+		if strings.HasPrefix(name, "newer") {
+			fails = !version.Has(argoversion.OwnValuesInMatrix)
+		}
 		if fails != (err != nil) || errors.Is(err, appset.ErrUnsupported) || !fails && len(apps) == 0 {
 			f.t.Errorf("%s: %d Applications, error %v", name, len(apps), err)
 			continue

@@ -95,7 +95,7 @@ func (r *recorder) record(t *testing.T, name, dir string) {
 	}
 	run.applyRoot(change.Root)
 	run.awaitSynced()
-	record := judge.Record{Change: change, Before: run.settle()}
+	record := judge.Record{Change: change, ArgoCD: r.version, Before: run.settle()}
 
 	run.git("", "-C", origin, "update-ref", "refs/heads/main", "refs/heads/change")
 	run.refreshInOrder()

@@ -107,7 +107,7 @@ func judgeRecord(t *testing.T, dir string) (*judge.Change, judge.Verdict) {
 		t.Errorf("Argo CD deleted %q, but the rule says %q\n%s", record.Deleted(), change.Lost, record)
 	}
 
-	args := []string{"diff", "--base", "origin/main", "-o", "json"}
+	args := []string{"diff", "--base", "origin/main", "-o", "json", "--argocd-version", record.ArgoCD}
 	if change.PassRoot {
 		args = append(args, "-f", filepath.Join("..", rootFile))
 	}

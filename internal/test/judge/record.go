@@ -16,6 +16,8 @@ import (
 // Record is a change with what Argo CD did. A report can be judged against it without a cluster.
 type Record struct {
 	Change *Change
+	// ArgoCD is the version that ran.
+	ArgoCD string
 	// Before and After are the cluster when Argo CD was quiet. If it then waited for a confirmation, Confirmed is the
 	// cluster after that was given.
 	Before, After Snapshot
