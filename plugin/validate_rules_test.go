@@ -170,6 +170,12 @@ func TestEachRule(t *testing.T) {
 			edit:   put(wikiCustom, "resources:\n  limit:\n    memory: 1Gi\n"),
 			rule:   "values-dropped", want: finding.Warning, file: wikiCustom, at: "limit",
 		},
+		"object-suspect": {
+			reason: "a CronJob has the API group of another project",
+			edit: put("env/manifests/namespaces/docs/job.yaml",
+				"apiVersion: argoproj.io/v1alpha1\nkind: CronJob\nmetadata: {name: a, namespace: docs}\nspec: {schedule: '@daily'}\n"),
+			rule: "object-suspect", want: finding.Warning, file: "env/manifests/namespaces/docs/job.yaml", at: "apiVersion",
+		},
 		"chart-refused": {
 			reason: "the chart has the problem with any custom file",
 			edit: func(t *testing.T, r *platformRepo) {

@@ -56,4 +56,4 @@ func (j judgement) refusedObjects(r Renderer, e *Environment) []finding.Finding 
 
 func isNewRefusal(p objectcheck.Problem) bool { return p.New && p.Type == dryrun.Invalid }
 
-func isNewDrop(p objectcheck.Problem) bool { return p.New && p.Type == dryrun.Dropped }
+func isNewDrop(p objectcheck.Problem) bool { return p.New && !p.Refuses() }

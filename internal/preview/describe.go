@@ -64,6 +64,7 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c.noteEncryptedChanges()
 	c.stateAssumptions()
 	c.describeDeclaration()
+	c.describeRelations(synced)
 	c.Files = c.changedFiles()
 	return c
 }

@@ -18,8 +18,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
@@ -61,6 +63,8 @@ type Request struct {
 	// Server judges the added and changed objects. ClusterVersion is KubeVersion if the user gave that, or else "".
 	Server         dryrun.Server
 	ClusterVersion string
+	// Cluster holds what is known of the cluster apart from git.
+	Cluster facts.Cluster
 }
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The
@@ -119,14 +123,24 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 
 	// 7. Work out what each sync refuses, deletes and risks.
-	server := effect.Judge{Server: request.Server, KubeVersion: request.ClusterVersion, Definitions: effect.NewDefinitions(apps, pairs, compared)}
-	effects := effect.Predict(ctx, server, comparisons, answers)
+	judge := request.judge(effect.NewDefinitions(apps, pairs, compared), comparisons)
+	effects := effect.Predict(ctx, judge, comparisons, answers)
 
-	// 8. Find what reaches a Secret.
+	// 8. Find what the change breaks between objects and apps, and add the unchanged apps that this hits.
+	problems := relations.Find(ctx, relations.Change{Apps: apps, Pairs: pairs, Compared: comparisons, Effects: effects, Judge: judge, Cluster: request.Cluster})
+	hit, others := splitHit(others, problems)
+	for _, p := range hit {
+		comparisons = append(comparisons, rendered.Compare(ctx, p))
+		assumptions = append(assumptions, nil)
+		effects = append(effects, effect.Sync{})
+	}
+	relations.Apply(problems, comparisons, effects)
+
+	// 9. Find what reaches a Secret.
 	search := secrets.Search{Detector: request.Detector, ShowsManifests: request.Manifests, Answers: answers}
 	maskers, contents := search.Run(ctx, comparisons, effects, others)
 
-	// 9. Describe each app without its secrets.
+	// 10. Describe each app without its secrets.
 	d := &describer{apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers, detector: request.Detector, schemas: request.Schemas}
 	descriptions := make([]*description, len(comparisons))
 	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {

@@ -29,12 +29,32 @@ func (c *description) describeDeclaration() {
 	c.noteAnswer(fmt.Sprint(p.After.Tree["kind"], " ", p.After.Name), answer, p.After.Tree)
 }
 
+// describeRelations adds the risks of the Application itself, and the notes about its objects.
+func (c *description) describeRelations(synced effect.Sync) {
+	for _, r := range synced.Risks {
+		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(c.After.Tree)))
+		c.Untouched = false
+		if c.Result == result.Same || c.Result == result.NotCompared {
+			c.Result = result.Changed
+		}
+	}
+	for _, note := range synced.Notes {
+		found := c.mask.For(note.Tree)
+		f := note.Finding
+		f.App = c.Name
+		f.Path = found.PathText(note.At)
+		f.Message = found.Hide(f.Message)
+		f.Next = found.Hide(f.Next)
+		c.Findings = append(c.Findings, f)
+	}
+}
+
 // noteAnswer adds the parts of an answer that are no risk. The trees are the versions of the object.
 func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...object) {
 	if answer.Unchecked {
 		c.Unchecked++
 	}
-	if len(answer.Dropped)+len(answer.Inherited) == 0 {
+	if len(answer.Dropped)+len(answer.Suspect)+len(answer.Inherited) == 0 {
 		return
 	}
 	found := c.mask.For(trees...)
@@ -46,6 +66,9 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	}
 	for _, p := range answer.Dropped[:min(len(answer.Dropped), effect.MaxReasons)] {
 		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
+	}
+	for _, p := range answer.Suspect[:min(len(answer.Suspect), effect.MaxReasons)] {
+		note(finding.Finding{Rule: dryrun.RuleSuspect, Severity: finding.Warning, Message: p.Message, Next: p.Next}, p)
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]

@@ -8,9 +8,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -55,6 +57,29 @@ func splitPairs(pairs []*graph.Pair, answers effect.Answers) (compared, others [
 		}
 	}
 	return compared, others
+}
+
+// splitHit returns the pairs that have a problem, and the rest.
+func splitHit(pairs []*graph.Pair, problems []relations.Problem) (hit, others []*graph.Pair) {
+	hasProblem := map[*graph.Pair]bool{}
+	for _, problem := range problems {
+		hasProblem[problem.Pair] = true
+	}
+	for _, p := range pairs {
+		if hasProblem[p] {
+			hit = append(hit, p)
+		} else {
+			others = append(others, p)
+		}
+	}
+	return hit, others
+}
+
+func (r Request) judge(definitions dryrun.Definitions, compared []*rendered.Comparison) effect.Judge {
+	return effect.Judge{
+		Server: r.Server, KubeVersion: r.ClusterVersion, ArgoCD: r.ArgoCD, ServerSideDiff: r.Cluster.ServerSideDiff,
+		Definitions: definitions, EarlierDefinitions: effect.EarlierDefinitions(compared, definitions),
+	}
 }
 
 // renderAll renders each pair with its assumed APIs, and returns the assumptions that its result rests on.

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -53,6 +54,10 @@ func (l *documentReader) dryRun(ctx context.Context, item stream.Item) (unchecke
 		at := l.at(slices.Concat(item.At, p.At), item.Line)
 		if _, present := values.Lookup(item.Object, p.At); !present { // The position is then that of a parent.
 			p.Message = l.safePath(p.At) + ": " + p.Message
+		}
+		if p.Type == dryrun.Suspect || p.Type == dryrun.Conditional {
+			l.fault(dryrun.RuleSuspect, finding.Warning, at, phrase.Join(", ", p.Message, p.Condition), p.Next)
+			continue
 		}
 		if p.Type == dryrun.Dropped && !builtIn {
 			l.fault(ruleUnknownField, finding.Info, at, "the repo's CRD has no such field", p.Next)

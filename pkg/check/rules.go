@@ -3,6 +3,7 @@ package check
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -112,6 +113,7 @@ func Rules() []finding.Rule {
 		{ID: ruleInvalid, Severity: e, Summary: "the API server would reject a resource"},
 		{ID: RuleManifest, Severity: e, Summary: "an invalid manifest stops Argo CD from syncing its folder"},
 		{ID: ruleUnknownField, Severity: i, Summary: "a custom resource has a field that its CRD lacks"},
+		{ID: dryrun.RuleSuspect, Severity: w, Summary: "an object may not arrive as it is written"},
 		{ID: RuleOrphanApplication, Severity: w, Summary: "an Application's app is not installed by the platform"},
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},
 		{ID: overrides.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},

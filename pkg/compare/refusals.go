@@ -67,6 +67,9 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 	for _, p := range first(object.answer.Dropped) {
 		warn(dryrun.RuleDropped, p.At, dryrun.DropsField, p.Next)
 	}
+	for _, p := range first(object.answer.Suspect) {
+		warn(dryrun.RuleSuspect, p.At, p.Message, p.Next)
+	}
 }
 
 // newDefinitions finds the CRDs of an app's custom resources: the one that the app renders, or else the cluster's.

@@ -1,5 +1,6 @@
 // Package fieldtypes checks the types and the required fields of Argo CD's Applications and ApplicationSets, for repos
-// that do not have their CRDs. It passes over fields that it does not know, which other versions of Argo CD may have.
+// that do not have their CRDs. It passes over an unknown field, which another version of Argo CD may have, unless
+// that looks misspelt or misplaced.
 package fieldtypes
 
 import (
@@ -28,8 +29,9 @@ func Covers(apiVersion, kind string) bool {
 	return apiVersion == "argoproj.io/v1alpha1" && (kind == applicationKind || kind == setKind)
 }
 
-// Problems returns the values of the wrong type and the missing fields, for which the API server refuses the object. It
-// returns nil for a kind that is not covered. A field that is null counts as absent, because the API server drops it.
+// Problems returns the values of the wrong type and the missing fields, for which the API server refuses the object,
+// and the fields that it drops. It returns nil for a kind that is not covered.
+// A field that is null counts as absent, because the API server drops it.
 func Problems(object map[string]any) []dryrun.Problem {
 	kind := kube.NestedString(object, "kind")
 	if !Covers(kube.NestedString(object, "apiVersion"), kind) {
@@ -76,6 +78,9 @@ func (c *checker) check(value any, want shape, at values.Path) {
 	case fields:
 		for _, names := range values.Keys(want, nil) {
 			c.checkFields(object, names, want[names], at)
+		}
+		if c.required {
+			c.checkUnknown(object, want, at)
 		}
 	case mapOf:
 		for _, key := range values.Keys(object, nil) {

@@ -51,6 +51,8 @@ type kustomizeSource struct {
 	dir, file string
 	// parsed holds the texts that the library parses as YAML.
 	parsed []File
+	// settings holds the kustomizations, and the value files of their charts.
+	settings []File
 	// charts holds those that its kustomizations render.
 	charts []Chart
 	// generated holds the files of the snapshot that are made for each render, by their paths.

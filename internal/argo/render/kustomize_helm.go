@@ -63,6 +63,7 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 		name := fmt.Sprintf("./%d/%s.yaml", i, path.Base(entry.Name))
 		output.Resources = append(output.Resources, name)
 		w.charts++
+		w.result.settings = append(w.result.settings, inflated.valueFiles...)
 		w.result.charts = append(w.result.charts, inflated.files)
 		w.result.generated[path.Join(dir, chartsFolder, name)] = inflated.render
 	}

@@ -186,6 +186,7 @@ func (w *kustomizeWalk) follow(ctx context.Context, k *kustomization) {
 		w.refuse(&values.Error{Name: k.file.Name, Line: 1, Message: "the kustomization is empty"})
 	}
 	w.sizes[k.path()] = 0
+	w.result.settings = append(w.result.settings, k.file)
 	w.result.snapshot.Kustomizations[k.path()] = k.Kustomization
 	for i, entry := range k.Resources {
 		k.Resources[i] = w.resource(ctx, k, entry)

@@ -70,6 +70,7 @@ type Loader struct {
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 
 	scanned     concurrent.Cache[string, words]    // by the key of a chart
+	chartTexts  concurrent.Cache[string, []byte]   // what Mentions searches of each chart
 	definitions concurrent.Cache[string, []string] // the files of each chart that can have a CRD
 }
 

@@ -1,26 +1,94 @@
 package syncrules
 
-import "github.com/argoproj/gitops-engine/pkg/sync/common"
+import (
+	"github.com/argoproj/gitops-engine/pkg/sync/common"
+	"github.com/argoproj/gitops-engine/pkg/sync/hook"
+	"github.com/argoproj/gitops-engine/pkg/sync/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-// Options holds the sync options of an Application that decide how its objects are sent.
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+)
+
+// Options holds the settings of an Application that decide how its objects are sent.
 type Options struct {
 	ServerSideApply, Replace bool
+	// ServerSideDiff is true if Argo CD compares objects by a dry run of server-side apply.
+	ServerSideDiff bool
+	// NoValidation is Validate=false, and SkipsMissingKinds is SkipDryRunOnMissingResource=true.
+	NoValidation, SkipsMissingKinds bool
+	// NoNamespace is true if the destination has no namespace.
+	NoNamespace bool
+	// ServerSideRBAC is true for a version of Argo CD that runs no kubectl auth reconcile before a server-side apply.
+	ServerSideRBAC bool
+}
+
+// Application is the part of an Argo CD Application that has its options.
+type Application interface {
+	HasSyncOption(option string) bool
+	Object() map[string]any
 }
 
 // OptionsOf returns the options of an Application.
-func OptionsOf(app interface{ HasSyncOption(string) bool }) Options {
-	return Options{ServerSideApply: app.HasSyncOption(common.SyncOptionServerSideApply), Replace: app.HasSyncOption(common.SyncOptionReplace)}
+func OptionsOf(app Application) Options { return OptionsWith(app, false) }
+
+// OptionsWith is like OptionsOf for an Argo CD whose own setting for server-side diff is known.
+func OptionsWith(app Application, serverSideDiff bool) Options {
+	compares := func(option string) bool {
+		return resource.HasAnnotationOption(&unstructured.Unstructured{Object: app.Object()}, "argocd.argoproj.io/compare-options", option)
+	}
+	destination := kube.NestedMap(app.Object(), "spec", "destination")
+	return Options{
+		ServerSideApply:   app.HasSyncOption(common.SyncOptionServerSideApply),
+		Replace:           app.HasSyncOption(common.SyncOptionReplace),
+		ServerSideDiff:    (serverSideDiff || compares("ServerSideDiff=true")) && !compares("ServerSideDiff=false"),
+		NoValidation:      app.HasSyncOption(common.SyncOptionsDisableValidation),
+		SkipsMissingKinds: app.HasSyncOption(common.SyncOptionSkipDryRunOnMissingResource),
+		NoNamespace:       destination != nil && kube.NestedString(destination, "namespace") == "",
+	}
+}
+
+// ClientSide reports whether a sync uses client-side apply for the object, which copies it into an annotation.
+func (o Options) ClientSide(object map[string]any) bool {
+	return !o.Replaces(object) && !o.ServerSide(object)
+}
+
+// DiffsOnServer reports whether Argo CD sends the object in a server-side diff. It compares no hooks.
+func (o Options) DiffsOnServer(object map[string]any) bool {
+	return o.ServerSideDiff && !IsHook(object)
+}
+
+// MayBePartial reports whether the object can have only some fields of one that something else has created.
+func (o Options) MayBePartial(object map[string]any) bool {
+	return o.ServerSide(object) && (o.NoValidation || Partial(object))
+}
+
+// MayLackKind reports whether a sync starts although the cluster does not serve the object's kind yet.
+func (o Options) MayLackKind(object map[string]any) bool {
+	return o.SkipsMissingKinds || hasOption(object, common.SyncOptionSkipDryRunOnMissingResource)
+}
+
+// Rebinds reports whether a sync runs kubectl auth reconcile for the object, which gives a binding another role by
+// creating it again.
+func (o Options) Rebinds(object map[string]any) bool {
+	isSkipped := o.Replaces(object) || (o.ServerSideRBAC && o.ServerSide(object))
+	return object["apiVersion"] == "rbac.authorization.k8s.io/v1" && !isSkipped
+}
+
+// IsHook reports whether the object is created only during a phase of a sync or a deletion.
+func IsHook(object map[string]any) bool {
+	return hook.IsHook(&unstructured.Unstructured{Object: object})
 }
 
 // ServerSide reports whether a sync uses server-side apply for the object.
 func (o Options) ServerSide(object map[string]any) bool {
-	if o.replaces(object) || hasOption(object, common.SyncOptionDisableServerSideApply) {
+	if o.Replaces(object) || hasOption(object, common.SyncOptionDisableServerSideApply) {
 		return false
 	}
 	return o.ServerSideApply || hasOption(object, common.SyncOptionServerSideApply)
 }
 
-func (o Options) replaces(object map[string]any) bool {
+// Replaces reports whether a sync uses kubectl replace or create for the object, and no apply.
+func (o Options) Replaces(object map[string]any) bool {
 	return o.Replace || hasOption(object, common.SyncOptionReplace)
 }
 
@@ -29,7 +97,7 @@ func (o Options) AlwaysRecreates(object map[string]any) bool {
 	if object["kind"] == "CustomResourceDefinition" || object["kind"] == "Namespace" {
 		return false
 	}
-	return hasOption(object, common.SyncOptionForce) && o.replaces(object)
+	return hasOption(object, common.SyncOptionForce) && o.Replaces(object)
 }
 
 // Forces reports whether a sync deletes the object if its update is refused. Server-side apply cannot be forced.

@@ -7,9 +7,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -21,6 +23,10 @@ type App struct {
 	// Custom is the layer in which causes are looked for. It may be nil.
 	Custom *values.Document
 	Sync   syncrules.Options
+	// Kept is as in a dryrun.Change.
+	Kept []*manifest.Ignore
+	// Application names the project and the destination. It may be nil.
+	Application *argocd.Application
 	// Output is the app's pinned output, if the caller has rendered it already. It may be nil.
 	Output *random.Side
 }
@@ -28,7 +34,7 @@ type App struct {
 // NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have
 // an Application. The chart's schema is skipped, because package check has better findings for it.
 func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
-	out := App{Custom: a.Custom, Sync: syncrules.OptionsOf(a.Application)}
+	out := App{Custom: a.Custom, Sync: syncrules.OptionsOf(a.Application), Kept: keptFields(a.Application), Application: a.Application}
 	out.Chart = loaded
 	if a.Managed != nil {
 		out.Below = a.Managed.Values
@@ -36,6 +42,19 @@ func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersion
 	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), kubeVersion, apiVersions)
 	out.SkipSchema = true
 	return out
+}
+
+// keptFields returns the rules for the fields that a sync leaves alone. It runs no jq, since a change can edit the file.
+func keptFields(a *argocd.Application) (rules []*manifest.Ignore) {
+	if !a.HasSyncOption("RespectIgnoreDifferences=true") {
+		return nil
+	}
+	for _, entry := range a.Ignored() {
+		if rule, err := manifest.NewIgnore(entry.Group, entry.Kind, entry.Namespace, entry.Name, entry.Pointers, nil); err == nil {
+			rules = append(rules, rule)
+		}
+	}
+	return rules
 }
 
 func (a App) custom() map[string]any {

@@ -109,6 +109,10 @@ func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 		f.Rule = RuleDropped
 		f.Severity = finding.Warning
 		advice = "check the field's name and indentation"
+	case !p.Refuses():
+		f.Rule = dryrun.RuleSuspect
+		f.Severity = finding.Warning
+		advice = "check the live object before you push"
 	case p.Type == dryrun.Immutable:
 		advice = "keep the old value, or " + dryrun.Recreate(Objects(group)...)
 	case p.Key == nil:
@@ -153,6 +157,8 @@ func message(group []Problem, m *mask.Masker) string {
 	switch p.Type {
 	case dryrun.Dropped:
 		return "the API server drops a field of " + subject + ": " + reason
+	case dryrun.Suspect, dryrun.Conditional:
+		return subject + ": " + phrase.Join(", ", reason, p.Condition)
 	case dryrun.Immutable:
 		return "the API server refuses to update " + subject + ": " + reason
 	}

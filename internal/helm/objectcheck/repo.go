@@ -8,10 +8,12 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -25,8 +27,8 @@ type Charts interface {
 	Chart(ctx context.Context, source chart.Source) (*chart.Chart, error)
 }
 
-// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It reads nothing until a kind
-// is asked for, and then renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
+// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It also has the projects
+// among those manifests. For a kind, it renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
 // defines nothing. A Repo keeps what it has read, so make one for each run. It is safe for concurrent use.
 type Repo struct {
 	// Files is the repo. Its Read must be safe for concurrent use if the Repo is used that way.
@@ -37,12 +39,14 @@ type Repo struct {
 	KubeVersion string
 	APIVersions []string
 
-	once      sync.Once
-	manifests []manifest.Text // those that may hold a CRD
-	sources   []source
-	found     concurrent.Cache[[2]string, []*dryrun.Definition]
-	files     concurrent.Cache[*chart.Chart, []string]
-	groups    concurrent.Cache[chartGroup, []string]
+	once, manifestsOnce sync.Once
+	projects            map[string]project.Project
+	scopes              *artifact.Scopes
+	manifests           []manifest.Text // those that may hold a CRD
+	sources             []source
+	found               concurrent.Cache[[2]string, []*dryrun.Definition]
+	files               concurrent.Cache[*chart.Chart, []string]
+	groups              concurrent.Cache[chartGroup, []string]
 
 	mutex   sync.Mutex
 	renders []sharedRender
@@ -72,7 +76,7 @@ func (r *Repo) Checker(server dryrun.Server) Checker {
 // Find implements dryrun.Definitions.
 func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
 	r.once.Do(func() {
-		r.readManifests()
+		r.manifestsOnce.Do(r.readManifests)
 		r.readSources(ctx)
 	})
 	return r.found.Get([2]string{group, kind}, func() []*dryrun.Definition {
@@ -96,6 +100,8 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 }
 
 func (r *Repo) readManifests() {
+	r.projects = map[string]project.Project{}
+	r.scopes = artifact.NewScopes(nil)
 	for _, file := range r.Files.Files {
 		if !strings.HasPrefix(file, layout.ManifestsDir+"/") || !repofiles.IsManifest(file) {
 			continue
@@ -103,6 +109,9 @@ func (r *Repo) readManifests() {
 		text, err := r.Files.Read(file)
 		if err == nil && bytes.Contains(text, []byte(dryrun.DefinitionKind)) {
 			r.manifests = append(r.manifests, manifest.Text{Content: string(text)})
+		}
+		if err == nil && bytes.Contains(text, []byte(project.Kind)) {
+			r.addProjects(text)
 		}
 	}
 }

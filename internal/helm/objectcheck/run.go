@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
@@ -27,6 +28,7 @@ type run struct {
 // question identifies a dry run. The chart is part of it because of its CRDs.
 type question struct {
 	chart          *chart.Chart
+	sync           syncrules.Options
 	before, object *object
 }
 
@@ -88,16 +90,19 @@ func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dry
 	if o.fixed != nil {
 		return *o.fixed
 	}
-	q := question{state.Chart, before, o}
+	q := question{state.Chart, state.Sync, before, o}
 	if result, known := r.results[q]; known {
 		return result
 	}
 	change := dryrun.Change{ID: o.ID, Object: o.Tree, Sync: &state.Sync, KubeVersion: r.KubeVersion, Definitions: r.definitionsFor(state)}
 	if before != nil {
 		change.Before = before.Tree
+		change.Kept = state.Kept
 	}
-	r.results[q] = dryrun.Judge(ctx, r.Server, change)
-	return r.results[q]
+	result := dryrun.Judge(ctx, r.Server, change)
+	result.Problems = append(result.Problems, r.repo().notPermitted(state.Application, o.ID)...)
+	r.results[q] = result
+	return result
 }
 
 // vary returns the problems that the app has after the same edit of both its states.

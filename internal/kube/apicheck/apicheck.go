@@ -54,6 +54,7 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Result {
 	gvk := (&unstructured.Unstructured{Object: request.Object}).GroupVersionKind()
 	typed, problems := apitypes.New(gvk, minorOf(request.KubeVersion))
+	problems = append(problems, notServedYet(typed, request.KubeVersion)...)
 	if len(problems) > 0 {
 		return dryrun.Result{Problems: problems}
 	}

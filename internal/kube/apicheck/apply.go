@@ -28,7 +28,7 @@ func applied(live runtime.Object, before, manifest map[string]any, serverSide bo
 	if !serverSide && manifest["kind"] == "Deployment" {
 		delete(kube.NestedMap(tree, "spec"), "strategy")
 	}
-	merged := keepDefaults(tree, before, manifest)
+	merged := keepDefaults(tree, before, manifest, serverSide)
 	if manifest["kind"] == "Secret" {
 		keepStringData(merged, before)
 	}
@@ -72,17 +72,20 @@ func withoutEmptied(before, value any) any {
 	return value
 }
 
-// keepDefaults adds to a manifest the fields that only the live object has. It does not look into lists.
-func keepDefaults(live, before, manifest map[string]any) map[string]any {
-	out := maps.Clone(manifest)
+// keepDefaults adds to a manifest the fields that only the live object has. It does not look into lists. Server-side
+// apply does not own those fields, so a null in place of their map does not remove them.
+func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[string]any {
+	out := map[string]any{}
+	maps.Copy(out, manifest)
 	for key, liveValue := range live {
 		value, inManifest := manifest[key]
 		_, inBefore := before[key]
 		child, isMap := value.(map[string]any)
-		if !inManifest && !inBefore {
+		isNullForDefaults := serverSide && value == nil && before[key] == nil && len(kube.NestedMap(liveValue)) > 0
+		if (!inManifest && !inBefore) || (inManifest && isNullForDefaults) {
 			out[key] = liveValue
 		} else if isMap {
-			out[key] = keepDefaults(kube.NestedMap(live, key), kube.NestedMap(before, key), child)
+			out[key] = keepDefaults(kube.NestedMap(live, key), kube.NestedMap(before, key), child, serverSide)
 		}
 	}
 	return out
@@ -157,9 +160,11 @@ func (w *keyWalk) keyOf(item any, list *smdschema.List) string {
 	return key
 }
 
+const repeatedEntry = "the list has this entry twice, which server-side apply refuses"
+
 func duplicate(at values.Path, item any, keys []string) dryrun.Problem {
 	if len(keys) > 0 && kube.Nested[any](item, keys[0]) != nil {
 		at = at.Key(keys[0])
 	}
-	return dryrun.Problem{At: at, Message: "the list has this entry twice, which server-side apply refuses", Next: "keep only one of them"}
+	return dryrun.Problem{At: at, Message: repeatedEntry, Next: "keep only one of them"}
 }

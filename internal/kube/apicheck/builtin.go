@@ -52,6 +52,8 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 		return dryrun.Result{Problems: onCreate}
 	}
 	result.Problems = unique(append(problems, result.Problems...))
+	result.Problems = append(result.Problems, aroundValidation(request, gvk, rules.namespaced, result.Refused())...)
+	adviseOnStrategy(request, result.Problems)
 	return result
 }
 

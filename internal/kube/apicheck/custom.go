@@ -31,7 +31,10 @@ func (s *Server) custom(ctx context.Context, request dryrun.Request, gvk runtime
 		definitions = request.Definitions.Find(ctx, gvk.Group, gvk.Kind)
 	}
 	if len(definitions) == 0 {
-		problems := slices.Concat(checkMetadata(request.Object), fieldtypes.Problems(request.Object))
+		problems := slices.Concat(checkMetadata(request.Object), fieldtypes.Problems(request.Object), inWrongGroup(request.Object, gvk))
+		if fieldtypes.Covers(gvk.GroupVersion().String(), gvk.Kind) {
+			problems = append(problems, lacksNamespace(request)...)
+		}
 		return dryrun.Result{Unchecked: noDefinition, Problems: problems}
 	}
 	var mildest dryrun.Result
@@ -81,6 +84,9 @@ func (s *Server) customBy(ctx context.Context, request dryrun.Request, definitio
 	}
 	result := judge(kind, request, kind.validate(prepared, nil))
 	result.Problems = append(problems, result.Problems...)
+	if compiled.namespaced {
+		result.Problems = append(result.Problems, lacksNamespace(request)...)
+	}
 	if kind.brokenRule {
 		result.Unchecked = unusableDefinition
 	}

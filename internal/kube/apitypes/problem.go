@@ -13,6 +13,10 @@ const (
 	// Dropped means that it does not know the field. It drops the field, unless the client asks for strict validation,
 	// as server-side apply does.
 	Dropped
+	// Suspect means that it may well take the object, but that the result is probably not what the manifest means.
+	Suspect
+	// Conditional means that it refuses the object under a Condition that only the cluster knows.
+	Conditional
 )
 
 // Problem is one reason why an object is refused, or loses a field.
@@ -23,7 +27,9 @@ type Problem struct {
 	At values.Path
 	// Message is the API server's reason, without the values of the object. Next is advice, and may be empty.
 	Message, Next string
+	// Condition is set for the type Conditional, as in "if the claim is bound".
+	Condition string
 }
 
-// Refuses reports whether the problem fails a sync, unlike a field that is only dropped.
-func (p Problem) Refuses() bool { return p.Type != Dropped }
+// Refuses reports whether the problem is certain to fail a sync.
+func (p Problem) Refuses() bool { return p.Type == Invalid || p.Type == Immutable }

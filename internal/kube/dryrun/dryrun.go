@@ -23,6 +23,12 @@ type Request struct {
 	Before map[string]any
 	// ServerSide is true for server-side apply, which also refuses a list that has the same key twice.
 	ServerSide bool
+	// Replace is true if an update replaces the live object, and so clears the fields that only that one has.
+	Replace bool
+	// NoNamespace is true if nothing gives a namespace to an object without one.
+	NoNamespace bool
+	// MayLackKind is true if the sync expects that the object's CRD comes from elsewhere, and later.
+	MayLackKind bool
 	// KubeVersion is the version of the cluster, such as 1.33.2. If it is empty, an API version is refused only if no
 	// supported Kubernetes serves it.
 	KubeVersion string
@@ -39,6 +45,10 @@ type Result struct {
 	Problems []Problem
 	// Forced is true if Judge has left out the immutable fields of an update, because Force=true creates the object again.
 	Forced bool
+	// Rebound is true if Judge has left out the new roleRef of a binding, because Argo CD creates the binding again.
+	Rebound bool
+	// DiffFails is true if Argo CD cannot compare the object with the live one, and so starts no sync of its app.
+	DiffFails bool
 }
 
 // Refused reports whether the API server refuses the object.
@@ -51,7 +61,9 @@ type Problem = apitypes.Problem
 
 // The types of problems.
 const (
-	Invalid   = apitypes.Invalid
-	Immutable = apitypes.Immutable
-	Dropped   = apitypes.Dropped
+	Invalid     = apitypes.Invalid
+	Immutable   = apitypes.Immutable
+	Dropped     = apitypes.Dropped
+	Suspect     = apitypes.Suspect
+	Conditional = apitypes.Conditional
 )

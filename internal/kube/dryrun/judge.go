@@ -23,16 +23,46 @@ type Change struct {
 	// KubeVersion and Definitions are as in a Request.
 	KubeVersion string
 	Definitions Definitions
+	// EarlierSync and EarlierDefinitions hold for the earlier object of Ask. If one is nil, it has not changed.
+	EarlierSync        *syncrules.Options
+	EarlierDefinitions Definitions
+	// Kept holds the rules for the fields whose live values a sync keeps, as with RespectIgnoreDifferences=true.
+	Kept []*manifest.Ignore
 }
 
-func (c Change) isServerSide() bool { return c.Sync != nil && c.Sync.ServerSide(c.Object) }
+// refusesUnknownFields reports whether a server-side apply gets the object, in the sync or in the diff before it.
+func (c Change) refusesUnknownFields() bool {
+	return c.Sync != nil && (c.Sync.ServerSide(c.Object) || c.Sync.DiffsOnServer(c.Object))
+}
 
-// Judge returns all that an API server has against a change. Every command that predicts a refusal calls it.
+// Judge returns all that Argo CD's way of sending an object, and then an API server, have against a change. Every
+// command that predicts a refusal calls it.
 func Judge(ctx context.Context, server Server, c Change) Result {
-	request := Request{Object: c.Object, ServerSide: c.isServerSide(), KubeVersion: c.KubeVersion, Definitions: c.Definitions}
-	if c.Before != nil && c.Sync != nil && c.Sync.TriesUpdate(c.Before, c.Object) {
+	request := Request{Object: c.Object, KubeVersion: c.KubeVersion, Definitions: c.Definitions}
+	if c.Sync == nil {
+		return c.send(ctx, server, request)
+	}
+	request.ServerSide = c.Sync.ServerSide(c.Object)
+	request.Replace = c.Sync.Replaces(c.Object)
+	request.NoNamespace = c.Sync.NoNamespace
+	request.MayLackKind = c.Sync.MayLackKind(c.Object)
+	if c.Before != nil && c.Sync.TriesUpdate(c.Before, c.Object) {
 		request.Before = c.Before
 	}
+	sent := c.send(ctx, server, request)
+	if c.isPartial(sent) {
+		return Result{Unchecked: "Validate=false"}
+	}
+	result := c.afterSecondTry(request, sent)
+	result.Problems = append(result.Problems, c.unsendable(result)...)
+	if c.Sync.DiffsOnServer(c.Object) {
+		result = c.withDiff(ctx, server, request, sent, result)
+	}
+	return result
+}
+
+// send returns the answer to one request.
+func (c Change) send(ctx context.Context, server Server, request Request) Result {
 	result := server.DryRun(ctx, request)
 	result.Problems = slices.Concat(result.Problems, behindUndecoded(ctx, server, request, result))
 	if request.Before == nil {
@@ -43,10 +73,7 @@ func Judge(ctx context.Context, server Server, c Change) Result {
 		result.Problems = append(result.Problems, listedAsImmutable(c)...)
 	}
 	result.Problems = append(result.Problems, shrunkVolumes(c)...)
-	if c.Sync.ForcesAway(c.Before, c.Object) {
-		result.Forced = slices.ContainsFunc(result.Problems, IsImmutable)
-		result.Problems = slices.DeleteFunc(result.Problems, IsImmutable)
-	}
+	result.Problems = c.withoutKept(result.Problems)
 	return result
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -29,6 +30,17 @@ func NewDefinitions(apps *graph.Graph, pairs, compared []*graph.Pair) dryrun.Def
 		return definitionsIn(apps.Work.Tree, group, kind)
 	}
 	return dryrun.Chain(inApps, inFiles)
+}
+
+// EarlierDefinitions finds the CRDs of the base: those of the compared apps, or else the ones that have not changed.
+func EarlierDefinitions(compared []*rendered.Comparison, now dryrun.Definitions) dryrun.Definitions {
+	inApps := func(_ context.Context, group, kind string) (found []*dryrun.Definition) {
+		for _, c := range compared {
+			found = append(found, dryrun.FindIn(c.Before.Texts, group, kind)...)
+		}
+		return found
+	}
+	return dryrun.Chain(inApps, now.Find)
 }
 
 // definitionsIn returns the CRDs that are plain files of the work tree, such as those that a plugin applies.

@@ -4,7 +4,9 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
@@ -13,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -22,24 +25,45 @@ type Judge struct {
 	Server dryrun.Server
 	// KubeVersion is the version of the cluster if the user gave it, or else "".
 	KubeVersion string
-	Definitions dryrun.Definitions
+	// Definitions holds the CRDs of the work tree, and EarlierDefinitions those of the base.
+	Definitions, EarlierDefinitions dryrun.Definitions
+	ArgoCD                          argoversion.Version
+	// ServerSideDiff is true if Argo CD is known to use that for all apps.
+	ServerSideDiff bool
+}
+
+// optionsOf returns how Argo CD sends the objects of an Application.
+func (j Judge) optionsOf(app *argocd.Application) *syncrules.Options {
+	options := syncrules.OptionsWith(app, j.ServerSideDiff)
+	options.ServerSideRBAC = j.ArgoCD.Has(argoversion.ServerSideRBAC)
+	return &options
 }
 
 // judgeEdits finds the edits of an app, and asks about each object that a sync would apply.
-func (j Judge) judgeEdits(ctx context.Context, c *rendered.Comparison) []Edit {
+func (j Judge) judgeEdits(ctx context.Context, c *rendered.Comparison, ignored ignoring) []Edit {
 	edits := findEdits(c)
+	largeBefore, largeAfter := largeObjects(c.Before.Texts), largeObjects(c.After.Texts)
 	for i, e := range edits {
 		switch {
 		case ctx.Err() != nil, e.Change == manifest.Removed, e.After.Hook && !graph.RunsInSync(e.After.Tree):
 		case e.After.Tree == nil, e.Change == manifest.Changed && e.Before.Tree == nil:
 			edits[i].Answer = answerFromList(e.differences)
-		case graph.EncryptedFiles(c.Pair.After) != nil:
-			edits[i].Answer = withoutStandIns(j.ask(ctx, c, e), e.After.Tree)
+			if j.optionsOf(c.After.App).ClientSide(nil) && largeAfter()[e.ID].Tree != nil {
+				edits[i].Answer.Invalid = j.AskAgain(ctx, c.Pair, largeAfter()[e.ID], largeBefore()[e.ID].Tree).Invalid
+			}
 		default:
-			edits[i].Answer = j.ask(ctx, c, e)
+			edits[i].Answer = j.ask(ctx, c, e, ignored)
 		}
 	}
 	return edits
+}
+
+// largeObjects parses, on first use, the documents that may be too large for client-side apply. Many CRDs are.
+func largeObjects(texts []manifest.Text) func() map[manifest.ID]manifest.Object {
+	return sync.OnceValue(func() map[manifest.ID]manifest.Object {
+		isSmall := func(t manifest.Text) bool { return len(t.Content) < dryrun.MaxAnnotations/2 }
+		return graph.IndexObjects(slices.DeleteFunc(slices.Clone(texts), isSmall), nil, true)
+	})
 }
 
 // withoutStandIns leaves an object unchecked where the API server refuses the placeholder of an encrypted value, as it
@@ -68,15 +92,38 @@ func answerFromList(differences []manifest.Difference) dryrun.Answer {
 	return answer
 }
 
-func (j Judge) ask(ctx context.Context, c *rendered.Comparison, e Edit) dryrun.Answer {
-	options := syncrules.OptionsOf(c.After.App)
-	change := dryrun.Change{ID: e.ID, Object: e.After.In(e.ID.Namespace).Tree, Sync: &options, KubeVersion: j.KubeVersion, Definitions: j.Definitions}
+// changeOf returns the creation of an object by the work tree's app.
+func (j Judge) changeOf(p *graph.Pair, id manifest.ID, o manifest.Object) dryrun.Change {
+	change := dryrun.Change{
+		ID: id, Object: o.In(id.Namespace).Tree, Sync: j.optionsOf(p.After.App), KubeVersion: j.KubeVersion,
+		Definitions: j.Definitions, EarlierDefinitions: j.EarlierDefinitions,
+	}
+	if p.Before.Destination() != nil {
+		change.EarlierSync = j.optionsOf(p.Before.App)
+	}
+	return change
+}
+
+// AskAgain judges an object of the work tree as a new one, and sets apart the problems of the earlier manifest, which may
+// be nil. The ID of the object must have the namespace that it gets in the cluster.
+func (j Judge) AskAgain(ctx context.Context, p *graph.Pair, o manifest.Object, earlier object) dryrun.Answer {
+	return dryrun.Ask(ctx, j.Server, j.changeOf(p, o.ID, o), earlier)
+}
+
+func (j Judge) ask(ctx context.Context, c *rendered.Comparison, e Edit, ignored ignoring) dryrun.Answer {
+	change := j.changeOf(c.Pair, e.ID, e.After)
 	if e.Before.Tree != nil {
 		change.Before = e.Before.In(e.ID.Namespace).Tree
+	}
+	if ignored.respected {
+		change.Kept = ignored.rules
 	}
 	answer := dryrun.Ask(ctx, j.Server, change, change.Before)
 	if slices.ContainsFunc(slices.Concat(answer.Invalid, answer.Inherited), isAboutVersion) && asksForAPI(c, e.ID.Kind) {
 		return dryrun.Answer{Unchecked: true}
+	}
+	if graph.EncryptedFiles(c.Pair.After) != nil {
+		return withoutStandIns(answer, e.After.Tree)
 	}
 	return answer
 }
@@ -125,6 +172,7 @@ func askAboutDeclaration(ctx context.Context, server dryrun.Server, p *graph.Pai
 	}
 	if p.Owner != nil && p.Owner.After.Destination() != nil {
 		change.Sync = new(syncrules.OptionsOf(p.Owner.After.App))
+		change.Sync.NoNamespace = false // The owner's own objects show that.
 	}
 	answer := dryrun.Ask(ctx, server, change, earlier)
 	if p.HasSetAsOwner() { // The set's controller writes a required field that its template lacks, as an empty one.

@@ -3,11 +3,15 @@ package effect
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type object = map[string]any
@@ -20,6 +24,45 @@ type Sync struct {
 	Objects []Object
 	// Hooks lists the unchanged hooks that run again.
 	Hooks []manifest.ID
+	// Risks holds the risks of the Application itself, and Notes what is no risk.
+	Risks []Risk
+	Notes []Note
+}
+
+// Note is a finding whose texts are not masked yet.
+type Note struct {
+	finding.Finding
+	// At is a field of the manifest in Tree. Both may be nil.
+	At   values.Path
+	Tree object
+}
+
+// Starts reports whether the change makes the app out of sync.
+func (s *Sync) Starts() bool { return startsSync(s.Objects) }
+
+// AddRisk adds a risk to an object, which is listed from then on even if it is unchanged.
+func (s *Sync) AddRisk(o manifest.Object, r Risk) {
+	i := slices.IndexFunc(s.Objects, func(other Object) bool { return other.ID == o.ID && other.Change != manifest.Removed })
+	if i < 0 {
+		i = len(s.Objects)
+		s.Objects = append(s.Objects, Object{ID: o.ID, Change: manifest.Changed, Before: o.Tree, After: o.Tree, Hook: o.Hook})
+	}
+	s.Objects[i].Risks = append(s.Objects[i].Risks, r)
+}
+
+// AwaitLosses adds a condition to all that the sync deletes.
+func (s *Sync) AwaitLosses(condition string) {
+	for i, o := range s.Objects {
+		isLoss := func(r Risk) bool { return r.Kind == result.DataLoss || r.Kind == result.Prune }
+		if o.Recreated && !slices.ContainsFunc(o.Risks, isLoss) {
+			s.Objects[i].Risks = append(o.Risks, newRisk(result.Prune, "it is created again", ""))
+		}
+		for at, r := range s.Objects[i].Risks {
+			if isLoss(r) {
+				s.Objects[i].Risks[at].await(condition)
+			}
+		}
+	}
 }
 
 // Object is what a sync does to one object. The fields that a result.Object has too mean the same.
@@ -58,7 +101,9 @@ func Predict(ctx context.Context, j Judge, apps []*rendered.Comparison, answers 
 	effects := make([]Sync, len(apps))
 	_ = concurrent.Each(ctx, apps, func(i int, c *rendered.Comparison) {
 		if c.HasObjects() {
-			effects[i] = effectOf(ctx, c, j.judgeEdits(ctx, c))
+			ignored := findIgnoring(c)
+			effects[i] = effectOf(ctx, c, j.judgeEdits(ctx, c, ignored), ignored)
+			effects[i].Objects = append(effects[i].Objects, j.resent(ctx, c, effects[i])...)
 			awaitCorrection(c.Pair, effects[i].Objects, answers)
 		}
 	})
@@ -66,9 +111,8 @@ func Predict(ctx context.Context, j Judge, apps []*rendered.Comparison, answers 
 	return effects
 }
 
-func effectOf(ctx context.Context, c *rendered.Comparison, edits []Edit) Sync {
+func effectOf(ctx context.Context, c *rendered.Comparison, edits []Edit, ignored ignoring) Sync {
 	out := Sync{Edits: edits}
-	ignored := findIgnoring(c)
 	for _, e := range edits {
 		switch {
 		case e.Change == manifest.Removed:
@@ -85,6 +129,9 @@ func effectOf(ctx context.Context, c *rendered.Comparison, edits []Edit) Sync {
 	}
 	out.Objects = append(out.Objects, rerun...)
 	awaitConfirmation(ctx, c.Pair, out.Objects)
+	if i := slices.IndexFunc(edits, func(e Edit) bool { return e.Answer.DiffFails }); i >= 0 {
+		out.AwaitLosses("once the " + edits[i].ID.Kind + " can be compared")
+	}
 	return out
 }
 

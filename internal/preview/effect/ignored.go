@@ -1,19 +1,15 @@
 package effect
 
 import (
-	"encoding/base64"
-	"fmt"
-	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
@@ -59,57 +55,10 @@ func (g ignoring) compared(e Edit) Edit {
 	if g.rules == nil || !isParsed || areHooks {
 		return e
 	}
-	before, after := withEncodedData(e.ID, e.Before.Tree), withEncodedData(e.ID, e.After.Tree)
-	var whole, left versions
-	whole.before, whole.after = manifest.Left{ID: e.ID}.Served(after, before)
-	e.Before.Tree, e.After.Tree = manifest.Left{ID: e.ID, Ignored: g.rules}.Served(after, before)
-	left.before = e.Before.Tree
-	left.after = e.After.Tree
-	e.differences = slices.DeleteFunc(slices.Clone(e.differences), func(d manifest.Difference) bool { return isIgnored(d.Path, whole, left) })
+	ignored := dryrun.Ignore(e.ID, g.rules, e.Before.Tree, e.After.Tree)
+	e.Before.Tree, e.After.Tree = ignored.Left()
+	e.differences = slices.DeleteFunc(slices.Clone(e.differences), func(d manifest.Difference) bool { return ignored.Covers(d.Path) })
 	return e
-}
-
-// withEncodedData moves the stringData of a Secret to its data, as Argo CD does before it applies the rules.
-func withEncodedData(id manifest.ID, tree object) object {
-	plain := kube.NestedMap(tree, "stringData")
-	if !graph.IsSecretID(id) || plain == nil {
-		return tree
-	}
-	data := object{}
-	maps.Copy(data, kube.NestedMap(tree, "data"))
-	for key, value := range plain {
-		data[key] = base64.StdEncoding.EncodeToString(fmt.Append(nil, value))
-	}
-	tree = maps.Clone(tree)
-	tree["data"] = data
-	delete(tree, "stringData")
-	return tree
-}
-
-// versions holds a value on both sides.
-type versions struct{ before, after any }
-
-func (v versions) equal() bool { return values.Equal(v.before, v.after) }
-
-// isIgnored reports whether the whole objects differ at a path, and what the rules leave of them does not.
-func isIgnored(at values.Path, whole, left versions) bool {
-	for _, step := range at {
-		if step.IsIndex && (length(whole.before) != length(left.before) || length(whole.after) != length(left.after)) {
-			break // A rule has removed an item, so that the index may name another one.
-		}
-		below := func(value any) any {
-			found, _ := values.Lookup(object{"": value}, values.Path{{}, step})
-			return found
-		}
-		whole = versions{below(whole.before), below(whole.after)}
-		left = versions{below(left.before), below(left.after)}
-	}
-	return !whole.equal() && left.equal()
-}
-
-func length(value any) int {
-	list, _ := value.([]any)
-	return len(list)
 }
 
 // mark marks the fields of a changed object that the rules ignore. It removes no field and no risk, since some sync can

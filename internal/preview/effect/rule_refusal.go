@@ -19,7 +19,15 @@ func RefusalRisks(answer dryrun.Answer) []Risk {
 			immutable[i].await("if it exists, though it is invalid in the base")
 		}
 	}
-	return append(risksByReason(result.Refused, answer.Invalid), immutable...)
+	risks := append(risksByReason(result.Refused, answer.Invalid), immutable...)
+	for _, p := range answer.Conditional {
+		kind := result.Immutable
+		if isAboutVersion(p) {
+			kind = result.Refused
+		}
+		risks = append(risks, risksByReason(kind, []dryrun.Problem{p})...)
+	}
+	return risks
 }
 
 func risksByReason(kind result.RiskKind, problems []dryrun.Problem) (risks []Risk) {
@@ -27,7 +35,7 @@ func risksByReason(kind result.RiskKind, problems []dryrun.Problem) (risks []Ris
 	for _, p := range problems {
 		if _, isListed := positions[p.Message]; !isListed {
 			positions[p.Message] = len(risks)
-			risks = append(risks, Risk{Risk: result.Risk{Kind: kind, Reason: p.Message, Next: p.Next}})
+			risks = append(risks, Risk{Risk: result.Risk{Kind: kind, Reason: p.Message, Next: p.Next, Condition: p.Condition}})
 		}
 		r := &risks[positions[p.Message]]
 		r.Paths = append(r.Paths, p.At)

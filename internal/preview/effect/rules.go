@@ -72,6 +72,7 @@ func changeOf(app *argocd.Application, e Edit) change {
 	}
 	if c.recreatedFor != "" {
 		c.answer.Immutable = nil
+		c.answer.Conditional = nil
 	}
 	return c
 }
@@ -84,6 +85,10 @@ func recreation(c change) string {
 		return ""
 	case c.after.Hook:
 		return "it becomes a hook"
+	case c.answer.DiffFails:
+		return ""
+	case c.answer.Rebound:
+		return "it gets another role"
 	case options.AlwaysRecreates(c.after.Tree):
 		return "it has " + graph.ForceOption + " and " + graph.ReplaceOption
 	case !options.Forces(c.after.Tree):

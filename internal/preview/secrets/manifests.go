@@ -25,7 +25,7 @@ func (c *subject) showsManifest(e effect.Edit) bool { return c.ShowsManifests &&
 // pathsInManifests returns the paths of the values that the manifests of added objects can give away. A template may
 // write any of them there, in a form that no search for its text would find.
 func (c *subject) pathsInManifests(p *probe) (paths []values.Path) {
-	if p.of != c.Pair.After || !slices.ContainsFunc(c.edits, c.showsManifest) {
+	if p.of != c.Pair.After || !slices.ContainsFunc(c.synced.Edits, c.showsManifest) {
 		return nil
 	}
 	for _, loaded := range c.After.Releases {

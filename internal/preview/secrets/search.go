@@ -33,7 +33,7 @@ type Search struct {
 type subject struct {
 	*rendered.Comparison
 	Search
-	edits []effect.Edit
+	synced effect.Sync
 	// The probes have one item for each source of a side.
 	probesBefore, probesAfter []*probe
 }
@@ -46,7 +46,7 @@ func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []
 	shown := &marker.Shown{}
 	subjects := make([]*subject, len(apps))
 	for i, c := range apps {
-		subjects[i] = &subject{Comparison: c, Search: s, edits: effects[i].Edits}
+		subjects[i] = &subject{Comparison: c, Search: s, synced: effects[i]}
 		subjects[i].addShown(shown)
 	}
 	_ = concurrent.Each(ctx, subjects, func(_ int, c *subject) { c.search(ctx, shown) })
@@ -111,7 +111,8 @@ func (c *subject) addShown(shown *marker.Shown) {
 			shown.AddChange(d.Before, d.After)
 		}
 	}
-	for _, e := range c.edits {
+	addRelations(shown, c.synced)
+	for _, e := range c.synced.Edits {
 		addProblems(shown, e.Answer)
 		if c.showsManifest(e) {
 			shown.AddValue(e.After.Tree)
@@ -131,8 +132,26 @@ func (c *subject) addShown(shown *marker.Shown) {
 }
 
 func addProblems(shown *marker.Shown, answer dryrun.Answer) {
-	for _, p := range slices.Concat(answer.Invalid, answer.Immutable, answer.Dropped, answer.Inherited) {
+	for _, p := range answer.Problems() {
 		shown.AddName(p.At.String())
+	}
+}
+
+// addRelations adds the names in risks and notes. They can be those of objects that the change leaves alone.
+func addRelations(shown *marker.Shown, synced effect.Sync) {
+	addRisks := func(subject string, risks []effect.Risk) {
+		for _, r := range risks {
+			if r.Paths != nil {
+				shown.AddName(phrase.Join(" ", subject, r.Reason, r.Next, r.Condition, r.Paths[0].String()))
+			}
+		}
+	}
+	addRisks("", synced.Risks)
+	for _, o := range synced.Objects {
+		addRisks(o.ID.String(), o.Risks)
+	}
+	for _, note := range synced.Notes {
+		shown.AddName(phrase.Join(" ", note.Message, note.Next, note.At.String()))
 	}
 }
 

@@ -91,6 +91,49 @@ rules:
   example: |-
     kubectl explain deployment.spec
 
+- id: object-suspect
+  severity: warning
+  meaning: an object may not arrive as it is written
+  cause: >-
+    One of these: a list has an entry twice, which client-side apply mishandles; an object has the fields of a built-in
+    kind, but another API group; or the API server refuses it under a condition that only the cluster knows.
+  fix: Follow the advice of the finding, and compare with the live object.
+  example: |-
+    env:
+    - {name: LEVEL, value: info}
+    - {name: LEVEL, value: debug}   # the pods can keep info
+
+- id: object-shared
+  severity: warning, info
+  meaning: two apps apply the same object
+  cause: >-
+    With `--base`: the change adds an object that another app has too. Each sync then takes it from the other app, and
+    either can prune it. It is a note if both have the same content, or if the object is a namespace.
+  fix: Keep the object in one app, or give it another name.
+  example: |-
+    kubectl apl diff --base main -o wide
+
+- id: namespace-unknown
+  severity: warning, info
+  meaning: nothing in git creates an object's namespace
+  cause: >-
+    With `--base`: an added object is in a namespace that no app creates or uses. Its sync fails unless the cluster has
+    the namespace. It is a warning if the name is one letter from a known one.
+  fix: Correct the name, add a Namespace, or give the Application the sync option `CreateNamespace=true`.
+  example: |-
+    syncPolicy:
+      syncOptions: [CreateNamespace=true]
+
+- id: project-unknown
+  severity: info
+  meaning: git does not have an Application's project
+  cause: >-
+    With `--base`: an Application gets a project that git does not have, and that no other app uses. It does not sync
+    unless the cluster has the project.
+  fix: Correct the name, or add the AppProject. Pass it with `-f` to have its rules checked.
+  example: |-
+    kubectl get appprojects -n argocd
+
 - id: object-pruned
   severity: warning
   meaning: a sync could prune a resource worth keeping

@@ -1,0 +1,53 @@
+package render
+
+import (
+	"bytes"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+// maxSearched is the size from which a file of a chart is taken for a CRD or a dashboard, and is not searched.
+const maxSearched = 256 << 10
+
+// Mentions reports whether the options or the files of a source have a word, without rendering it. A template can also
+// put a name together, and a packed subchart is not searched.
+func (l *Loader) Mentions(s *Source, word string) bool {
+	wanted := []byte(word)
+	inText := func(text []byte) bool { return bytes.Contains(text, wanted) }
+	inFile := func(f File) bool { return inText(f.Text) }
+	inChart := func(c Chart) bool { return inText(l.chartTexts.Get(c.Key, func() []byte { return searchedText(c) })) }
+	if s.Err != nil {
+		return false
+	}
+	if strings.Contains(s.Options, word) || slices.ContainsFunc(s.Manifests, inFile) || slices.ContainsFunc(s.ValueFiles, inFile) {
+		return true
+	}
+	switch r := s.renderer.(type) {
+	case *helmSource:
+		return inChart(r.files)
+	case *kustomizeSource:
+		return slices.ContainsFunc(r.parsed, inFile) || slices.ContainsFunc(r.settings, inFile) || slices.ContainsFunc(r.charts, inChart)
+	case *directory:
+		return r.program != nil && slices.ContainsFunc(slices.Collect(maps.Values(r.program.Texts)), inText)
+	}
+	return false
+}
+
+// searchedText returns the templates and the default values of a chart.
+func searchedText(c Chart) (all []byte) {
+	for _, folder := range c.Folders {
+		_ = fs.WalkDir(c.Files, folder, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
+			if !strings.Contains("/"+name, "/templates/") && path.Base(name) != "values.yaml" {
+				return nil
+			}
+			if text, _ := fs.ReadFile(c.Files, name); len(text) < maxSearched { // A folder has no text.
+				all = append(all, text...)
+			}
+			return nil
+		})
+	}
+	return all
+}

@@ -1,0 +1,104 @@
+package dryrun
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// MaxAnnotations is the number of bytes that the API server allows for all annotations of an object.
+const MaxAnnotations = 256 << 10
+
+// afterSecondTry leaves out the refusals of an update after which the sync deletes the object and creates it again.
+func (c Change) afterSecondTry(request Request, result Result) Result {
+	if request.Before == nil {
+		return result
+	}
+	result.Problems = slices.Clone(result.Problems)
+	if c.Sync.Rebinds(c.Object) {
+		isRole := func(p Problem) bool { return IsImmutable(p) && p.At.HasPrefix(values.Path{}.Key("roleRef")) }
+		result.Rebound = slices.ContainsFunc(result.Problems, isRole)
+		result.Problems = slices.DeleteFunc(result.Problems, isRole)
+	}
+	if c.Sync.ForcesAway(c.Before, c.Object) {
+		result.Forced = slices.ContainsFunc(result.Problems, IsImmutable)
+		result.Problems = slices.DeleteFunc(result.Problems, IsImmutable)
+	}
+	return result
+}
+
+// withDiff adds what fails a server-side diff. That is a dry run of server-side apply, whichever way the sync takes, and
+// it has no second try. The argument sent is the answer to the sync's own request.
+func (c Change) withDiff(ctx context.Context, server Server, request Request, sent, result Result) Result {
+	isSameRequest := request.ServerSide && (request.Before != nil) == (c.Before != nil)
+	if !isSameRequest {
+		request.ServerSide = true
+		request.Replace = false
+		request.Before = c.Before
+		sent = c.send(ctx, server, request)
+	}
+	if !sent.Refused() {
+		return result
+	}
+	result.Problems = slices.DeleteFunc(result.Problems, func(p Problem) bool { return p.Type == Suspect })
+	for _, p := range sent.Problems {
+		isSame := func(other Problem) bool { return other.Message == p.Message && slices.Equal(other.At, p.At) }
+		if !slices.ContainsFunc(result.Problems, isSame) {
+			result.Problems = append(result.Problems, p)
+		}
+	}
+	result.Forced = false
+	result.Rebound = false
+	result.DiffFails = c.Before != nil // Argo CD creates a new object before it compares it.
+	return result
+}
+
+// isPartial reports whether an object lacks a required field that the live object may have. It has none that an earlier
+// manifest set, since server-side apply removes such a field.
+func (c Change) isPartial(result Result) bool {
+	isLacking := func(p Problem) bool {
+		_, has := values.Lookup(c.Object, p.At)
+		_, had := values.Lookup(c.Before, p.At)
+		return p.Type == Invalid && len(p.At) > 0 && !has && !had
+	}
+	return c.Sync.MayBePartial(c.Object) && slices.ContainsFunc(result.Problems, isLacking)
+}
+
+// unsendable returns the problems that kubectl apply has, or adds, before the API server gets the object.
+func (c Change) unsendable(result Result) (problems []Problem) {
+	metadata := values.Path{}.Key("metadata")
+	isNameless := kube.NestedString(c.Object, "metadata", "name") == "" && kube.NestedString(c.Object, "metadata", "generateName") != ""
+	if isNameless && !syncrules.IsHook(c.Object) && !c.Sync.Replaces(c.Object) {
+		problems = append(problems, Problem{
+			At: metadata.Key("generateName"), Message: "an apply needs a name", Next: "set metadata.name, or make the object a hook",
+		})
+	}
+	at := metadata.Key("annotations")
+	isReported := slices.ContainsFunc(result.Problems, func(p Problem) bool { return slices.Equal(p.At, at) })
+	if c.Sync.ClientSide(c.Object) && !isReported && annotatedSize(c.Object) > MaxAnnotations {
+		problems = append(problems, Problem{
+			At: at, Message: "too long: client-side apply copies the object into an annotation, which can have 256 KiB",
+			Next: "use the sync option ServerSideApply=true",
+		})
+	}
+	return problems
+}
+
+// annotatedSize returns the size of an object's annotations once kubectl has added its copy.
+func annotatedSize(object map[string]any) int {
+	const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
+	annotations := kube.NestedMap(object, "metadata", "annotations")
+	if annotations[lastApplied] != nil { // It is a live object, which has been applied.
+		return 0
+	}
+	text, _ := json.Marshal(object) // A decoded manifest always encodes.
+	size := len(lastApplied) + len(text)
+	for key, value := range annotations {
+		size += len(key) + len(kube.NestedString(value))
+	}
+	return size
+}

@@ -1,0 +1,108 @@
+package relations
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// missingNamespaces finds the added objects whose namespace is not known to exist, and that nothing creates. It reports
+// the first object of each namespace.
+func (x *index) missingNamespaces(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	if p.After.Guessed {
+		return nil
+	}
+	seen := map[string]bool{"": true}
+	for _, o := range x.added(p) {
+		namespace := o.ID.Namespace
+		if namespaced, _ := x.scopes.Namespaced(artifact.GroupKind{Group: o.ID.Group, Kind: o.ID.Kind}); !namespaced || seen[namespace] {
+			continue
+		}
+		seen[namespace] = true
+		if !x.hadNamespace(p, namespace) && !x.getsNamespace(ctx, p, namespace) {
+			problems = append(problems, x.missingNamespace(p, o))
+		}
+	}
+	return problems
+}
+
+// knowsNamespaces reports whether the namespaces of an app's cluster are recorded.
+func (x *index) knowsNamespaces(p *graph.Pair) bool {
+	return x.Cluster.Namespaces != nil && p.After.Cluster() == ""
+}
+
+// hadNamespace reports whether a namespace is recorded, or an app of the base deploys to it.
+func (x *index) hadNamespace(p *graph.Pair, namespace string) bool {
+	always := []string{"default", "kube-system", "kube-public", "kube-node-lease", cmp.Or(x.Apps.ArgoNamespace, argocd.Namespace)}
+	if x.knowsNamespaces(p) && slices.Contains(x.Cluster.Namespaces, namespace) {
+		return true
+	}
+	return slices.Contains(always, namespace) || slices.Contains(x.destinations(p), namespace)
+}
+
+// destinations returns the namespaces to which the apps of the base deploy, on the cluster of an app.
+func (x *index) destinations(p *graph.Pair) (namespaces []string) {
+	for _, other := range append(x.neighbours(p), p) {
+		if other.Before.Destination() != nil && other.Before.Cluster() == p.After.Cluster() {
+			namespaces = append(namespaces, other.Before.App.DestinationNamespace())
+		}
+	}
+	return namespaces
+}
+
+// getsNamespace reports whether an app of the work tree creates a namespace, or shows that it exists.
+func (x *index) getsNamespace(ctx context.Context, p *graph.Pair, namespace string) bool {
+	for _, other := range append([]*graph.Pair{p}, x.neighbours(p)...) {
+		if other.After.Destination() == nil {
+			continue
+		}
+		if other.After.App.HasSyncOption(createNamespace) && other.After.App.DestinationNamespace() == namespace {
+			return true
+		}
+		if x.synced[other] == nil && !x.mentions(other, namespace) {
+			continue
+		}
+		after, _ := x.objectsOf(ctx, other, x.Apps.Work)
+		before, _ := x.objectsOf(ctx, other, x.Apps.Base)
+		creates := slices.ContainsFunc(after, func(o manifest.Object) bool { return o.ID == manifest.ID{Kind: "Namespace", Name: namespace} })
+		if creates || slices.ContainsFunc(before, func(o manifest.Object) bool { return o.ID.Namespace == namespace }) {
+			return true
+		}
+	}
+	return false
+}
+
+// doubtOfNamespace returns the condition of a risk that needs a namespace to be missing.
+func (x *index) doubtOfNamespace(p *graph.Pair, namespace string) string {
+	if x.knowsNamespaces(p) {
+		return ""
+	}
+	return "unless the namespace " + namespace + " exists"
+}
+
+func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
+	namespace := o.ID.Namespace
+	meant := intended(namespace, slices.Concat(x.Cluster.Namespaces, x.destinations(p)))
+	next := "add a Namespace"
+	if namespace == p.After.App.DestinationNamespace() {
+		next = "add the sync option " + createNamespace
+	}
+	next = cmp.Or(question(meant), next)
+	if x.knowsNamespaces(p) {
+		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
+		return Problem{Pair: p, Object: o, Risk: newRisk(result.Refused, metadataField("namespace"), reason, next, doubtOf(p))}
+	}
+	severity := finding.Info
+	if meant != "" {
+		severity = finding.Warning
+	}
+	message := nameOf(o.ID) + ": no app creates or uses the namespace " + namespace + ", so the sync fails unless it exists"
+	return newNote(p, RuleUnknownNamespace, severity, message, next)
+}

@@ -1,0 +1,276 @@
+package relations
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const createNamespace = "CreateNamespace=true"
+
+// definedProject is an AppProject, with the condition under which it is the one that Argo CD has.
+type definedProject struct {
+	project.Project
+	condition string
+}
+
+// findChangedProjects returns the names of the projects that the change adds, edits or removes.
+func (x *index) findChangedProjects() map[string]bool {
+	names := map[string]bool{}
+	for _, s := range x.synced {
+		for _, e := range s.Edits {
+			if project.Is(e.ID) {
+				names[e.ID.Name] = true
+			}
+		}
+	}
+	for _, file := range x.Apps.Changes.Paths {
+		for _, s := range []*graph.Side{x.Apps.Base, x.Apps.Work} {
+			if text, _ := s.Tree.ReadFile(file); !changeset.IsData(file) || !bytes.Contains(text, []byte(project.Kind)) {
+				continue
+			}
+			for _, o := range objectsInFile(s, file) {
+				names[o.ID.Name] = names[o.ID.Name] || project.Is(o.ID)
+			}
+		}
+	}
+	return names
+}
+
+// projectsInGit returns the projects that the Argo CD of an app gets from git on one side: from the apps of its own group
+// if they have the name, or else from any app, or else from plain files.
+func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side, name string) (found []definedProject) {
+	var own, others []definedProject
+	for _, owner := range x.Pairs {
+		if !x.groups.mayShareArgoCD(p, owner) || !x.mentions(owner, project.Kind) {
+			continue
+		}
+		objects, _ := x.objectsOf(ctx, owner, s)
+		if x.groups.shareArgoCD(p, owner) {
+			own = append(own, projectsAmong(objects, name, "")...)
+		} else {
+			others = append(others, projectsAmong(objects, name, doubtOf(owner))...)
+		}
+	}
+	switch {
+	case own != nil:
+		return own
+	case others != nil:
+		return others
+	}
+	for _, file := range x.filesWith(s, project.Kind) {
+		found = append(found, projectsAmong(objectsInFile(s, file), name, "if the cluster has the project of "+file)...)
+	}
+	return found
+}
+
+// projectsAmong returns the projects of a name, or all if the name is empty.
+func projectsAmong(objects []manifest.Object, name, condition string) (found []definedProject) {
+	for _, o := range objects {
+		if p, isProject := project.Of(o); isProject && (name == "" || p.Name == name) {
+			found = append(found, definedProject{p, condition})
+		}
+	}
+	return found
+}
+
+// projectsOf returns the definitions of an app's project on one side. That of git wins over that of the cluster.
+func (x *index) projectsOf(ctx context.Context, p *graph.Pair, s *graph.Side, name string) []definedProject {
+	if found := x.projectsInGit(ctx, p, s, name); found != nil {
+		return found
+	}
+	i := slices.IndexFunc(x.Cluster.Projects, func(known project.Project) bool { return known.Name == name })
+	if i < 0 || x.prunesProject(p, name) != nil {
+		return nil
+	}
+	return []definedProject{{Project: x.Cluster.Projects[i]}}
+}
+
+// prunesProject returns the risk with which the change deletes a project of an app's Argo CD, or nil.
+func (x *index) prunesProject(p *graph.Pair, name string) *effect.Risk {
+	for _, owner := range x.Pairs {
+		if x.synced[owner] == nil || !x.groups.mayShareArgoCD(p, owner) {
+			continue
+		}
+		for _, o := range x.synced[owner].Objects {
+			if project.Is(o.ID) && o.ID.Name == name && o.Change == manifest.Removed && len(o.Risks) > 0 {
+				return &o.Risks[0]
+			}
+		}
+	}
+	return nil
+}
+
+// notPermitted finds what an app's project refuses in the work tree, and did not in the base.
+func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	name := p.After.App.Project()
+	isMoved := p.Before.Destination() == nil || placeInProject(p.Before.App) != placeInProject(p.After.App)
+	objects := x.added(p)
+	if p.After.Guessed || (!isMoved && !x.changedProjects()[name] && objects == nil) {
+		return nil
+	}
+	now := x.projectsOf(ctx, p, x.Apps.Work, name)
+	if now == nil {
+		return x.missingProject(ctx, p, name)
+	}
+	var earlier []definedProject
+	if p.Before.Destination() != nil {
+		earlier = x.projectsOf(ctx, p, x.Apps.Base, p.Before.App.Project())
+	}
+	hasSameRules := slices.EqualFunc(earlier, now, func(a, b definedProject) bool { return project.SameObjectRules(a.Project, b.Project) })
+	if isMoved || !hasSameRules {
+		all, _ := x.objectsOf(ctx, p, x.Apps.Work)
+		objects = slices.Concat(all, slices.DeleteFunc(objects, func(o manifest.Object) bool { return o.Tree != nil }))
+	}
+	problems = x.refusedByAll(ctx, p, p.After, now, objects)
+	if problems == nil || earlier == nil {
+		return problems
+	}
+	before, _ := x.objectsOf(ctx, p, x.Apps.Base)
+	old := x.refusedByAll(ctx, p, p.Before, earlier, before)
+	return slices.DeleteFunc(problems, func(problem Problem) bool {
+		return slices.ContainsFunc(old, func(other Problem) bool { return other.Risk.Reason == problem.Risk.Reason })
+	})
+}
+
+// placeInProject returns all that a project checks of an Application's spec.
+func placeInProject(a *argocd.Application) string {
+	destination := kube.NestedMap(a.Object(), "spec", "destination")
+	return phrase.JSON([]any{a.Project(), a.RepoURLs(), destination, a.HasSyncOption(createNamespace)})
+}
+
+// refusedByAll returns the refusals of the mildest definition of a project, since the cluster may have any of them.
+func (x *index) refusedByAll(ctx context.Context, p *graph.Pair, n *graph.Node, definitions []definedProject, objects []manifest.Object) (mildest []Problem) {
+	for i, definition := range definitions {
+		if problems := x.refusedBy(ctx, p, n, definition, objects); i == 0 || len(problems) < len(mildest) {
+			mildest = problems
+		}
+	}
+	return mildest
+}
+
+func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rules definedProject, objects []manifest.Object) (problems []Problem) {
+	add := func(o manifest.Object, refusal project.Refusal, condition string) {
+		condition = phrase.Join(", ", doubtOf(p), rules.condition, condition, x.doubtOfInheritance(), p.AwaitedSync())
+		risk := newRisk(result.Refused, refusal.At, refusal.Message, "", condition)
+		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk, Blocks: "once the project " + rules.Name + " permits the sync"})
+	}
+	for _, refusal := range rules.RefusesApp(n.App) {
+		add(manifest.Object{}, refusal, "")
+	}
+	if problems != nil { // Argo CD does not get to the objects.
+		return problems
+	}
+	for _, o := range objects {
+		if refusal := x.refusal(ctx, rules.Project, n.App, o.ID); refusal != nil {
+			add(o, *refusal, x.awaitedStart(p))
+		}
+	}
+	namespace := manifest.ID{Kind: "Namespace", Name: n.App.DestinationNamespace()}
+	if !n.App.HasSyncOption(createNamespace) || namespace.Name == "" {
+		return problems
+	}
+	if refusal := x.refusal(ctx, rules.Project, n.App, namespace); refusal != nil && !x.hadNamespace(p, namespace.Name) {
+		refusal.At = values.Path{}.Key("spec").Key("syncPolicy").Key("syncOptions")
+		refusal.Message += ", which " + createNamespace + " needs"
+		add(manifest.Object{}, *refusal, x.doubtOfNamespace(p, namespace.Name))
+	}
+	return problems
+}
+
+// refusal asks a project about an object. It looks for the CRD of an unknown kind only if its scope decides.
+func (x *index) refusal(ctx context.Context, rules project.Project, a *argocd.Application, id manifest.ID) *project.Refusal {
+	ask := func(namespaced bool) *project.Refusal { return rules.RefusesObject(a, id, namespaced, x.Judge.ArgoCD) }
+	if namespaced, isKnown := x.scopes.Namespaced(artifact.GroupKind{Group: id.Group, Kind: id.Kind}); isKnown {
+		return ask(namespaced)
+	}
+	if inNamespace := ask(true); (inNamespace == nil) == (ask(false) == nil) {
+		return inNamespace
+	}
+	definitions := x.Judge.Definitions.Find(ctx, id.Group, id.Kind)
+	if len(definitions) == 0 {
+		return nil
+	}
+	return ask(kube.NestedString(definitions[0].Object, "spec", "scope") != "Cluster")
+}
+
+// awaitedStart returns the condition of a problem that only a sync meets, if the change starts none.
+func (x *index) awaitedStart(p *graph.Pair) string {
+	if s := x.synced[p]; s != nil && s.Starts() {
+		return ""
+	}
+	return graph.NextSync
+}
+
+func (x *index) doubtOfInheritance() string {
+	if x.Cluster.GlobalProjects || (!x.Cluster.AllProjects && x.filesWith(x.Apps.Work, "globalProjects") != nil) {
+		return "unless a global project permits it"
+	}
+	return ""
+}
+
+// missingProject reports a project that the change deletes, or that an app gets although nothing is known of it.
+func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) []Problem {
+	refuse := func(reason, next, condition string) []Problem {
+		risk := newRisk(result.Refused, values.Path{}.Key("spec").Key("project"), reason, next, phrase.Join(", ", doubtOf(p), condition))
+		return []Problem{{Pair: p, Risk: risk, Blocks: "once the project " + name + " exists"}}
+	}
+	if pruned := x.prunesProject(p, name); pruned != nil && name != "default" {
+		return refuse("the change deletes the project "+name, "", pruned.Condition)
+	}
+	if name == "default" || (p.Before.Destination() != nil && p.Before.App.Project() == name) {
+		return nil
+	}
+	known := x.knownProjects(ctx, p)
+	meant := intended(name, known)
+	switch {
+	case slices.Contains(known, name):
+		return nil
+	case x.Cluster.AllProjects:
+		return refuse("the cluster has no project "+name, question(meant), p.AwaitedSync())
+	case meant != "":
+		return refuse("git has no project "+name, question(meant), "unless the cluster has it")
+	case len(known) > 1:
+		message := "git has no project " + name + ", so the app does not sync unless the cluster has it"
+		return []Problem{newNote(p, RuleUnknownProject, finding.Info, message, "")}
+	}
+	return nil
+}
+
+// knownProjects returns the names of the projects that git or the cluster has, or that apps of the base use.
+func (x *index) knownProjects(ctx context.Context, p *graph.Pair) []string {
+	names := []string{"default"}
+	for _, known := range x.projectsInGit(ctx, p, x.Apps.Work, "") {
+		names = append(names, known.Name)
+	}
+	for _, known := range x.Cluster.Projects {
+		names = append(names, known.Name)
+	}
+	for _, other := range x.Pairs {
+		if other.Before.Destination() != nil && !x.Cluster.AllProjects && x.groups.mayShareArgoCD(p, other) {
+			names = append(names, other.Before.App.Project())
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+func question(meant string) string {
+	if meant == "" {
+		return ""
+	}
+	return "did you mean " + meant + "?"
+}

@@ -1,0 +1,129 @@
+// Package relations finds what a change breaks between objects and apps: what a project does not permit, what another app
+// applies too, and what needs a namespace or a CRD. It reports only what held in the base. An app that the change leaves
+// alone is rendered only if such a question is open, and its namespace or its files suggest that it has the answer.
+package relations
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+type object = map[string]any
+
+// The rules of this package's findings.
+const (
+	RuleShared           = "object-shared"
+	RuleUnknownNamespace = "namespace-unknown"
+	RuleUnknownProject   = "project-unknown"
+)
+
+// Change is a change with what its syncs do by themselves.
+type Change struct {
+	Apps *graph.Graph
+	// Pairs holds all apps. Compared holds those that were rendered, and Effects one item for each of them.
+	Pairs    []*graph.Pair
+	Compared []*rendered.Comparison
+	Effects  []effect.Sync
+	Judge    effect.Judge
+	Cluster  facts.Cluster
+}
+
+// Problem is a risk or a note of one app, which need not be among the compared ones.
+type Problem struct {
+	Pair *graph.Pair
+	// Object has the ID that it gets in the cluster. It is zero for a risk of the Application itself.
+	Object manifest.Object
+	// Either the risk has a kind, or the note has a rule.
+	Risk effect.Risk
+	Note effect.Note
+	// Blocks is the condition of all that the app would delete, if the problem keeps its sync from starting.
+	Blocks string
+}
+
+// stage returns the problems of one kind that a selected app has.
+type stage func(x *index, ctx context.Context, p *graph.Pair) []Problem
+
+// Find returns the problems of all selected apps, in the order in which a sync meets them.
+func Find(ctx context.Context, c Change) []Problem {
+	x := newIndex(c)
+	stages := []stage{(*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).brokenByDefinitions}
+	found := make([][]Problem, len(c.Pairs))
+	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {
+		if p.Interest != graph.Selected || p.After.Destination() == nil {
+			return
+		}
+		for _, find := range stages {
+			found[i] = append(found[i], find(x, ctx, p)...)
+		}
+	})
+	return slices.Concat(found...)
+}
+
+// Apply adds the problems to the effects of their apps, which must all be among the compared ones.
+func Apply(problems []Problem, compared []*rendered.Comparison, effects []effect.Sync) {
+	syncs := map[*graph.Pair]*effect.Sync{}
+	for i, c := range compared {
+		syncs[c.Pair] = &effects[i]
+	}
+	blocked := map[*graph.Pair]string{}
+	for _, p := range problems {
+		s := syncs[p.Pair]
+		blocked[p.Pair] = cmp.Or(blocked[p.Pair], p.Blocks)
+		switch {
+		case p.Risk.Kind == "":
+			s.Notes = append(s.Notes, p.Note)
+		case p.Object.ID.Kind == "":
+			s.Risks = append(s.Risks, p.Risk)
+		default:
+			s.AddRisk(p.Object, p.Risk)
+		}
+	}
+	for pair, s := range syncs {
+		condition := blocked[pair]
+		for p := pair; condition == "" && p.Owner != nil && !p.SameSpec(); p = p.Owner { // Its new spec waits for its owner.
+			condition = blocked[p.Owner]
+		}
+		if condition != "" {
+			s.AwaitLosses(condition)
+		}
+	}
+}
+
+func newRisk(kind result.RiskKind, at values.Path, reason, next, condition string) effect.Risk {
+	return effect.Risk{Risk: result.Risk{Kind: kind, Reason: reason, Next: next, Condition: condition}, Paths: []values.Path{at}}
+}
+
+func newNote(p *graph.Pair, rule string, severity finding.Severity, message, next string) Problem {
+	return Problem{Pair: p, Note: effect.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
+}
+
+func nameOf(id manifest.ID) string { return id.Kind + " " + id.Name }
+
+func metadataField(name string) values.Path { return values.Path{}.Key("metadata").Key(name) }
+
+// doubtOf returns the condition of a risk that rests on an assumed Application, or "".
+func doubtOf(p *graph.Pair) string {
+	root := rootOf(p)
+	if root.Node().Guessed {
+		return "if an Application applies " + root.Node().File + " as assumed"
+	}
+	return root.Doubt
+}
+
+func rootOf(p *graph.Pair) *graph.Pair {
+	for p.Owner != nil {
+		p = p.Owner
+	}
+	return p
+}

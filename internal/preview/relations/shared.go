@@ -1,0 +1,73 @@
+package relations
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const failOnShared = "FailOnSharedResource=true"
+
+// sharedObjects finds the added objects that another app applies too. Argo CD tracks neither hooks nor CRDs that way.
+func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	added := slices.DeleteFunc(x.added(p), func(o manifest.Object) bool { return o.Hook || o.Tree == nil || o.ID.Kind == dryrun.DefinitionKind })
+	if p.After.Guessed || len(added) == 0 {
+		return nil
+	}
+	for _, other := range x.neighbours(p) {
+		if !x.groups.shareArgoCD(p, other) || other.Node().Guessed {
+			continue
+		}
+		for _, o := range added {
+			if x.mayHave(other, o.ID.Namespace, o.ID.Name) {
+				problems = append(problems, x.sharedWith(ctx, p, other, o)...)
+			}
+		}
+	}
+	return problems
+}
+
+func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest.Object) []Problem {
+	copyOn := func(s *graph.Side) object {
+		objects, _ := x.objectsOf(ctx, other, s)
+		if i := slices.IndexFunc(objects, func(copied manifest.Object) bool { return copied.ID == o.ID && !copied.Hook }); i >= 0 {
+			return objects[i].In(o.ID.Namespace).Tree
+		}
+		return nil
+	}
+	before, after := copyOn(x.Apps.Base), copyOn(x.Apps.Work)
+	isOwnApp := o.ID.Group == graph.ArgoGroup && o.ID.Kind == argocd.Kind && o.ID.Name == other.Node().Name
+	switch {
+	case before == nil && after == nil, isOwnApp:
+		return nil
+	case p.After.App.HasSyncOption(failOnShared):
+		condition := ""
+		if before == nil {
+			condition = "if " + other.Name() + " syncs first"
+		} else if after == nil {
+			condition = "until " + other.Name() + " has pruned it"
+		}
+		reason := "the app " + other.Name() + " applies it too, and this one has " + failOnShared
+		risk := newRisk(result.Refused, metadataField("name"), reason, "", phrase.Join(", ", doubtOf(p), condition))
+		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
+	case after == nil:
+		return nil
+	}
+	message := nameOf(o.ID) + ": the app " + other.Name() + " applies it too"
+	const next = "leave it to one app; either can overwrite or prune it"
+	if other.After.App.HasSyncOption(failOnShared) {
+		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+failOnShared, next)}
+	}
+	if o.ID.Kind == "Namespace" || values.Equal(after, o.In(o.ID.Namespace).Tree) {
+		return []Problem{newNote(p, RuleShared, finding.Info, message, next)}
+	}
+	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with other content", next)}
+}
