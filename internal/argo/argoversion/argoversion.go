@@ -29,6 +29,8 @@ const (
 	NamedClusterResources
 	// PruneOptionsOfApp means that Prune= and Delete= among an Application's sync options are defaults for its objects.
 	PruneOptionsOfApp
+	// PruneConfirmsDeletion means that Prune=confirm also holds back the deletion of an Application.
+	PruneConfirmsDeletion
 	// SelectorSeesLabels means that the selector of a generator sees the labels and annotations of a cluster, also with
 	// goTemplate.
 	SelectorSeesLabels

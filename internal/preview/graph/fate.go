@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -74,7 +75,7 @@ func (p *Pair) fateInDeletion(ctx context.Context, tree object) Fate {
 	case p.losesCluster():
 		return p.fateWithoutCluster(f)
 	case f.Kept == "" && p.HoldsBack(ctx).Confirm:
-		return Fate{Kept: p.HoldsBack(ctx).holder + " has " + confirmDelete, condition: "once the deletion is confirmed"}
+		return Fate{Kept: p.HoldsBack(ctx).reason, condition: "once the deletion is confirmed"}
 	}
 	return f
 }
@@ -132,7 +133,7 @@ func (p *Pair) fateInSync(ctx context.Context, tree object) Fate {
 	case p.HoldsBack(ctx).empty && app.Automation()["allowEmpty"] != true:
 		return Fate{Kept: "automated sync does not prune all objects without allowEmpty", condition: byHand}
 	case p.HoldsBack(ctx).Confirm:
-		return Fate{Kept: p.HoldsBack(ctx).holder + " has " + ConfirmPrune, condition: "once the pruning is confirmed"}
+		return Fate{Kept: p.HoldsBack(ctx).reason, condition: "once the pruning is confirmed"}
 	case unsure:
 		return Fate{condition: "if the old and the new destination are one cluster"}
 	}
@@ -190,35 +191,45 @@ type heldBack struct {
 	once sync.Once
 	// empty is true if only hooks are left, and Confirm if one that goes must be confirmed.
 	empty, Confirm bool
-	// holder is what asks for the confirmation.
-	holder string
+	// reason says what asks for the confirmation.
+	reason string
 }
 
 // HoldsBack returns the reasons for which the app deletes none of its objects by itself.
 func (p *Pair) HoldsBack(ctx context.Context) *heldBack {
 	h := &p.held
 	h.once.Do(func() {
-		option := confirmDelete
-		var after []manifest.Text
-		if p.After != nil {
-			option = ConfirmPrune
-			var err error
-			after, err = p.After.Objects(ctx)
+		if p.After == nil {
+			h.reason = p.confirmationFor(ctx, confirmDelete, nil)
+			forPruning := p.confirmationFor(ctx, ConfirmPrune, nil)
+			if h.reason == "" && forPruning != "" && p.Before.Side.Graph.Loader.ArgoCD.Has(argoversion.PruneConfirmsDeletion) {
+				h.reason = forPruning
+			}
+		} else {
+			after, err := p.After.Objects(ctx)
 			h.empty = err == nil && hasOnlyHooks(after)
+			h.reason = p.confirmationFor(ctx, ConfirmPrune, after)
 		}
-		before, _ := p.Before.Objects(ctx)
-		word := option
-		h.holder = "an object"
-		if p.Node().hasDeletionOption(nil, option) {
-			word = ""
-			h.holder = "the Application"
-		}
-		h.Confirm = slices.ContainsFunc(ObjectsWith(before, word), func(o manifest.Object) bool {
-			isSame := func(other manifest.Object) bool { return other.ID == o.ID }
-			return p.Node().hasDeletionOption(o.Tree, option) && !slices.ContainsFunc(ObjectsWith(after, o.ID.Name), isSame)
-		})
+		h.Confirm = h.reason != ""
 	})
 	return h
+}
+
+// confirmationFor says what has an option, if that applies to an object of the base which does not stay. Otherwise it
+// returns "".
+func (p *Pair) confirmationFor(ctx context.Context, option string, staying []manifest.Text) string {
+	before, _ := p.Before.Objects(ctx)
+	word, holder := option, "an object"
+	if p.Node().hasDeletionOption(nil, option) {
+		word, holder = "", "the Application"
+	}
+	for _, o := range ObjectsWith(before, word) {
+		isSame := func(other manifest.Object) bool { return other.ID == o.ID }
+		if p.Node().hasDeletionOption(o.Tree, option) && !slices.ContainsFunc(ObjectsWith(staying, o.ID.Name), isSame) {
+			return holder + " has " + option
+		}
+	}
+	return ""
 }
 
 // hasOnlyHooks reports whether a sync has nothing but hooks to apply. It stops parsing at the first other object.

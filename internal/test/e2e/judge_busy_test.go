@@ -75,7 +75,8 @@ func needsConfirmation(app *unstructured.Unstructured) bool {
 		return false
 	}
 	if app.Object["operation"] != nil {
-		return strings.HasPrefix(field(app, "status", "operationState", "message"), "Waiting for pruning confirmation")
+		// Argo CD 3.4 starts this message in lower case.
+		return strings.HasPrefix(strings.ToLower(field(app, "status", "operationState", "message")), "waiting for pruning confirmation")
 	}
 	guarded := slices.ContainsFunc(kube.Nested[[]any](app.Object, "status", "resources"), func(resource any) bool {
 		return kube.Nested[bool](resource, "requiresDeletionConfirmation")
