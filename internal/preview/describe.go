@@ -32,6 +32,8 @@ type describer struct {
 	answers  effect.Answers
 	detector *secret.Detector
 	schemas  *schema.Cache
+	// checksKeys is true if new keys that no chart reads are reported.
+	checksKeys bool
 }
 
 // description is the entry of one app, with what it is made from.
@@ -40,6 +42,8 @@ type description struct {
 	*rendered.Comparison
 	*describer
 	mask *secrets.Masker
+	// unreadKeys holds a finding for each new key that the app's charts do not read.
+	unreadKeys []finding.Finding
 }
 
 // describe returns the entry of a compared app. The assumptions are those about its cluster's APIs.
@@ -51,6 +55,9 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c.PairCharts(func(before, after *rendered.Release) {
 		c.Values = append(c.Values, c.changedValues(before, after)...)
 		c.checkUpgrade(ctx, before, after)
+		if d.checksKeys {
+			c.checkNewKeys(ctx, before, after)
+		}
 	})
 	warnings := slices.Clip(app.Warnings)
 	for _, r := range c.After.Releases {

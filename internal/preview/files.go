@@ -25,6 +25,8 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case !apps.IsUnowned(name, l):
 		case l.OnOtherBranch.Covers(name):
 			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))
+		case forgetfulKustomization(apps, l, name) != "":
+			entries = append(entries, forgotten(name, forgetfulKustomization(apps, l, name)))
 		default:
 			entries = append(entries, unowned(name, advice))
 		}
@@ -37,6 +39,27 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		}
 	}
 	return entries
+}
+
+// forgetfulKustomization returns the kustomization nearest to an unread manifest of the work tree, if it is in the same
+// folder or an app reads it. Otherwise it returns "".
+func forgetfulKustomization(apps *graph.Graph, l graph.Ledger, name string) string {
+	tree := apps.Work.Tree
+	text, _ := tree.ReadFile(name) // A removed file is no manifest.
+	dir, found := changeset.Nearest(name, func(dir string) bool { return changeset.HasKustomization(tree, dir) })
+	if !found || !changeset.IsManifest(render.AsUTF8(text)) || render.IsKustomization(path.Base(name)) {
+		return ""
+	}
+	for _, base := range render.KustomizationFiles() {
+		if file := path.Join(dir, base); changeset.Has(tree, file) && (l.Read[file] || dir == path.Dir(name)) {
+			return file
+		}
+	}
+	return ""
+}
+
+func forgotten(name, kustomization string) result.App {
+	return unowned(name, kustomization+" does not list it, so it is not deployed; add it there, or remove the file")
 }
 
 func unowned(name, reason string) result.App {

@@ -51,6 +51,8 @@ type Request struct {
 	Progress    func(done, total int) // may be nil; calls never overlap
 	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
 	Manifests bool
+	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.
+	KeysChecked bool
 	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
 	// top of the work tree. It may be nil.
 	Ignored func(path string) bool
@@ -141,7 +143,10 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	maskers, contents := search.Run(ctx, comparisons, effects, others)
 
 	// 10. Describe each app without its secrets.
-	d := &describer{apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers, detector: request.Detector, schemas: request.Schemas}
+	d := &describer{
+		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
+		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked,
+	}
 	descriptions := make([]*description, len(comparisons))
 	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
 		descriptions[i] = d.describe(ctx, c, assumptions[i], effects[i], maskers[i])
@@ -149,6 +154,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	if err != nil {
 		return nil, err
 	}
+	reportUnreadKeys(descriptions)
 	report := request.startReport(apps, others)
 	report.Apps = append(report.Apps, entries(descriptions)...)
 	if len(request.Apps) == 0 {

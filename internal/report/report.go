@@ -145,7 +145,7 @@ func Distinct[T any](list []T, field func(T) string) (values []string) {
 // tone returns the colour class of a state, such as an action or a severity.
 func tone(word string) string {
 	switch word {
-	case "error", "blocked", "refused", "conflict", "differs", "data loss", "failed", "removed":
+	case "error", "blocked", "broken", "refused", "conflict", "differs", "data loss", "failed", "removed":
 		return "bad"
 	case "warning", "remove", "orphan", "unproven", "waiting", "managed", "leftover source", "changing", "not checked",
 		"not compared", "effect unknown", "assumed":

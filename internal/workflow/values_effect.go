@@ -92,6 +92,6 @@ func (s *AppValues) previewEdit(ctx context.Context, request EditRequest, text [
 	return preview.Run(ctx, repo, preview.Request{
 		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
 		KubeVersion: cmp.Or(s.request.Target.KubeVersion, BuiltInKubernetes), ClusterVersion: s.request.Target.KubeVersion, APIVersions: s.request.Target.APIVersions,
-		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker,
+		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker, KeysChecked: true,
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -26,9 +27,11 @@ type index struct {
 	scopes *artifact.Scopes
 
 	objects   concurrent.Cache[*graph.Node, nodeObjects]
+	offers    concurrent.Cache[*graph.Node, []references.Offer]
 	mentioned concurrent.Cache[mention, bool]
 	inFiles   concurrent.Cache[sideWord, []string]
 
+	losses             func() []loss
 	changedProjects    func() map[string]bool
 	changedDefinitions func() map[*graph.Pair][]artifact.GroupKind
 }
@@ -55,6 +58,7 @@ func newIndex(c Change) *index {
 			x.synced[compared.Pair] = &c.Effects[i]
 		}
 	}
+	x.losses = sync.OnceValue(x.findLosses)
 	x.changedProjects = sync.OnceValue(x.findChangedProjects)
 	x.changedDefinitions = sync.OnceValue(x.findChangedDefinitions)
 	return x

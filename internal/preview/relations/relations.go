@@ -1,6 +1,6 @@
 // Package relations finds what a change breaks between objects and apps: what a project does not permit, what another app
-// applies too, and what needs a namespace or a CRD. It reports only what held in the base. An app that the change leaves
-// alone is rendered only if such a question is open, and its namespace or its files suggest that it has the answer.
+// applies too, and what needs a namespace, a CRD or another object. It reports only what held in the base. An app that the
+// change leaves alone is rendered only if such a question is open, and its namespace or files suggest that it has the answer.
 package relations
 
 import (
@@ -26,6 +26,8 @@ const (
 	RuleShared           = "object-shared"
 	RuleUnknownNamespace = "namespace-unknown"
 	RuleUnknownProject   = "project-unknown"
+	RuleUnknownReference = "reference-unknown"
+	RuleMisspelt         = "reference-misspelt"
 )
 
 // Change is a change with what its syncs do by themselves.
@@ -57,7 +59,10 @@ type stage func(x *index, ctx context.Context, p *graph.Pair) []Problem
 // Find returns the problems of all selected apps, in the order in which a sync meets them.
 func Find(ctx context.Context, c Change) []Problem {
 	x := newIndex(c)
-	stages := []stage{(*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).brokenByDefinitions}
+	stages := []stage{
+		(*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).brokenByDefinitions,
+		(*index).brokenByLosses, (*index).newReferences,
+	}
 	found := make([][]Problem, len(c.Pairs))
 	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {
 		if p.Interest != graph.Selected || p.After.Destination() == nil {

@@ -16,8 +16,8 @@ type FailOn []string
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
 	return []string{
-		string(DataLoss), string(Refused), string(Immutable), string(BreakingCRD), string(Prune), string(Restart), string(Image),
-		string(Failed), string(NotCompared), string(finding.FailOnNever),
+		string(DataLoss), string(Refused), string(Immutable), string(BrokenReference), string(BreakingCRD),
+		string(Prune), string(Restart), string(Image), string(Failed), string(NotCompared), string(finding.FailOnNever),
 	}
 }
 

@@ -201,11 +201,12 @@ type RiskKind string
 
 // The kinds of risk, worst first.
 const (
-	DataLoss    RiskKind = "data-loss"
-	Refused     RiskKind = "refused"
-	Immutable   RiskKind = "immutable"
-	BreakingCRD RiskKind = "breaking-crd"
-	Prune       RiskKind = "prune"
-	Restart     RiskKind = "restart"
-	Image       RiskKind = "image"
+	DataLoss        RiskKind = "data-loss"
+	Refused         RiskKind = "refused"
+	Immutable       RiskKind = "immutable"
+	BrokenReference RiskKind = "broken-reference"
+	BreakingCRD     RiskKind = "breaking-crd"
+	Prune           RiskKind = "prune"
+	Restart         RiskKind = "restart"
+	Image           RiskKind = "image"
 )

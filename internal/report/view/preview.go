@@ -100,6 +100,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		{result.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
 		{result.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
 		{result.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
+		{result.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", 0},
 		{result.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
 		{result.Prune, "object", "pruned", "PRUNED", report.Few},
 		{result.Restart, "workload", "restarted", "RESTARTED", report.Few},
@@ -120,7 +121,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 			if !v.Wide { // A terminal cuts the row, where it would wrap another.
 				table = table.With(report.Name, report.Prose)
 			}
-		case result.Refused, result.Immutable: // An object has a risk for each reason.
+		case result.Refused, result.Immutable, result.BrokenReference: // An object has a risk for each reason.
 			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 		}
 		for _, same := range report.GroupBy(list, key) {

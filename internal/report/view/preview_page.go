@@ -66,6 +66,8 @@ func stateOf(a result.App) string {
 		return "data loss"
 	case has(result.Refused, result.Immutable):
 		return "refused"
+	case has(result.BrokenReference):
+		return "broken"
 	case a.Result == result.NotCompared:
 		return "not compared"
 	}

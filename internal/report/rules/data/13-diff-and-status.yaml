@@ -134,6 +134,38 @@ rules:
   example: |-
     kubectl get appprojects -n argocd
 
+- id: reference-misspelt
+  severity: warning
+  meaning: a new reference seems to be a slip
+  cause: >-
+    With `--base`: an object names a Secret, a key, a port, a variable or the like that no app provides. Git has one
+    with almost that name, has the object without that key or port, or has it in a file that no kustomization lists.
+  fix: Correct the name, or add what is missing.
+  example: |-
+    secretKeyRef:
+      name: db-logn   # the Secret is db-login
+
+- id: reference-unknown
+  severity: info
+  meaning: no app provides what a new reference names
+  cause: >-
+    With `--base`: an object names another that nothing in git provides, such as a Secret that was created by hand.
+  fix: Make sure that the cluster has it. A pod does not start without it.
+  example: |-
+    kubectl get secret -n shop registry-login
+
+- id: key-without-effect
+  severity: warning
+  meaning: the chart does not read a new key
+  cause: >-
+    With `--base`: the change adds a key that the chart's defaults lack, and the chart renders the same objects without
+    it. Most often it is misspelt, or at the wrong depth.
+  fix: Compare the key with the chart's `values.yaml`.
+  example: |-
+    image:
+      tag: "3"
+      replicaCount: 4   # belongs beside image
+
 - id: object-pruned
   severity: warning
   meaning: a sync could prune a resource worth keeping

@@ -1,0 +1,103 @@
+package references
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+func parse(t *testing.T, kind, rest string) manifest.Object {
+	t.Helper()
+	version, kind, _ := strings.Cut(kind, " ")
+	objects, err := manifest.Objects([]manifest.Text{{Content: "{apiVersion: " + version + ", kind: " + kind + ", metadata: {name: a, namespace: shop}, " + rest + "}"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return objects[0]
+}
+
+const deployment = "apps/v1 Deployment"
+
+func pod(spec string) string {
+	return "spec: {template: {metadata: {labels: {app: a}}, spec: {" + spec + "}}}"
+}
+
+func TestFrom(t *testing.T) {
+	for _, c := range []struct{ kind, rest, want string }{
+		{deployment, pod("containers: [{env: [{valueFrom: {secretKeyRef: {name: s, key: k}}}]}]"), "shop/Secret s key k"},
+		{deployment, pod("containers: [{env: [{valueFrom: {secretKeyRef: {name: s, key: k, optional: true}}}]}]"), ""},
+		{deployment, pod("initContainers: [{envFrom: [{configMapRef: {name: c}}]}], serviceAccountName: default"), "shop/ConfigMap c"},
+		{deployment, pod("volumes: [{secret: {secretName: s, items: [{key: a}, {key: b}]}}]"), "shop/Secret s key a; shop/Secret s key b"},
+		{deployment, "spec: {replicas: 0, template: {spec: {serviceAccountName: x}}}", ""},
+		{"batch/v1 CronJob", "spec: {jobTemplate: {" + pod("serviceAccountName: x") + "}}", "shop/ServiceAccount x"},
+		{"v1 Pod", "spec: {volumes: [{persistentVolumeClaim: {claimName: d}}]}", "shop/PersistentVolumeClaim d"},
+		{"networking.k8s.io/v1 Ingress", "spec: {defaultBackend: {service: {name: w, port: {name: http}}}}", "shop/Service w port http"},
+		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {rules: [{backendRefs: [{name: w, namespace: b, port: 80}, {name: x, kind: Bucket}]}]}", "b/Service w port 80"},
+		{"autoscaling/v2 HorizontalPodAutoscaler", "spec: {scaleTargetRef: {kind: StatefulSet, name: w}}", "shop/StatefulSet w"},
+		{"rbac.authorization.k8s.io/v1 RoleBinding", "roleRef: {kind: ClusterRole, name: r}, subjects: [{kind: User, name: u}]", "/ClusterRole r"},
+		{"rbac.authorization.k8s.io/v1 RoleBinding", "roleRef: {kind: ClusterRole, name: view}", ""},
+		{"v1 Service", "spec: {selector: {app: a}, ports: [{targetPort: http}, {targetPort: 80}]}", "shop/Pod; shop/Pod  port http"},
+	} {
+		var got []string
+		for _, r := range From(parse(t, c.kind, c.rest)) {
+			got = append(got, strings.TrimSpace(r.Namespace+"/"+r.String()+" "+r.Part))
+		}
+		if strings.Join(got, "; ") != c.want {
+			t.Errorf("%s %s: got %q, want %q", c.kind, c.rest, got, c.want)
+		}
+	}
+}
+
+func TestOffers(t *testing.T) {
+	key := func(name, key string) Reference {
+		return Reference{Target: Target{secret, "shop", name}, Part: "key " + key}
+	}
+	pods := func(label, part string) Reference {
+		return Reference{Target: Target{Kind: Pod, Namespace: "shop"}, Selector: map[string]any{"app": label}, Part: part}
+	}
+	const external = "external-secrets.io/v1 ExternalSecret"
+	for _, c := range []struct {
+		kind, rest string
+		reference  Reference
+		want       bool
+	}{
+		{"v1 Secret", "stringData: {k: v}", key("a", "k"), true},
+		{"v1 Secret", "stringData: {k: v}", key("a", "other"), false},
+		{"v1 Secret", "data: {}", key("a", "filled-later"), true},
+		{"bitnami.com/v1alpha1 SealedSecret", "spec: {encryptedData: {k: v}}", key("a", "k"), true},
+		{external, "spec: {target: {name: s}, data: [{secretKey: k}]}", key("s", "k"), true},
+		{external, "spec: {target: {name: s}, data: [{secretKey: k}]}", key("a", "k"), false},
+		{external, "spec: {data: [{secretKey: k}]}", key("a", "other"), false},
+		{external, "spec: {data: [{secretKey: k}], dataFrom: [{}]}", key("a", "other"), true},
+		{"cert-manager.io/v1 Certificate", "spec: {secretName: s}", key("s", "tls.crt"), true},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {}", key("a-app", "uri"), true},
+		{"ricoberger.de/v1alpha1 VaultSecret", "spec: {}", key("a", "k"), true},
+		{deployment, pod("containers: [{ports: [{name: http}]}]"), pods("a", "port http"), true},
+		{deployment, pod("containers: [{}]"), pods("a", "port http"), false},
+		{deployment, pod("containers: [{}]"), pods("b", ""), false},
+	} {
+		if got := slices.ContainsFunc(Offers(parse(t, c.kind, c.rest)), func(o Offer) bool { return o.Serves(c.reference) }); got != c.want {
+			t.Errorf("%s %s for %+v: got %t", c.kind, c.rest, c.reference, got)
+		}
+	}
+}
+
+func TestAddressOf(t *testing.T) {
+	for text, want := range map[string]bool{
+		"http://web/x": true, "redis://u:p@web.shop.svc:6379": true, "--to=web.shop:8080": true, "web:8080": true,
+		"web": false, "http://web.example.test": false, "http://my-web:80": false, "registry/web:20": false, "http://web.other:80": false,
+	} {
+		if got := AddressOf(parse(t, "v1 ConfigMap", "data: {a: '"+text+"'}"), Target{Service, "shop", "web"}); (got != nil) != want {
+			t.Errorf("%s: got %v", text, got)
+		}
+	}
+}
+
+func TestUndefinedVariables(t *testing.T) {
+	got := UndefinedVariables(parse(t, deployment, pod("containers: [{env: [{name: A}, {name: B, value: '$(A) $$(X) $(C)'}]}]")))
+	if len(got) != 1 || got[0].Name != "C" || got[0].At.String() != "spec.template.spec.containers[0].env[1].value" {
+		t.Errorf("got %+v", got)
+	}
+}

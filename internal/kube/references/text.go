@@ -1,0 +1,84 @@
+package references
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// AddressOf returns the first field of an object that has the address of a Service, as in http://web/ or web.shop:8080,
+// or nil. It does not look into Secrets.
+func AddressOf(o manifest.Object, service Target) values.Path {
+	domain := `\.` + regexp.QuoteMeta(service.Namespace) + `(\.svc(\.cluster\.local)?)?`
+	if o.ID.Namespace == service.Namespace {
+		domain = "(" + domain + ")?"
+	}
+	host := regexp.QuoteMeta(service.Name) + domain
+	address := regexp.MustCompile(`://([^/@\s]*@)?` + host + `($|[:/\s"'])|(^|[\s"'=,])` + host + `:\d{2,5}($|[/\s"',])`)
+	var search func(value any, at values.Path) values.Path
+	search = func(value any, at values.Path) values.Path {
+		switch v := value.(type) {
+		case string:
+			if strings.Contains(v, service.Name) && address.MatchString(v) {
+				return at
+			}
+		case []any:
+			for i, item := range v {
+				if found := search(item, at.Index(i)); found != nil {
+					return found
+				}
+			}
+		case object:
+			for _, key := range values.Keys(v, nil) {
+				if key == "metadata" || strings.HasPrefix(key, "image") { // An image such as redis:60 is no address.
+					continue
+				}
+				if found := search(v[key], at.Key(key)); found != nil {
+					return found
+				}
+			}
+		}
+		return nil
+	}
+	if kindOf(o.ID) == secret {
+		return nil
+	}
+	return search(o.Tree, nil)
+}
+
+// Variable is a $(NAME) in a container that its own list of variables does not define. Kubernetes leaves such a text as
+// it is, unless envFrom has the name.
+type Variable struct {
+	Name string
+	At   values.Path
+	// Defined holds the names that the container does define.
+	Defined []string
+}
+
+var variable = regexp.MustCompile(`\$+\((\w+)\)`)
+
+// UndefinedVariables returns those of all containers of an object.
+func UndefinedVariables(o manifest.Object) (undefined []Variable) {
+	template, hasPods := podSpecOf(kindOf(o.ID))
+	if !hasPods {
+		return nil
+	}
+	for _, container := range slices.Concat(find(o.Tree, template+"spec.containers.*"), find(o.Tree, template+"spec.initContainers.*")) {
+		var defined []string
+		for _, name := range find(container.value, "env.*.name") {
+			defined = append(defined, fmt.Sprint(name.value))
+		}
+		for _, text := range slices.Concat(find(container.value, "env.*.value"), find(container.value, "command.*"), find(container.value, "args.*")) {
+			for _, match := range variable.FindAllStringSubmatch(fmt.Sprint(text.value), -1) {
+				if !strings.HasPrefix(match[0], "$$") && !slices.Contains(defined, match[1]) {
+					undefined = append(undefined, Variable{Name: match[1], At: slices.Concat(container.at, text.at), Defined: defined})
+				}
+			}
+		}
+	}
+	return undefined
+}

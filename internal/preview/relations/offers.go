@@ -1,0 +1,154 @@
+package relations
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// loss is something that an app no longer provides once it has synced.
+type loss struct {
+	references.Offer
+	of *graph.Pair
+	// condition is what the deletion of the object waits for, or "".
+	condition string
+}
+
+// findLosses returns what the compared apps stop providing.
+func (x *index) findLosses() (losses []loss) {
+	for _, c := range x.Compared {
+		for _, e := range x.edits(c.Pair) {
+			condition, isGone := x.whenGone(c.Pair, e)
+			if e.Before.Tree == nil || !isGone {
+				continue
+			}
+			var after []references.Offer
+			if e.Change == manifest.Changed {
+				after = references.Offers(manifest.Object{ID: e.ID, Tree: e.After.Tree})
+			}
+			for _, offer := range references.Offers(manifest.Object{ID: e.ID, Tree: e.Before.Tree}) {
+				if !slices.ContainsFunc(after, func(other references.Offer) bool { return other.Covers(offer) }) {
+					losses = append(losses, loss{offer, c.Pair, condition})
+				}
+			}
+		}
+	}
+	return losses
+}
+
+// whenGone reports whether the old version of an edited object leaves the cluster, and under which condition.
+func (x *index) whenGone(p *graph.Pair, e effect.Edit) (condition string, isGone bool) {
+	if e.Change != manifest.Removed {
+		return "", true
+	}
+	for _, o := range x.synced[p].Objects {
+		if o.ID == e.ID && o.Change == manifest.Removed && len(o.Risks) > 0 {
+			return o.Risks[0].Condition, true
+		}
+	}
+	return "", false
+}
+
+func (x *index) offersOf(ctx context.Context, p *graph.Pair, s *graph.Side) []references.Offer {
+	return x.offers.Get(x.node(p, s), func() (offers []references.Offer) {
+		objects, _ := x.objectsOf(ctx, p, s)
+		for _, o := range objects {
+			offers = append(offers, references.Offers(o)...)
+		}
+		return offers
+	})
+}
+
+// resolves reports whether an app or one of its neighbours provides what a reference needs on one side. If none does, it
+// returns all that they provide of that kind in that namespace.
+func (x *index) resolves(ctx context.Context, p *graph.Pair, s *graph.Side, r references.Reference) (alike []references.Offer, ok bool) {
+	provides := func(provider *graph.Pair) bool {
+		for _, offer := range x.offersOf(ctx, provider, s) {
+			if offer.Serves(r) {
+				return true
+			}
+			if offer.Kind == r.Kind && offer.Namespace == r.Namespace {
+				alike = append(alike, offer)
+			}
+		}
+		return false
+	}
+	if provides(p) {
+		return nil, true
+	}
+	for _, other := range x.neighbours(p) {
+		if x.mayHave(other, r.Namespace, r.Name) && provides(other) {
+			return nil, true
+		}
+	}
+	return alike, false
+}
+
+// mayBeMade reports whether the change adds a custom resource that has the name which a reference needs, and
+// whose controller may make that object.
+func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
+	words := []string{r.Name}
+	for _, value := range r.Selector {
+		words = append(words, fmt.Sprint(value))
+	}
+	makes := func(e effect.Edit) bool {
+		o := manifest.Object{ID: e.ID, Tree: e.After.Tree}
+		isCustom := strings.Contains(e.ID.Group, ".") && !strings.HasSuffix(e.ID.Group, ".k8s.io") && e.ID.Kind != argocd.Kind
+		if e.Change != manifest.Added || !isCustom || references.From(o) != nil || references.Offers(o) != nil {
+			return false
+		}
+		text := phrase.JSON(o.Tree)
+		isNamedAfterIt := e.ID.Namespace == r.Namespace && strings.HasPrefix(r.Name, e.ID.Name+"-")
+		return isNamedAfterIt || !slices.ContainsFunc(words, func(word string) bool { return word != "" && !strings.Contains(text, `"`+word+`"`) })
+	}
+	return slices.ContainsFunc(append(x.neighbours(p), p), func(other *graph.Pair) bool { return slices.ContainsFunc(x.edits(other), makes) })
+}
+
+// doubtOfUnrendered returns the condition of a broken reference if a changed app of its namespace did not render, or "".
+func (x *index) doubtOfUnrendered(p *graph.Pair, namespace string) string {
+	for _, c := range x.Compared {
+		isThere := kube.NestedString(c.Pair.After.Destination(), "namespace") == namespace
+		if c.After.Failed != nil && isThere && x.areNeighbours(p, c.Pair) {
+			return "unless " + c.Pair.Name() + ", which was not rendered, provides it"
+		}
+	}
+	return ""
+}
+
+// unlistedFile returns a file beside an app's kustomization that has what a reference needs, and that the app does not read.
+func (x *index) unlistedFile(p *graph.Pair, r references.Reference) string {
+	if r.Name == "" {
+		return ""
+	}
+	for _, in := range p.After.Inputs {
+		if len(in.Parts) == 0 {
+			continue
+		}
+		folders, read := changeset.Paths{}, changeset.Paths{}
+		folders.Add(append(slices.Clone(in.Folders), path.Clean(in.Path))...)
+		read.Add(in.Reads.Paths...)
+		for _, file := range x.filesWith(x.Apps.Work, r.Name) {
+			if !folders.Covers(file) || read[file] {
+				continue
+			}
+			for _, o := range objectsInFile(x.Apps.Work, file) {
+				o.ID.Namespace = r.Namespace
+				if slices.ContainsFunc(references.Offers(o), func(offer references.Offer) bool { return offer.Serves(r) }) {
+					return file
+				}
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,195 @@
+package relations
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// brokenByLosses finds the references of an app that the change leaves as they are, but whose targets it takes away.
+func (x *index) brokenByLosses(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	losses := slices.DeleteFunc(slices.Clone(x.losses()), func(l loss) bool {
+		isNear := l.of == p || (l.of.Before.Cluster() == p.After.Cluster() && x.groups.mayShareArgoCD(p, l.of))
+		mayHaveAddress := l.Kind == references.Service && isNear && x.mentions(p, l.Name+"."+l.Namespace)
+		return !mayHaveAddress && (!isNear || !x.mayHave(p, l.Namespace, l.Name))
+	})
+	if len(losses) == 0 {
+		return nil
+	}
+	objects, _ := x.objectsOf(ctx, p, x.Apps.Work)
+	for _, o := range objects {
+		earlier, isEdited := x.earlierVersion(p, o)
+		for _, r := range slices.Concat(references.From(o), addresses(o, losses)) {
+			i := slices.IndexFunc(losses, func(l loss) bool { return l.Serves(r) })
+			isNew := isEdited && !slices.ContainsFunc(slices.Concat(references.From(earlier), addresses(earlier, losses)), r.Same)
+			if i < 0 || isNew || r.OnlyIfEdited {
+				continue
+			}
+			if alike, ok := x.resolves(ctx, p, x.Apps.Work, r); !ok && !x.mayBeMade(p, r) {
+				problems = append(problems, x.broken(p, o, r, alike, losses[i].condition))
+			}
+		}
+	}
+	return onePerReason(problems)
+}
+
+// addresses returns a reference for each lost Service whose address an object has.
+func addresses(o manifest.Object, losses []loss) (found []references.Reference) {
+	for _, l := range losses {
+		if l.Kind != references.Service {
+			continue
+		}
+		if at := references.AddressOf(o, l.Target); at != nil {
+			found = append(found, references.Reference{Target: l.Target, At: at})
+		}
+	}
+	return found
+}
+
+// earlierVersion returns an object as the base has it, which is without a tree if it is new. It reports false if the
+// change leaves the object alone.
+func (x *index) earlierVersion(p *graph.Pair, o manifest.Object) (manifest.Object, bool) {
+	for _, e := range x.edits(p) {
+		if e.ID == o.ID && e.Change != manifest.Removed {
+			return manifest.Object{ID: e.ID, Tree: e.Before.Tree}, true
+		}
+	}
+	return o, false
+}
+
+// newReferences judges the references that the change adds to the objects of an app.
+func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	var unknown []string
+	for _, e := range x.edits(p) {
+		if e.Change == manifest.Removed || e.After.Tree == nil || !syncrules.Applied(e.After.Tree) {
+			continue
+		}
+		o, earlier := manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}, manifest.Object{ID: e.ID, Tree: e.Before.Tree}
+		before, after := references.From(earlier), references.From(o)
+		problems = append(problems, misspeltVariables(p, earlier, o)...)
+		for _, r := range after {
+			if slices.ContainsFunc(before, r.Same) {
+				continue
+			}
+			alike, ok := x.resolves(ctx, p, x.Apps.Work, r)
+			if ok {
+				continue
+			}
+			replacesWorking := slices.ContainsFunc(before, func(old references.Reference) bool {
+				if old.Slot != r.Slot || slices.ContainsFunc(after, old.Same) {
+					return false
+				}
+				_, worked := x.resolves(ctx, p, x.Apps.Base, old)
+				return worked
+			})
+			hint := x.hint(p, r, alike)
+			switch {
+			case hint == "" && x.mayBeMade(p, r):
+			case replacesWorking && (hint != "" || !r.OnlyIfEdited):
+				problems = append(problems, x.broken(p, o, r, alike, doubtOfOutside(r, alike)))
+			case hint != "":
+				note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": "+lack(r, alike), hint)
+				note.Note.At = r.At
+				note.Note.Tree = o.Tree
+				problems = append(problems, note)
+			case r.Name != "" && !r.OnlyIfEdited && !slices.Contains(unknown, r.String()):
+				unknown = append(unknown, r.String())
+			}
+		}
+	}
+	if unknown != nil {
+		const few = 5
+		message := "nothing that was rendered provides " + phrase.List(unknown, few)
+		problems = append(problems, newNote(p, RuleUnknownReference, finding.Info, message, "make sure that the cluster has what git lacks"))
+	}
+	return onePerReason(problems)
+}
+
+// broken returns the risk of a reference that worked in the base.
+func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference, alike []references.Offer, condition string) Problem {
+	if doubt := doubtOf(p); doubt != "" {
+		condition = doubt // The condition of a loss has that of an assumed Application too.
+	}
+	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r.Namespace))
+	return Problem{Pair: p, Object: o, Risk: newRisk(result.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
+}
+
+// holder returns the offer that a reference names, which lacks the part that it needs, or nil.
+func holder(r references.Reference, alike []references.Offer) *references.Offer {
+	if i := slices.IndexFunc(alike, func(o references.Offer) bool { return o.Has(r) }); i >= 0 {
+		return &alike[i]
+	}
+	return nil
+}
+
+// lack says what a reference does not find.
+func lack(r references.Reference, alike []references.Offer) string {
+	switch hasObject := holder(r, alike) != nil; {
+	case r.Kind == references.Pod && hasObject:
+		return "the selected pods have no " + r.Part
+	case r.Kind == references.Pod:
+		return "no pods have the labels that the Service selects"
+	case hasObject:
+		return "the " + r.String() + " has no " + r.Part
+	}
+	return "no app provides the " + r.String()
+}
+
+// doubtOfOutside returns the condition of a risk for a name that git never had.
+func doubtOfOutside(r references.Reference, alike []references.Offer) string {
+	if holder(r, alike) != nil {
+		return ""
+	}
+	return "unless something outside git provides it"
+}
+
+// hint returns what suggests that a reference is a slip, or "".
+func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.Offer) string {
+	if offer := holder(r, alike); offer != nil {
+		const few = 5
+		return cmp.Or(question(intended(r.Part, offer.Parts)), "it has "+cmp.Or(phrase.List(offer.Parts, few), "none"))
+	}
+	if file := x.unlistedFile(p, r); file != "" {
+		return "no kustomization of the app lists " + file + ", which has it"
+	}
+	var names []string
+	for _, offer := range alike {
+		names = append(names, offer.Name)
+	}
+	return question(intended(r.Name, names))
+}
+
+// misspeltVariables finds a new $(NAME) that is one letter from a variable of its container.
+func misspeltVariables(p *graph.Pair, earlier, o manifest.Object) (problems []Problem) {
+	old := references.UndefinedVariables(earlier)
+	for _, v := range references.UndefinedVariables(o) {
+		meant := intended(v.Name, v.Defined)
+		if meant == "" || slices.ContainsFunc(old, func(other references.Variable) bool { return other.Name == v.Name }) {
+			continue
+		}
+		note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": the container does not define the variable "+v.Name, question(meant))
+		note.Note.At = v.At
+		note.Note.Tree = o.Tree
+		problems = append(problems, note)
+	}
+	return problems
+}
+
+// onePerReason keeps the first of the problems of an object that have the same cause.
+func onePerReason(problems []Problem) []Problem {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(problems, func(p Problem) bool {
+		key := p.Object.ID.String() + p.Risk.Reason + p.Note.Message
+		isRepeated := seen[key]
+		seen[key] = true
+		return isRepeated
+	})
+}
