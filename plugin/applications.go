@@ -1,15 +1,12 @@
 package plugin
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -22,25 +19,6 @@ const maxOtherKinds = 10
 // the input has probably failed, or has listed the Applications of another API group.
 func (c *command) readApplications(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
 	return c.readApplicationsWith(ctx, filenames, argocd.Read, func() bool { return false })
-}
-
-// readWithClusters is like readApplications, but also reads cluster Secrets, which can be all that the files hold.
-func (c *command) readWithClusters(ctx context.Context, filenames []string) (apps []*argocd.Application, clusters []appset.Cluster, err error) {
-	read := func(name string, r io.Reader, each func(*argocd.Application) error) (argocd.Summary, error) {
-		var text bytes.Buffer
-		summary, err := argocd.Read(name, io.TeeReader(r, &text), each)
-		secrets := slices.IndexFunc(summary.Others, func(o argocd.OtherKind) bool { return o.APIVersion == "v1" && o.Kind == "Secret" })
-		if err != nil || secrets < 0 {
-			return summary, err
-		}
-		found := appset.ReadClusters(text.Bytes())
-		clusters = append(clusters, found...)
-		summary.Others[secrets].Count -= len(found)
-		summary.Others = slices.DeleteFunc(summary.Others, func(o argocd.OtherKind) bool { return o.Count == 0 })
-		return summary, nil
-	}
-	apps, err = c.readApplicationsWith(ctx, filenames, read, func() bool { return clusters != nil })
-	return apps, clusters, err
 }
 
 // applicationReader is argocd.Read, or a function that wraps it.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -69,30 +68,37 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	tuneGCForSmallHeap(o.env)
-	outside := map[string][]*argocd.Application{}
-	var clusters []appset.Cluster
-	for _, file := range o.filenames {
-		apps, found, err := o.readWithClusters(ctx, []string{file})
-		if err != nil {
-			return err
-		}
-		outside[file] = apps
-		clusters = append(clusters, found...)
-	}
 	repo, err := o.openSides(ctx)
 	if err != nil {
 		return err
 	}
 	defer repo.Close()
+	known, err := o.readOutsideGit(ctx, o.filenames, o.recordingInBase(repo))
+	if err != nil {
+		return err
+	}
+	if !argoCD.IsKnown() {
+		argoCD, _ = argoversion.Parse(known.ArgoCD) // A recording may lack the version, which then stays unknown.
+	}
+	if known.BuildOptions != nil {
+		if err := repo.UseBuildOptions("the recording", *known.BuildOptions); err != nil {
+			return err
+		}
+	}
+	target := known.target(b.target.Target)
 	result, err := o.runPreview(ctx, repo, preview.Request{
-		Apps: names, Outside: outside, Clusters: clusters, ArgoCD: argoCD, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
-		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
-		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion, Manifests: o.view().Wide,
-		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(), Worker: o.env.Executable,
+		Apps: names, Outside: known.apps, Clusters: known.Clusters, Cluster: known.Cluster, ArgoCD: argoCD,
+		Helm: o.helm, Schemas: schemas, Detector: secret.New(),
+		KubeVersion: cmp.Or(target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: target.APIVersions,
+		Server: &apicheck.Server{}, ClusterVersion: target.KubeVersion, Manifests: o.view().Wide,
+		Ignored: o.ignoredInBase(repo), ArgoNamespace: cmp.Or(o.connection.namedNamespace(), known.Namespace), Worker: o.env.Executable,
 		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})
 	if err != nil {
 		return err
+	}
+	if age := known.age(o.env.Now()); age != "" {
+		result.Notes = append(result.Notes, age)
 	}
 	return o.finishPreview(result, repo.Root, failOn)
 }

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
@@ -34,6 +35,18 @@ func (o *diffOptions) ignoredInBase(repo *source.Repo) func(path string) bool {
 		_, ignored := gitmatch.Ignored(rules, path)
 		return ignored
 	}
+}
+
+// recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so
+// that a change cannot alter the facts by which it is judged.
+func (o *diffOptions) recordingInBase(repo *source.Repo) namedRecording {
+	for _, folder := range slices.Backward(foldersDownTo(repo.Root, cmp.Or(o.repo.dir, "."))) {
+		file, err := readBaseConfig(repo, folder+layout.ConfigFile)
+		if err == nil && file.Recording != "" { // ignoredInBase warns about an invalid file.
+			return namedRecording{path.Join(folder, file.Recording), repo.Base.Tree.ReadFile}
+		}
+	}
+	return namedRecording{}
 }
 
 // readBaseConfig parses a .apl.yaml of the base. A missing file equals an empty one.

@@ -53,6 +53,9 @@ func manifestFiles(flag, name string) ([]string, error) {
 		return []string{name}, nil
 	}
 	if recorded, err := recording.Read(name); recorded != nil || err != nil {
+		if err == nil && recorded.Installation != nil && recorded.Installation.OutsideGit {
+			err = fmt.Errorf("%s %s: it lacks the Applications that git has; record again without --outside-git", flag, name)
+		}
 		return []string{filepath.Join(name, recording.ApplicationsFile)}, err
 	}
 	entries, err := os.ReadDir(name)

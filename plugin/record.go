@@ -3,6 +3,7 @@ package plugin
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -14,16 +15,16 @@ import (
 
 type recordOptions struct {
 	command
-	withSecrets bool
+	withSecrets, outsideGit bool
 }
 
 func newCmdRecord(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &recordOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "record DIR",
-		Short: "Save what a plan needs of a cluster, to work offline",
-		Long: `Saves the Applications and facts about the cluster for migrate -f DIR, status
-and diff. Secrets are masked, and an app with a mask cannot be moved.`,
+		Short: "Save what a plan or a preview needs of a cluster",
+		Long: `Saves the Applications and facts about the cluster for -f DIR of migrate, status,
+diff and validate. Secrets are masked, and an app with a mask cannot be moved.`,
 		Example: `  # Record for CI or a bug report
   kubectl apl record recording
 
@@ -33,6 +34,7 @@ and diff. Secrets are masked, and an app with a mask cannot be moved.`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 	})
 	f.BoolVar(&o.withSecrets, "with-secrets", false, "do not mask secrets; never commit or share the result")
+	f.BoolVar(&o.outsideGit, "outside-git", false, "leave out the Applications that git has; enough for diff --base and validate")
 	return o.cmd
 }
 
@@ -52,6 +54,13 @@ func (o *recordOptions) run(ctx context.Context, args []string) error {
 	if c.Kinds, err = client.Kinds(ctx); err != nil {
 		return err
 	}
+	if c.Installation, err = recording.ReadInstallation(ctx, client, o.connection.namespace(), o.env.Now()); err != nil {
+		return err
+	}
+	if o.outsideGit {
+		c.Installation.OutsideGit = true
+		applications = recording.OutsideGit(applications)
+	}
 	masked, err := recording.Write(args[0], c, applications, o.withSecrets)
 	if err != nil {
 		return err
@@ -62,5 +71,12 @@ func (o *recordOptions) run(ctx context.Context, args []string) error {
 	}
 	r := &report.Report{Verdict: "Recorded " + finding.Count(len(applications), "Application") + ". " + secrets}
 	r.Add(report.Group{Title: "MASKED", Lines: masked})
-	return o.finish(r, nil, false, outcome{next: "kubectl apl status -f " + phrase.ShellQuote(args[0])})
+	unread := slices.Concat(facts.ArgoCD.Unknown, c.Installation.Unread)
+	slices.Sort(unread)
+	r.Add(report.Group{Title: "NOT READ", Lines: slices.Compact(unread)})
+	next := "kubectl apl status -f "
+	if o.outsideGit {
+		next = "kubectl apl diff --base HEAD -f "
+	}
+	return o.finish(r, nil, false, outcome{next: next + phrase.ShellQuote(args[0])})
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -41,6 +42,8 @@ type validateOptions struct {
 	texts  func(name string) ([]byte, bool) // returns the text of an environment's file
 
 	stagedChanges []string
+	filenames     []string
+	known         *outsideGit
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -70,6 +73,7 @@ checks Applications, manifests and environments. Offline; exits 1 on an error.`,
 	f.releases(&o.releases)
 	f.environments(&o.inputs)
 	o.target.addTarget(f)
+	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording or CRDs, to check objects as the cluster would")
 	f.readsRepo()
 	f.output(append(printer.ValidateFormats(), "wide")...)
 	o.cmd.RunE = o.withStaged(o.cmd.RunE)
@@ -79,9 +83,6 @@ checks Applications, manifests and environments. Offline; exits 1 on an error.`,
 func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err := cmp.Or(o.excludes("skip-charts", "charts", "fetch", "schema-dir"), o.target.validate()); err != nil {
 		return err
-	}
-	if !o.skipRender {
-		o.options.Render = &chart.Rendering{KubeVersion: o.target.KubeVersion, APIVersions: o.target.APIVersions}
 	}
 	tuneGCForSmallHeap(o.env)
 	silenceHelm()
@@ -95,6 +96,12 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	defer tree.Close()
+	if err := o.readFacts(ctx, tree); err != nil {
+		return err
+	}
+	if !o.skipRender {
+		o.options.Render = &chart.Rendering{KubeVersion: o.target.KubeVersion, APIVersions: o.target.APIVersions}
+	}
 	if o.staged && !o.inputs.Empty() {
 		o.warn("--staged: environments are checked as they are on disk")
 	}
@@ -132,15 +139,30 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	run.Summary.Rendered = result.Rendered
 	run.Summary.Objects = result.Objects.Report()
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
-	r.Outcome = view.Coverage(run.Summary)
+	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), o.known.age(o.env.Now()))
 	data := printFunc(func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) })
 	return o.finish(r, data, r.Failed, outcome{})
+}
+
+// readFacts reads what -f or .apl.yaml tells of the cluster.
+func (o *validateOptions) readFacts(ctx context.Context, t *repotree.Tree) error {
+	file, err := t.Config()
+	if err != nil {
+		return err
+	}
+	o.known, err = o.readOutsideGit(ctx, o.filenames, namedRecording{file.Recording, t.Read})
+	if err != nil {
+		return err
+	}
+	o.target.Target = o.known.target(o.target.Target)
+	return nil
 }
 
 func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *repotree.Tree, paths []string) (_ *check.Result, err error) {
 	if in.Files, err = t.Files(ctx); err != nil {
 		return nil, err
 	}
+	in.Server = o.known.Server(&apicheck.Server{}, true)
 	if in.Select, err = o.selection(ctx, t, paths); err != nil {
 		return nil, err
 	}
@@ -150,7 +172,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 
 func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	in.Read, in.Detector = t.Read, secret.New()
-	in.Server = &apicheck.Server{}
+	in.Server = o.known.Server(&apicheck.Server{}, false) // An environment can be on any cluster.
 	if in.Config, err = t.Config(); err != nil {
 		return in, err
 	}

@@ -117,7 +117,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	if err := graph.Select(pairs, request.Apps); err != nil {
 		return nil, err
 	}
-	answers := effect.AskAboutDeclarations(ctx, request.Server, pairs)
+	answers := effect.AskAboutDeclarations(ctx, request.Cluster.Server(request.Server, false), pairs)
 	compared, others := splitPairs(pairs, answers)
 	comparisons, assumptions := renderAll(ctx, compared, assume.FindAPIs(ctx, apps, pairs, compared), request.Progress)
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.

@@ -77,7 +77,8 @@ func splitHit(pairs []*graph.Pair, problems []relations.Problem) (hit, others []
 
 func (r Request) judge(definitions dryrun.Definitions, compared []*rendered.Comparison) effect.Judge {
 	return effect.Judge{
-		Server: r.Server, KubeVersion: r.ClusterVersion, ArgoCD: r.ArgoCD, ServerSideDiff: r.Cluster.ServerSideDiff,
+		Server: r.Cluster.Server(r.Server, true), Remote: r.Cluster.Server(r.Server, false),
+		KubeVersion: r.ClusterVersion, ArgoCD: r.ArgoCD, ServerSideDiff: r.Cluster.ServerSideDiff,
 		Definitions: definitions, EarlierDefinitions: effect.EarlierDefinitions(compared, definitions),
 	}
 }
@@ -110,6 +111,7 @@ func (r Request) startReport(apps *graph.Graph, others []*graph.Pair) *result.Re
 	report.Behind = apps.Repo.Behind
 	report.Helm = r.Helm.Version()
 	report.KubeVersion = r.KubeVersion
+	report.Recorded = r.Cluster.Time
 	report.ArgoCD = r.ArgoCD.String()
 	for _, p := range others {
 		if p.Interest != graph.Selected || p.Orphan {

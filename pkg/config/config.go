@@ -23,6 +23,8 @@ type Config struct {
 	Helm helm.Major
 	// PreviewIgnore holds patterns in the syntax of .gitignore, for files that a preview does not list as unowned.
 	PreviewIgnore []string
+	// Recording is the folder of a recording, as a slash-separated path below that of the file. It may be empty.
+	Recording string
 }
 
 // Input is the default for a flag. Line and Column locate its value and start at 1.

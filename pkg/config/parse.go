@@ -3,6 +3,8 @@ package config
 import (
 	"cmp"
 	"fmt"
+	"io/fs"
+	"path"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -15,7 +17,7 @@ import (
 
 // The keys of the file and of its entries, in the order in which messages list them.
 const (
-	keysOfFile      = "exclude, secrets, rules, inputs, helm, preview"
+	keysOfFile      = "exclude, secrets, rules, inputs, helm, preview, recording"
 	keysOfPreview   = "ignore"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
 	keysOfExclude   = "app, reason"
@@ -75,6 +77,13 @@ func (r *reader) file(root *yaml.Node) {
 	}
 	if n := entries["preview"]; n != nil && !isNull(n) {
 		r.preview(n)
+	}
+	if n := entries["recording"]; n != nil && !isNull(n) {
+		const next = "name a folder in this repo that kubectl apl record has written"
+		r.config.Recording = path.Clean(r.text(root, entries, "recording", next))
+		if !fs.ValidPath(r.config.Recording) {
+			r.problem(n, "the recording is not below this file's folder", next)
+		}
 	}
 	r.checkDuplicates()
 }

@@ -149,7 +149,7 @@ func TestClientSideApply(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			request := dryrun.Request{Object: decodeFlow(t, name, tc.object), Before: decodeFlow(t, name, tc.before)}
 			result := (&apicheck.Server{}).DryRun(t.Context(), request)
-			if len(result.Problems) > 0 || result.Unchecked != "" {
+			if result.Refused() || result.Unchecked != "" {
 				t.Errorf("got %+v", result)
 			}
 		})

@@ -22,7 +22,8 @@ import (
 
 // Judge asks the API server's code about the objects of apps.
 type Judge struct {
-	Server dryrun.Server
+	// Server is for the cluster that Argo CD runs in, and Remote for all others.
+	Server, Remote dryrun.Server
 	// KubeVersion is the version of the cluster if the user gave it, or else "".
 	KubeVersion string
 	// Definitions holds the CRDs of the work tree, and EarlierDefinitions those of the base.
@@ -30,6 +31,13 @@ type Judge struct {
 	ArgoCD                          argoversion.Version
 	// ServerSideDiff is true if Argo CD is known to use that for all apps.
 	ServerSideDiff bool
+}
+
+func (j Judge) serverOf(p *graph.Pair) dryrun.Server {
+	if p.After.Cluster() != "" {
+		return j.Remote
+	}
+	return j.Server
 }
 
 // optionsOf returns how Argo CD sends the objects of an Application.
@@ -107,7 +115,7 @@ func (j Judge) changeOf(p *graph.Pair, id manifest.ID, o manifest.Object) dryrun
 // AskAgain judges an object of the work tree as a new one, and sets apart the problems of the earlier manifest, which may
 // be nil. The ID of the object must have the namespace that it gets in the cluster.
 func (j Judge) AskAgain(ctx context.Context, p *graph.Pair, o manifest.Object, earlier object) dryrun.Answer {
-	return dryrun.Ask(ctx, j.Server, j.changeOf(p, o.ID, o), earlier)
+	return dryrun.Ask(ctx, j.serverOf(p), j.changeOf(p, o.ID, o), earlier)
 }
 
 func (j Judge) ask(ctx context.Context, c *rendered.Comparison, e Edit, ignored ignoring) dryrun.Answer {
@@ -118,7 +126,7 @@ func (j Judge) ask(ctx context.Context, c *rendered.Comparison, e Edit, ignored 
 	if ignored.respected {
 		change.Kept = ignored.rules
 	}
-	answer := dryrun.Ask(ctx, j.Server, change, change.Before)
+	answer := dryrun.Ask(ctx, j.serverOf(c.Pair), change, change.Before)
 	if slices.ContainsFunc(slices.Concat(answer.Invalid, answer.Inherited), isAboutVersion) && asksForAPI(c, e.ID.Kind) {
 		return dryrun.Answer{Unchecked: true}
 	}

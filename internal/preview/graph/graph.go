@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -63,8 +64,11 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 	return g
 }
 
-// Ignores reports whether .apl.yaml keeps a file from being listed as unowned.
-func (g *Graph) Ignores(name string) bool { return g.Ignored != nil && g.Ignored(name) }
+// Ignores reports whether .apl.yaml keeps a file from being listed as unowned, or the file is part of a recording.
+func (g *Graph) Ignores(name string) bool {
+	isRecorded := facts.IsRecorded(g.Base.Tree, name) || facts.IsRecorded(g.Work.Tree, name)
+	return isRecorded || (g.Ignored != nil && g.Ignored(name))
+}
 
 // operatorDeletes reports whether apl-operator deletes a node's Application. It adds the resources finalizer first.
 func (g *Graph) operatorDeletes(n *Node) bool {

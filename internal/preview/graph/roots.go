@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -59,7 +60,7 @@ func (s *Side) findDeclarations(ctx context.Context, operated []*argocd.Applicat
 	}
 	var files []*file
 	for _, name := range s.Tree.Paths() {
-		if changeset.IsData(name) && changeset.TemplatesOf(s.Tree, name) == "" {
+		if changeset.IsData(name) && changeset.TemplatesOf(s.Tree, name) == "" && !facts.IsRecorded(s.Tree, name) {
 			files = append(files, &file{name: name})
 		}
 	}

@@ -3,6 +3,7 @@ package result
 
 import (
 	"slices"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -22,7 +23,9 @@ type Report struct {
 	KubeVersion string `json:"kubeVersion"`
 	// ArgoCD is the version of Argo CD that the report holds for.
 	ArgoCD string `json:"argoCD,omitempty"`
-	Apps   []App  `json:"apps"`
+	// Recorded is the time of the recording that has given facts about the cluster.
+	Recorded time.Time `json:"recorded,omitzero"`
+	Apps     []App     `json:"apps"`
 	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
 	Unchanged int `json:"unchanged"`
 	// Notes holds what a reader must know to judge the report, and what belongs to no single app.

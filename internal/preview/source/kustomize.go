@@ -39,6 +39,15 @@ func (r *Reader) BuildOptions() kustomize.Flags {
 	})
 }
 
+// UseBuildOptions sets the options with which Argo CD runs Kustomize, unless the user has given some. Call it before any
+// source is loaded.
+func (r *Repo) UseBuildOptions(from, text string) error {
+	if r.options.Kustomize.From != "" {
+		return nil
+	}
+	return r.options.Kustomize.Add(from, text)
+}
+
 // Download returns a file that a kustomization names by its URL. Both sides get the same text. Like Kustomize, it sends
 // no credentials but those in the URL.
 func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {

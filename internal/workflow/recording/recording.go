@@ -1,5 +1,5 @@
 // Package recording saves the cluster state that a plan needs to a folder, and reads it back. A recording holds the
-// Applications as kubectl prints them, and facts about Kubernetes, Argo CD and the operator.
+// Applications as kubectl prints them, the cluster's CRDs, and facts about Kubernetes, Argo CD and the operator.
 package recording
 
 import (
@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -25,8 +26,8 @@ import (
 
 const (
 	// ApplicationsFile is the name of the file with the Applications.
-	ApplicationsFile = "applications.json"
-	factsFile        = "apl-recording.json"
+	ApplicationsFile = facts.ApplicationsFile
+	factsFile        = facts.FactsFile
 )
 
 // Cluster is the content of a recording other than the Applications.
@@ -34,6 +35,8 @@ type Cluster struct {
 	Facts        preflight.Facts
 	Capabilities cluster.Capabilities
 	Kinds        []cluster.Kind
+	// Installation is nil in the recordings of older versions.
+	Installation *Installation `json:",omitempty"`
 	// Digest is the digest of ApplicationsFile. That file is written last, so a mismatch reveals an incomplete recording.
 	Digest string
 }
@@ -64,11 +67,14 @@ func Write(dir string, c Cluster, applications []*argocd.Application, withSecret
 	for _, project := range c.Facts.Projects.List {
 		redact(project.SourceRepos)
 	}
-	facts, err := json.MarshalIndent(c, "", "  ")
+	if err := c.Installation.writeDefinitions(dir); err != nil {
+		return nil, err
+	}
+	encoded, err := json.MarshalIndent(c, "", "  ")
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", factsFile, err)
 	}
-	if err := backup.Create(filepath.Join(dir, factsFile), facts); err != nil {
+	if err := backup.Create(filepath.Join(dir, factsFile), encoded); err != nil {
 		return nil, err
 	}
 	return masked, backup.Create(filepath.Join(dir, ApplicationsFile), text.Bytes())
@@ -114,16 +120,33 @@ func Read(paths ...string) (*Cluster, error) {
 		if _, err := os.Stat(filepath.Join(dir, factsFile)); err != nil {
 			continue
 		}
-		facts, errFacts := os.ReadFile(filepath.Join(dir, factsFile))
-		text, errText := os.ReadFile(filepath.Join(dir, ApplicationsFile))
-		if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("read the recording: %w", err)
-		}
-		var c Cluster
-		if json.Unmarshal(facts, &c) != nil || c.Digest != digest(text) {
-			return nil, fmt.Errorf("the recording %s is incomplete or was edited; run kubectl apl record again", dir)
-		}
-		return &c, nil
+		c, _, err := ReadWith(dir, FilesIn(dir))
+		return c, err
 	}
 	return nil, nil
+}
+
+// Files returns a file of a recording by its slash-separated name.
+type Files func(name string) ([]byte, error)
+
+// FilesIn returns the files of a folder.
+func FilesIn(dir string) Files {
+	return func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(dir, filepath.FromSlash(name))) }
+}
+
+// ReadWith reads a recording, and also returns the text of its Applications. The name is for errors.
+func ReadWith(name string, read Files) (*Cluster, []byte, error) {
+	encoded, errFacts := read(factsFile)
+	text, errText := read(ApplicationsFile)
+	if errors.Is(errFacts, fs.ErrNotExist) {
+		return nil, nil, fmt.Errorf("%s is no recording; run kubectl apl record", name)
+	}
+	if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, nil, fmt.Errorf("read the recording: %w", err)
+	}
+	var c Cluster
+	if json.Unmarshal(encoded, &c) != nil || errText != nil || c.Digest != digest(text) {
+		return nil, nil, fmt.Errorf("the recording %s is incomplete or was edited; run kubectl apl record again", name)
+	}
+	return &c, text, nil
 }

@@ -1,0 +1,54 @@
+package facts
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Server returns a server that also knows the CRDs of the cluster. Those of a request win, since a sync applies them. If
+// isLocal is true, the objects are for this cluster, and it refuses a kind that the cluster does not serve.
+func (c Cluster) Server(inner dryrun.Server, isLocal bool) dryrun.Server {
+	s := server{Server: inner, known: dryrun.Chain(c.Definitions...)}
+	if isLocal {
+		s.served = c.APIVersions
+	}
+	if c.Definitions == nil && s.served == nil {
+		return inner
+	}
+	return s
+}
+
+type server struct {
+	dryrun.Server
+	known  dryrun.Definitions
+	served []string
+}
+
+// DryRun implements dryrun.Server.
+func (s server) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+	definitions := s.known
+	if request.Definitions != nil {
+		definitions = dryrun.Chain(request.Definitions.Find, s.known.Find)
+	}
+	request.Definitions = definitions
+	result := s.Server.DryRun(ctx, request)
+	version, kind := kube.NestedString(request.Object, "apiVersion"), kube.NestedString(request.Object, "kind")
+	group, _, _ := strings.Cut(version, "/")
+	if s.served == nil || slices.Contains(s.served, version+"/"+kind) || result.Refused() || len(definitions.Find(ctx, group, kind)) > 0 {
+		return result
+	}
+	problem := dryrun.Problem{
+		At: values.Path{}.Key("apiVersion"), Message: "the cluster does not serve this kind in this version, and no app has its CRD",
+		Next: "check kubectl api-resources, and record the cluster again if it has changed",
+	}
+	if request.MayLackKind {
+		problem.Type = dryrun.Conditional
+		problem.Condition = "until something installs its CRD"
+	}
+	return dryrun.Result{Problems: []dryrun.Problem{problem}}
+}

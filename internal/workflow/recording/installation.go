@@ -1,0 +1,168 @@
+package recording
+
+import (
+	"context"
+	"encoding/base64"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+type object = map[string]any
+
+// Installation is what a preview and validate need of a cluster. A list is null if it could not be read.
+type Installation struct {
+	Time time.Time
+	// Namespace is that of Argo CD.
+	Namespace string
+	// OutsideGit is true if the recording lacks the Applications that git has.
+	OutsideGit bool
+	Namespaces []string
+	Projects   []project.Project
+	Clusters   []appset.Cluster
+	// BuildOptions is kustomize.buildOptions of argocd-cm, or nil if that could not be read.
+	BuildOptions   *string
+	ServerSideDiff bool
+	// Unread has one message for each thing that could not be read.
+	Unread []string
+
+	definitions map[string][]object // by API group
+}
+
+// ReadInstallation reads the Argo CD of a namespace and its cluster. What the user may not read is listed in Unread.
+func ReadInstallation(ctx context.Context, client *cluster.Client, namespace string, now time.Time) (*Installation, error) {
+	in := &Installation{Time: now.UTC().Truncate(time.Second), Namespace: namespace}
+	steps := []func(context.Context, *cluster.Client) error{in.readNamespaces, in.readProjects, in.readSecrets, in.readSettings, in.readDefinitions}
+	for _, read := range steps {
+		switch err := read(ctx, client); {
+		case errors.Is(err, cluster.ErrForbidden), errors.Is(err, cluster.ErrNotFound), errors.Is(err, cluster.ErrNoKind):
+			in.Unread = append(in.Unread, err.Error())
+		case err != nil:
+			return nil, err
+		}
+	}
+	return in, nil
+}
+
+func (in *Installation) readNamespaces(ctx context.Context, client *cluster.Client) error {
+	names, err := client.Namespaces(ctx)
+	if err == nil {
+		in.Namespaces = slices.Sorted(slices.Values(names))
+	}
+	return err
+}
+
+// readProjects keeps only the rules of each project. Its roles can hold tokens.
+func (in *Installation) readProjects(ctx context.Context, client *cluster.Client) error {
+	objects, err := client.Objects(ctx, "argoproj.io", project.Kind, cluster.ListOptions{Namespace: in.Namespace})
+	if err != nil {
+		return err
+	}
+	in.Projects = []project.Project{}
+	for _, o := range objects {
+		spec := object{}
+		for key, value := range kube.NestedMap(o, "spec") {
+			listsKinds := strings.HasSuffix(key, "ResourceWhitelist") || strings.HasSuffix(key, "ResourceBlacklist")
+			if listsKinds || key == "destinations" || key == "sourceNamespaces" {
+				spec[key] = value
+			}
+		}
+		p := project.Project{Name: kube.NestedString(o, "metadata", "name"), Namespace: in.Namespace, Spec: spec}
+		for _, url := range kube.NestedStrings(o, "spec", "sourceRepos") {
+			permit(p, "sourceRepos", argocd.RedactURL(url))
+		}
+		in.Projects = append(in.Projects, p)
+	}
+	return nil
+}
+
+func permit(p project.Project, list string, item any) {
+	p.Spec[list] = append(kube.Nested[[]any](p.Spec, list), item)
+}
+
+// readSecrets keeps the names, addresses and labels of the clusters. It gives each project the repos and clusters that a
+// Secret assigns to it, as Argo CD does.
+func (in *Installation) readSecrets(ctx context.Context, client *cluster.Client) error {
+	objects, err := client.Objects(ctx, "", "Secret", cluster.ListOptions{Namespace: in.Namespace})
+	if err != nil {
+		return err
+	}
+	in.Clusters = []appset.Cluster{}
+	detector := secret.New()
+	for _, o := range objects {
+		c, isCluster := appset.ClusterOf(o)
+		if isCluster {
+			found := mask.Find(detector, kube.NestedMap(o, "metadata"))
+			for key, text := range c.Annotations {
+				c.Annotations[key] = found.Hide(text)
+			}
+			in.Clusters = append(in.Clusters, c)
+		}
+		i := slices.IndexFunc(in.Projects, func(p project.Project) bool { return p.Name == entryOf(o, "project") })
+		switch {
+		case i < 0:
+		case isCluster:
+			permit(in.Projects[i], "destinations", object{"name": c.Name, "server": c.Server, "namespace": "*"})
+		case kube.NestedString(o, "metadata", "labels", appset.SecretTypeLabel) == "repository":
+			permit(in.Projects[i], "sourceRepos", argocd.RedactURL(entryOf(o, "url")))
+		}
+	}
+	return nil
+}
+
+func entryOf(secret object, key string) string {
+	text, _ := base64.StdEncoding.DecodeString(kube.NestedString(secret, "data", key)) // The API server has checked it.
+	return string(text)
+}
+
+// readSettings leaves out the arguments of --env, which can be secret, and which no preview needs.
+func (in *Installation) readSettings(ctx context.Context, client *cluster.Client) error {
+	settings, err := client.ConfigMap(ctx, in.Namespace, "argocd-cm")
+	if err != nil {
+		return err
+	}
+	in.BuildOptions = new(environmentOption.ReplaceAllString(settings.Data["kustomize.buildOptions"], ""))
+	parameters, err := client.ConfigMap(ctx, in.Namespace, "argocd-cmd-params-cm")
+	if errors.Is(err, cluster.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	in.ServerSideDiff = parameters.Data["controller.diff.server.side"] == "true"
+	return nil
+}
+
+var environmentOption = regexp.MustCompile(`(^|\s)(--env|-e)[\s=]+\S+`)
+
+// Known returns the facts of a recording. The name is that of its folder.
+func (c *Cluster) Known(name string, read Files) facts.Cluster {
+	known := facts.Cluster{Recording: name, KubeVersion: c.Capabilities.KubeVersion, APIVersions: c.Capabilities.APIVersions, ArgoCD: c.Facts.ArgoCD.Version}
+	in := c.Installation
+	if in == nil {
+		return known
+	}
+	known.Time = in.Time
+	known.Namespace = in.Namespace
+	known.Namespaces = in.Namespaces
+	known.Clusters = in.Clusters
+	known.Projects = in.Projects
+	known.AllProjects = in.Projects != nil
+	known.GlobalProjects = c.Facts.Projects.Inherited
+	known.ServerSideDiff = in.ServerSideDiff
+	known.BuildOptions = in.BuildOptions
+	known.Definitions = []dryrun.Source{definitionsOf(read)}
+	return known
+}

@@ -1,0 +1,44 @@
+package recording
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// OutsideGit returns the Applications that a preview cannot find by itself: those that no other one applies, directly or
+// through a set, and those whose owner reads none of their git repos.
+func OutsideGit(applications []*argocd.Application) []*argocd.Application {
+	type resource struct{ kind, namespace, name string }
+	owners := map[resource]*argocd.Application{}
+	for _, a := range applications {
+		for _, r := range kube.Nested[[]any](a.Object(), "status", "resources") {
+			if kube.NestedString(r, "group") == "argoproj.io" && !a.Remote() {
+				owners[resource{kube.NestedString(r, "kind"), kube.NestedString(r, "namespace"), kube.NestedString(r, "name")}] = a
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(applications), func(a *argocd.Application) bool {
+		owner := owners[resource{argocd.Kind, a.Namespace(), a.Name()}]
+		for _, reference := range kube.Nested[[]any](a.Object(), "metadata", "ownerReferences") {
+			owner = cmp.Or(owner, owners[resource{kube.NestedString(reference, "kind"), a.Namespace(), kube.NestedString(reference, "name")}])
+		}
+		if owner == nil || owner == a {
+			return false
+		}
+		own := gitRepos(a)
+		return len(own) == 0 || slices.ContainsFunc(gitRepos(owner), func(url string) bool { return slices.Contains(own, url) })
+	})
+}
+
+func gitRepos(a *argocd.Application) (urls []string) {
+	sources, _, _ := a.Sources() // Invalid sources read nothing.
+	for _, s := range sources {
+		if s.Chart == "" {
+			urls = append(urls, argocd.NormalURL(s.RepoURL))
+		}
+	}
+	return urls
+}
