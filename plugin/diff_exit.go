@@ -19,7 +19,6 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	}
 	r := o.view().Preview(previewed)
 	r.Subject = fmt.Sprintf("%s: the work tree against %s (%.12s)", filepath.Base(root), o.base.revision, previewed.Base)
-	r.Failed = r.Failed || previewed.Incomplete()
 	if failOn != nil {
 		found := failOn.Found(previewed)
 		return o.finish(r, previewed, len(found) > 0, outcome{text: failOnOutcome(previewed, failOn, found)})

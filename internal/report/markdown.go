@@ -30,6 +30,8 @@ func Markdown(r *Report) string {
 	mark, steps := "✅", ""
 	if r.Failed {
 		mark = "❌"
+	} else if r.Doubtful {
+		mark = "⚠️"
 	}
 	for _, step := range r.Steps() {
 		steps += "\n**" + step.Label + ":** " + prose(step.Text) + "\n"

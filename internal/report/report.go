@@ -15,11 +15,12 @@ import (
 
 // Report is a verdict, the groups that explain it, and the next steps.
 type Report struct {
-	Preface Group // if it has a title, it opens Markdown and HTML; its rows are alerts, each a state and a text
-	Verdict string
-	Failed  bool   // marks the verdict as a failure
-	Summary string // a line that follows the verdict; only text shows it
-	Outcome string // what was written, and where
+	Preface  Group // if it has a title, it opens Markdown and HTML; its rows are alerts, each a state and a text
+	Verdict  string
+	Failed   bool   // marks the verdict as a failure
+	Doubtful bool   // marks a verdict that is no failure as incomplete, or as one with warnings
+	Summary  string // a line that follows the verdict; only text shows it
+	Outcome  string // what was written, and where
 	// Only HTML shows these three: what the report is about, the sections that a reader must not miss, and a list to jump by.
 	Subject       string
 	Alerts, Index []Link

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -44,6 +45,8 @@ func (u *appCheck) render(ctx context.Context) {
 	case before != nil && u.in.Old.Chart.Incomplete() == nil:
 		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "run kubectl apl validate, and fix that first"
 		f.Message = "both charts fail: " + err.Error()
+	case strings.Contains(err.Error(), "parse error"):
+		f.Next = "repair the chart's template; no value can"
 	case errors.Is(err, chart.ErrRender): // after a timeout, each further render would take as long
 		if key := after.Blame(ctx, u.custom.Values); key != nil {
 			u.refused = append(u.refused, key)

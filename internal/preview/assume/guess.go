@@ -3,6 +3,7 @@ package assume
 import (
 	"cmp"
 	"context"
+	"errors"
 	"path"
 	"regexp"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // guess is an Application that is not in git, and that is assumed to apply a folder.
@@ -116,6 +118,22 @@ func loadGuesses(ctx context.Context, guesses []*guess) {
 	}
 	graph.Expand(ctx, before)
 	graph.Expand(ctx, after)
+}
+
+// failure returns why a guess is of no use. It is of use if the change breaks it in a way that no Application could mend:
+// then the report shows it as failed.
+func (g *guess) failure(ctx context.Context) error {
+	before, after := failure(ctx, g.before), failure(ctx, g.after)
+	if before != nil || after == nil || len(g.before.Inputs) == 0 || graph.IsSkipped(after) {
+		return graph.Worse(before, after)
+	}
+	isChart := !g.isFolder && !changeset.HasKustomization(g.after.Side.Tree, g.dir)
+	takesVariables := g.isFolder && changeset.HasJsonnet(g.after.Side.Tree, g.dir)
+	_, isSyntax := errors.AsType[*values.Error](after)
+	if takesVariables || (isChart && !isSyntax && !strings.Contains(after.Error(), "parse error")) {
+		return after
+	}
+	return nil
 }
 
 // failure returns why a node of a guess is of no use. The real Application may well render, so that is no failure of

@@ -39,7 +39,7 @@ func Owners(ctx context.Context, apps *graph.Graph, known []*graph.Pair) (roots 
 		g.place(w.guesser, d, d)
 	}
 	loadGuesses(ctx, guesses)
-	_ = concurrent.Each(ctx, guesses, func(_ int, g *guess) { g.failed = graph.Worse(failure(ctx, g.before), failure(ctx, g.after)) })
+	_ = concurrent.Each(ctx, guesses, func(_ int, g *guess) { g.failed = g.failure(ctx) })
 	var useful []*guess
 	for _, g := range guesses {
 		if g.failed == nil {

@@ -116,7 +116,7 @@ func effectOf(ctx context.Context, c *rendered.Comparison, edits []Edit, ignored
 	for _, e := range edits {
 		switch {
 		case e.Change == manifest.Removed:
-			out.Objects = append(out.Objects, removed(ctx, c.Pair, e.ID, e.Before))
+			out.Objects = append(out.Objects, removed(ctx, c, e.ID, e.Before))
 		case e.Change == manifest.Added:
 			out.Objects = append(out.Objects, added(c.Pair, e))
 		case len(e.differences) > 0 || len(e.Answer.Invalid) > 0:

@@ -16,7 +16,8 @@ import (
 )
 
 // removed describes an object that is no longer rendered.
-func removed(ctx context.Context, p *graph.Pair, id manifest.ID, o manifest.Object) Object {
+func removed(ctx context.Context, c *rendered.Comparison, id manifest.ID, o manifest.Object) Object {
+	p := c.Pair
 	if p.After == nil && p.Fate.Kept == "" && p.Before.RunsOnDeletion(o.Tree) {
 		return Object{ID: id, Change: manifest.Added, Hook: true, RunsOnDeletion: true}
 	}
@@ -30,6 +31,9 @@ func removed(ctx context.Context, p *graph.Pair, id manifest.ID, o manifest.Obje
 	}
 	condition, cause := p.ConditionOf(f)
 	deletion := deletionRisk(id, o.Tree)
+	if volume := retainedVolume(o, c.Before.Texts); volume != "" {
+		deletion = result.Risk{Kind: result.Prune, Detail: "its data stays in the volume " + volume + ", which has the reclaim policy Retain"}
+	}
 	if o.Hook {
 		if deletion.Kind != result.DataLoss {
 			return out
@@ -41,6 +45,20 @@ func removed(ctx context.Context, p *graph.Pair, id manifest.ID, o manifest.Obje
 	}
 	out.Risks = []Risk{newRisk(deletion.Kind, phrase.Join("; ", cause, deletion.Detail), condition)}
 	return out
+}
+
+// retainedVolume returns the name of a claim's volume, if the app has that volume and it outlives its claim.
+func retainedVolume(claim manifest.Object, texts []manifest.Text) string {
+	name := kube.NestedString(claim.Tree, "spec", "volumeName")
+	if claim.ID.Group != "" || claim.ID.Kind != "PersistentVolumeClaim" || name == "" {
+		return ""
+	}
+	for _, o := range graph.ObjectsWith(texts, "PersistentVolume") {
+		if o.ID.Kind == "PersistentVolume" && o.ID.Name == name && deletionRisk(o.ID, o.Tree).Kind == result.Prune {
+			return name
+		}
+	}
+	return ""
 }
 
 // PruningLosesData reports whether an app loses data, without a confirmation, once it stops rendering an object.

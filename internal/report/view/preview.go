@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -20,7 +21,8 @@ func (v View) Preview(p *result.Report) *report.Report {
 	}
 	errs, rest := splitErrors(findings)
 	summary, risks, severe := v.risks(p.Apps)
-	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe || p.Incomplete(), RuleURL: finding.RuleURL}
+	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe, RuleURL: finding.RuleURL}
+	r.Doubtful = p.Incomplete() || slices.ContainsFunc(rest, mayFail)
 	r.Outcome = phrase.Join(" ", Behind(p), r.Outcome)
 	r.Add(report.Group{Findings: errs})
 	r.Add(risks...)
@@ -31,6 +33,11 @@ func (v View) Preview(p *result.Report) *report.Report {
 	r.Alerts = gaps(p.Apps)
 	r.Index = appLinks(p.Apps, anchors)
 	return r
+}
+
+// mayFail reports whether a finding that is no error still means that the change may not work.
+func mayFail(f finding.Finding) bool {
+	return f.Severity == finding.Warning || f.Rule == relations.RuleUnknownNamespace || f.Rule == relations.RuleUnknownProject
 }
 
 func previewVerdict(p *result.Report) string {
