@@ -4,16 +4,24 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/kustomize/api/types"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-const kindKsops = "ksops"
+const (
+	kindKsops          = "ksops"
+	behaviorAnnotation = "kustomize.config.k8s.io/behavior"
+	hashAnnotationKey  = "kustomize.config.k8s.io/needs-hash"
+)
 
 var (
 	// needsHash matches the annotation with which a plugin asks for a hash in a name. Kustomize turns it into its own.
@@ -44,14 +52,50 @@ func (w *kustomizeWalk) followKsops(k *kustomization, config map[string]any) boo
 	}
 	for _, text := range texts {
 		text = behavior.ReplaceAll(text, nil)
-		if bytes.Contains(text, []byte("kustomize.config.k8s.io/behavior")) { // A resource cannot merge into another.
-			return false
+		if bytes.Contains(text, []byte(behaviorAnnotation)) { // A resource cannot merge into another, but a generator can.
+			if !addAsGenerators(k, text) {
+				return false
+			}
+			continue
 		}
 		text = needsHash.ReplaceAllFunc(text, hashAnnotation)
 		w.noteInline(k.file.Name, text)
 		k.Resources = append(k.Resources, w.addFile(k, text))
 	}
 	return len(texts) > 0
+}
+
+// addAsGenerators adds a secretGenerator for each object of a text. It reports false if one is no Secret.
+func addAsGenerators(k *kustomization, text []byte) bool {
+	objects, err := manifest.Objects([]manifest.Text{{Content: string(text)}})
+	if err != nil || slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.ID.Kind != "Secret" }) {
+		return false
+	}
+	for _, o := range objects {
+		annotations := textsAt(o.Tree, "metadata", "annotations")
+		generator := types.SecretArgs{Type: kube.NestedString(o.Tree, "type")}
+		generator.Name, generator.Namespace, generator.Behavior = o.ID.Name, o.ID.Namespace, annotations[behaviorAnnotation]
+		generator.Options = &types.GeneratorOptions{
+			Labels: textsAt(o.Tree, "metadata", "labels"), Annotations: annotations, DisableNameSuffixHash: annotations[hashAnnotationKey] != "true",
+		}
+		delete(annotations, behaviorAnnotation)
+		delete(annotations, hashAnnotationKey)
+		data := textsAt(o.Tree, "data")
+		maps.Copy(data, textsAt(o.Tree, "stringData"))
+		for _, key := range slices.Sorted(maps.Keys(data)) {
+			generator.LiteralSources = append(generator.LiteralSources, key+"="+data[key])
+		}
+		k.SecretGenerator = append(k.SecretGenerator, generator)
+	}
+	return true
+}
+
+func textsAt(tree map[string]any, keys ...string) map[string]string {
+	texts := map[string]string{}
+	for key, value := range kube.NestedMap(tree, keys...) {
+		texts[key] = fmt.Sprint(value)
+	}
+	return texts
 }
 
 // hashAnnotation returns the internal annotation that replaces a match of needsHash, in the same quotes.
@@ -61,7 +105,7 @@ func hashAnnotation(match []byte) []byte {
 	if string(old) == "true" {
 		state = "enabled"
 	}
-	match = bytes.Replace(match, []byte("kustomize.config.k8s.io/needs-hash"), []byte("internal.config.kubernetes.io/needsHashSuffix"), 1)
+	match = bytes.Replace(match, []byte(hashAnnotationKey), []byte("internal.config.kubernetes.io/needsHashSuffix"), 1)
 	return bytes.Replace(match, old, []byte(state), 1)
 }
 

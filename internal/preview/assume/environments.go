@@ -32,14 +32,33 @@ func (r guesser) byEnvironment(ctx context.Context, guesses []*guess) (replaced 
 
 // yieldsWorkingApps reports whether a node has children, and the files of none show that Argo CD would fail on it.
 func yieldsWorkingApps(n *graph.Node) bool {
-	fails := func(child *graph.Node) bool {
-		err := child.Broken
-		for _, in := range child.Inputs {
-			err = graph.Worse(err, in.Err)
-		}
-		return err != nil && !graph.IsSkipped(err)
+	return len(n.Children) > 0 && !slices.ContainsFunc(n.Children, failsToLoad)
+}
+
+func failsToLoad(n *graph.Node) bool {
+	err := n.Broken
+	for _, in := range n.Inputs {
+		err = graph.Worse(err, in.Err)
 	}
-	return len(n.Children) > 0 && !slices.ContainsFunc(n.Children, fails)
+	return err != nil && !graph.IsSkipped(err)
+}
+
+// dropFailingOwners removes the children of a guess that load on neither side, if the guesses for the environments of
+// their chart replace them. Such a child lacks a value that only the real owner has, such as the name of the environment.
+func dropFailingOwners(guesses []*guess) {
+	for _, g := range guesses {
+		isReplaced := func(n *graph.Node) bool {
+			works := func(other *graph.Node) bool { return other.Name == n.Name && !failsToLoad(other) }
+			standsIn := func(other *guess) bool {
+				readsChart := slices.ContainsFunc(n.Inputs, func(in *graph.Input) bool { return path.Clean(in.Path) == other.dir })
+				return other.isEnvironment && other.dir != g.dir && readsChart
+			}
+			return !slices.ContainsFunc(slices.Concat(g.before.Children, g.after.Children), works) && slices.ContainsFunc(guesses, standsIn)
+		}
+		before := slices.DeleteFunc(slices.Clone(g.before.Children), isReplaced)
+		g.after.Children = slices.DeleteFunc(slices.Clone(g.after.Children), isReplaced)
+		g.before.Children = before
+	}
 }
 
 // environmentsOf returns a loaded guess for each value file of a chart with which it renders Applications.

@@ -37,6 +37,7 @@ func (r guesser) assumeRootCharts(ctx context.Context, base, work *graph.Forest)
 	guesses := r.rootCharts(base, work)
 	loadGuesses(ctx, guesses)
 	guesses = r.byEnvironment(ctx, guesses)
+	dropFailingOwners(guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
 		isUnavailable := g.after.Hidden != nil && graph.CauseOf(g.after.Hidden) == result.CauseUnavailable
 		return len(g.before.Children)+len(g.after.Children) == 0 && !isUnavailable
