@@ -18,6 +18,8 @@ var (
 	schemaPrefix = regexp.MustCompile(`^.* in body `)
 	// afterRule is what follows the rule in some errors: examples, a regular expression, or the value.
 	afterRule = regexp.MustCompile(` \((e\.g\.|regex used).*$|^(must be of type [\w,-]+): ".*$`)
+	// constants matches a detail that only lists the values of an enum.
+	constants = regexp.MustCompile(`^(valid|supported) values: ("[A-Z][A-Za-z]*"(, |$))+$`)
 	word      = regexp.MustCompile(`^[A-Za-z]*$`)
 	// constant matches the values of enums, such as ClusterIP, which the API server's own sentences have too.
 	constant = regexp.MustCompile(`^[A-Z][A-Za-z]*$`)
@@ -29,6 +31,9 @@ func reason(err *field.Error, manifests ...map[string]any) string {
 	// Further lines show the difference between two objects.
 	detail := schemaPrefix.ReplaceAllString(firstLine(err.Detail), "")
 	detail = afterRule.ReplaceAllString(detail, "$2")
+	if constants.MatchString(detail) && err.Type != field.ErrorTypeNotSupported {
+		return label + ": " + detail
+	}
 	switch err.Type {
 	case field.ErrorTypeNotSupported:
 		// The detail lists constants only.

@@ -134,7 +134,7 @@ func (a APIs) differsWith(ctx context.Context, c *rendered.Comparison, versions 
 	if slices.Equal(before, c.Before.Texts) && slices.Equal(after, c.After.Texts) {
 		return false
 	}
-	differences, err := manifest.Compare(before, after)
+	differences, err := rendered.Differences(before, after)
 	return err != nil || !slices.EqualFunc(differences, c.Differences, graph.SameField)
 }
 

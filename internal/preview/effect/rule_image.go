@@ -1,12 +1,12 @@
 package effect
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // newImages finds the containers that get another image. It lists each pair of images once.
@@ -14,30 +14,40 @@ func newImages(c change) (risks []Risk) {
 	if len(c.differences) == 0 {
 		return nil
 	}
-	was := images(c.before.Tree, "", map[string]string{})
-	is := images(c.after.Tree, "", map[string]string{})
+	was := images(c.before.Tree, "", map[string][]string{})
+	is := images(c.after.Tree, "", map[string][]string{})
 	listed := map[string]bool{}
 	for _, container := range slices.Sorted(maps.Keys(is)) {
-		detail := phrase.Join(" → ", was[container], is[container])
-		if was[container] != is[container] && !listed[detail] {
-			listed[detail] = true
-			risks = append(risks, newRisk(result.Image, detail, ""))
+		gone := slices.DeleteFunc(slices.Clone(was[container]), func(image string) bool { return slices.Contains(is[container], image) })
+		for _, image := range is[container] {
+			if slices.Contains(was[container], image) {
+				continue
+			}
+			detail := image
+			if len(gone) > 0 {
+				detail = gone[0] + " → " + image
+				gone = gone[1:]
+			}
+			if !listed[detail] {
+				listed[detail] = true
+				risks = append(risks, newRisk(result.Image, detail, ""))
+			}
 		}
 	}
 	return risks
 }
 
-// images adds the images below a value to a map, by the path of their container, and returns the map. It also finds
-// those of custom resources, which use the same field name.
-func images(value any, at string, found map[string]string) map[string]string {
+// images adds the images below a value to a map, by the path of their container, and returns the map. The items of a list
+// without names share a path. It also finds the images of custom resources, which use the same field names.
+func images(value any, at string, found map[string][]string) map[string][]string {
 	switch v := value.(type) {
 	case []any:
 		for _, item := range v {
 			images(item, at+"/"+kube.NestedString(item, "name"), found)
 		}
 	case object:
-		if image := kube.NestedString(v, "image"); image != "" {
-			found[at] = image
+		if image := cmp.Or(kube.NestedString(v, "image"), kube.NestedString(v, "imageName")); image != "" {
+			found[at] = append(found[at], image)
 		}
 		for key, item := range v {
 			if key != "data" && key != "stringData" && key != "metadata" {

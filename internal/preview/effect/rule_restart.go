@@ -31,13 +31,21 @@ func canRestart(c change) bool {
 }
 
 func changesPods(c change) bool {
-	template := values.Path{}.Key("spec").Key("template")
-	return c.recreatedFor != "" || slices.ContainsFunc(c.differences, func(d manifest.Difference) bool { return d.Path.HasPrefix(template) })
+	spec := values.Path{}.Key("spec")
+	fields := []values.Path{spec.Key("template")}
+	if c.id.Kind+"."+c.id.Group == postgres {
+		fields = []values.Path{spec.Key("imageName"), spec.Key("imageCatalogRef"), spec.Key("resources")}
+	}
+	isOfPods := func(d manifest.Difference) bool { return slices.ContainsFunc(fields, d.Path.HasPrefix) }
+	return c.recreatedFor != "" || slices.ContainsFunc(c.differences, isOfPods)
 }
+
+// postgres is the database of CloudNativePG, whose operator restarts its instances one by one.
+const postgres = "Cluster.postgresql.cnpg.io"
 
 // rolls reports whether an object replaces its pods when its pod template changes.
 func rolls(id manifest.ID, tree object) bool {
-	workloads := []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "Rollout." + graph.ArgoGroup, "Service.serving.knative.dev"}
+	workloads := []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "Rollout." + graph.ArgoGroup, "Service.serving.knative.dev", postgres}
 	waitsForDeletion := kube.NestedString(tree, "spec", "updateStrategy", "type") == "OnDelete"
 	return slices.Contains(workloads, id.Kind+"."+id.Group) && !waitsForDeletion && !kube.Nested[bool](tree, "spec", "paused")
 }

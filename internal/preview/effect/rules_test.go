@@ -21,6 +21,8 @@ const (
 	database   = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: x, annotations: {NOTE: a}}, spec: {replicas: 3, " + pod +
 		", volumeClaimTemplates: [{metadata: {name: data}}], persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Retain}}}"
 	claim      = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: x, annotations: {NOTE: a}}, spec: {storageClassName: slow}}"
+	cluster    = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: x}, spec: {instances: 1, imageName: 'pg:14'}}"
+	catalog    = "{apiVersion: postgresql.cnpg.io/v1, kind: ImageCatalog, metadata: {name: x}, spec: {images: [{image: 'pg:15.1'}, {image: 'pg:17.1'}]}}"
 	definition = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: x}, spec: {versions: [{name: v1, served: true, storage: true}]}}"
 
 	note     = "NOTE: a"
@@ -50,15 +52,19 @@ func TestRules(t *testing.T) {
 	corrected.Corrects = true
 	const scaledAway = "data-loss: the claims of the pods that go (whenScaled: Delete)"
 	for name, c := range map[string]ruleCase{
-		"replicas restart nothing":       {object: deployment, edits: edits{"replicas: 3", "replicas: 2"}},
-		"nor does the chart's label":     {object: deployment, edits: edits{"chart: v1", "chart: v2"}},
-		"an image is listed once":        {object: deployment, edits: edits{"a:1", "a:2"}, want: []string{"restart", "image: a:1 → a:2"}},
-		"a paused workload stays":        {object: deployment, edits: edits{"name: a,", "name: c,", "replicas: 3", "paused: true"}, want: []string{"image: a:1"}},
-		"OnDelete waits too":             {object: database, edits: edits{"name: a,", "name: a, tty: true,", "replicas: 3", "replicas: 3, updateStrategy: {type: OnDelete}"}},
-		"a refused workload stays":       {object: deployment, edits: edits{"name: a,", "name: a, tty: 1,"}, answer: invalid, want: []string{"refused: 2 × wrong", "refused: 1 × worse"}},
-		"an immutable field":             {object: claim, edits: edits{"slow", "fast"}, answer: immutable, want: []string{"immutable: 1 × field is immutable"}},
-		"of an object that never synced": {object: claim, edits: edits{"slow", "fast"}, answer: corrected, want: []string{"immutable: 1 × field is immutable: if it exists, though it is invalid in the base"}},
-		"a CRD loses its version":        {object: definition, edits: edits{"name: v1", "name: v2"}, want: []string{"breaking-crd: version v1 is no longer served, the storage version changes from v1 to v2"}},
+		"replicas restart nothing":         {object: deployment, edits: edits{"replicas: 3", "replicas: 2"}},
+		"nor does the chart's label":       {object: deployment, edits: edits{"chart: v1", "chart: v2"}},
+		"an image is listed once":          {object: deployment, edits: edits{"a:1", "a:2"}, want: []string{"restart", "image: a:1 → a:2"}},
+		"a database gets an image":         {object: cluster, edits: edits{"pg:14", "pg:16"}, want: []string{"restart", "image: pg:14 → pg:16"}},
+		"or only more instances":           {object: cluster, edits: edits{"instances: 1", "instances: 3"}},
+		"an image in a list without names": {object: catalog, edits: edits{"15.1", "15.2"}, want: []string{"image: pg:15.1 → pg:15.2"}},
+		"a new one in front of them":       {object: catalog, edits: edits{"[{", "[{image: 'pg:13'}, {"}, want: []string{"image: pg:13"}},
+		"a paused workload stays":          {object: deployment, edits: edits{"name: a,", "name: c,", "replicas: 3", "paused: true"}, want: []string{"image: a:1"}},
+		"OnDelete waits too":               {object: database, edits: edits{"name: a,", "name: a, tty: true,", "replicas: 3", "replicas: 3, updateStrategy: {type: OnDelete}"}},
+		"a refused workload stays":         {object: deployment, edits: edits{"name: a,", "name: a, tty: 1,"}, answer: invalid, want: []string{"refused: 2 × wrong", "refused: 1 × worse"}},
+		"an immutable field":               {object: claim, edits: edits{"slow", "fast"}, answer: immutable, want: []string{"immutable: 1 × field is immutable"}},
+		"of an object that never synced":   {object: claim, edits: edits{"slow", "fast"}, answer: corrected, want: []string{"immutable: 1 × field is immutable: if it exists, though it is invalid in the base"}},
+		"a CRD loses its version":          {object: definition, edits: edits{"name: v1", "name: v2"}, want: []string{"breaking-crd: version v1 is no longer served, the storage version changes from v1 to v2"}},
 
 		"Force deletes a claim":     {object: claim, edits: edits{"slow", "fast", note, forced}, answer: immutable, want: []string{"data-loss: it has Force=true, and an immutable field changes"}},
 		"but not server-side":       {object: claim, edits: edits{"slow", "fast", note, forced}, answer: immutable, policy: prunes + ", syncOptions: [ServerSideApply=true]", want: []string{"immutable: 1 × field is immutable"}},

@@ -126,7 +126,7 @@ func (c *Comparison) compareObjects(ctx context.Context) {
 		c.After.Failed = render.Unsupported("the chart renders nothing on either side")
 		return
 	}
-	differences, err := manifest.Compare(c.Before.Texts, c.After.Texts)
+	differences, err := Differences(c.Before.Texts, c.After.Texts)
 	if err != nil {
 		_, c.Before.Failed = manifest.Objects(c.Before.Texts)
 		_, c.After.Failed = manifest.Objects(c.After.Texts)

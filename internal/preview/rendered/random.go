@@ -30,7 +30,7 @@ func (c *Comparison) compareReseeded(ctx context.Context) error {
 	if slices.Equal(before, c.Before.Texts) && slices.Equal(after, c.After.Texts) {
 		return nil
 	}
-	c.Differences, err = manifest.Compare(before, after)
+	c.Differences, err = Differences(before, after)
 	if len(c.Differences) > 0 {
 		c.Before.Texts = before
 		c.After.Texts = after

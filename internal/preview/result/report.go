@@ -157,6 +157,8 @@ type Object struct {
 // Field is a changed field of an object, or a changed value.
 type Field struct {
 	Path string `json:"path"`
+	// NamedPath is Path with the names of list items in place of their indexes, if any has one.
+	NamedPath string `json:"namedPath,omitempty"`
 	// Object names the object that Path leads into, if the values are those of an -artifacts release.
 	Object string `json:"object,omitempty"`
 	// Before and After are JSON, shortened or masked. They are empty where the field is absent.

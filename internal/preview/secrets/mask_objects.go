@@ -20,12 +20,13 @@ func (m *Masker) Object(o effect.Object) result.Object {
 	found := sync.OnceValue(func() *mask.Masker { return m.For(o.Before, o.After) }) // The detector is slow.
 	for _, field := range o.Fields {
 		f := m.objectField(o.ID, field.Difference, found())
+		f.NamedPath = m.namedPath(o.ID, field.Path, o.Before, o.After, found())
 		f.Ignored = field.Ignored
 		f.NotSynced = field.NotSynced
 		out.Fields = append(out.Fields, f)
 	}
 	for _, r := range o.Risks {
-		if r.Kind == result.Image && m.Fields.HasKey(o.ID, "image") {
+		if r.Kind == result.Image && (m.Fields.HasKey(o.ID, "image") || m.Fields.HasKey(o.ID, "imageName")) {
 			r.Detail = m.hideFollowed(r.Detail)
 		}
 		if r.Paths != nil || o.Fields != nil { // The other risks have fixed texts.

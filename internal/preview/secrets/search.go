@@ -137,7 +137,7 @@ func addProblems(shown *marker.Shown, answer dryrun.Answer) {
 	}
 }
 
-// addRelations adds the names in risks and notes. They can be those of objects that the change leaves alone.
+// addRelations adds the names in risks, notes and paths. They can be those of things that the change leaves alone.
 func addRelations(shown *marker.Shown, synced effect.Sync) {
 	addRisks := func(subject string, risks []effect.Risk) {
 		for _, r := range risks {
@@ -149,6 +149,11 @@ func addRelations(shown *marker.Shown, synced effect.Sync) {
 	addRisks("", synced.Risks)
 	for _, o := range synced.Objects {
 		addRisks(o.ID.String(), o.Risks)
+		for _, f := range o.Fields {
+			for _, name := range itemNames(f.Path, o.Before, o.After) {
+				shown.AddName(name)
+			}
+		}
 	}
 	for _, note := range synced.Notes {
 		shown.AddName(phrase.Join(" ", note.Message, note.Next, note.At.String()))
@@ -234,7 +239,9 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 	for _, p := range c.probes() {
 		var followed []marker.Value
 		for _, v := range p.exposed {
-			isEditedWord := marker.Changes(p.changed, v) && contents.HasWord(v.Text())
+			// Following a block of lines would mask all that is made of it. The word itself is masked wherever it stands.
+			isBlock := strings.Contains(strings.TrimSpace(v.Text()), "\n")
+			isEditedWord := !isBlock && marker.Changes(p.changed, v) && contents.HasWord(v.Text())
 			isSecret := places[place(v)] || contents.HasToken(v.Text()) || isEditedWord
 			if !isSecret || v.IsKey {
 				continue

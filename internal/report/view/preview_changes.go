@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -238,13 +239,15 @@ func valueChange(f result.Field) string {
 	return f.Object + " (removed)"
 }
 
-var listIndex = regexp.MustCompile(`\[\d+\]`)
+// anyItem matches a list item that goes by its index, and a container.
+var anyItem = regexp.MustCompile(`([cC]ontainers)\[name=[^\]]*\]|\[\d+\]`)
 
-// fieldChange describes a changed field of an object. The same edit in another item of a list has the same key.
+// fieldChange describes a changed field of an object. The same edit in another container has the same key.
 func (v View) fieldChange(object string, f result.Field) change {
+	f.Path = cmp.Or(f.NamedPath, f.Path)
 	c := change{place: object, effect: append(v.fieldLines(f), ignoredNote(f)...)}
 	if !strings.Contains(f.Before+f.After, redact.Mask) { // Two masks can stand for different values.
-		f.Path = listIndex.ReplaceAllString(f.Path, "[*]")
+		f.Path = anyItem.ReplaceAllString(f.Path, "${1}[*]")
 	}
 	c.inAnyItem = append(v.fieldLines(f), ignoredNote(f)...)
 	c.key = strings.Join(c.inAnyItem, "\n")
