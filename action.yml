@@ -52,8 +52,16 @@ runs:
         APL_VALIDATE: ${{ inputs.validate }}
         APL_COMMENT: ${{ inputs.comment }}
 
-    - name: Set up Go
+    - name: Restore an earlier build
+      id: cache
       if: ${{ steps.choose.outputs.version == 'source' }}
+      uses: actions/cache/restore@9255dc7a253b0ccc959486e2bca901246202afeb # v5.0.1
+      with:
+        key: ${{ steps.choose.outputs.key }}
+        path: ${{ steps.choose.outputs.built }}
+
+    - name: Set up Go
+      if: ${{ steps.choose.outputs.version == 'source' && steps.cache.outputs.cache-hit != 'true' }}
       uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
       with:
         go-version: stable
@@ -66,6 +74,15 @@ runs:
       env:
         APL_VERSION: ${{ steps.choose.outputs.version }}
         APL_REPOSITORY: ${{ inputs.repository }}
+        APL_BUILT: ${{ steps.choose.outputs.built }}
+
+    # It is saved before any file of the pull request is read, and even if the job fails later.
+    - name: Save the build
+      if: ${{ steps.choose.outputs.version == 'source' && steps.cache.outputs.cache-hit != 'true' }}
+      uses: actions/cache/save@9255dc7a253b0ccc959486e2bca901246202afeb # v5.0.1
+      with:
+        key: ${{ steps.choose.outputs.key }}
+        path: ${{ steps.choose.outputs.built }}
 
     - name: Validate
       if: ${{ inputs.validate == 'true' }}

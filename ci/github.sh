@@ -41,11 +41,24 @@ choose() {
 	version=${APL_VERSION:-$ref}
 	[ "$version" = source ] || is_release "$version" || fail 'the input version takes a release, such as v1.2.3, or source'
 	echo "version=$version" >>"$GITHUB_OUTPUT"
+	if [ "$version" = source ]; then
+		key=kubectl-apl-$(uname -s)-$(uname -m)-$(source_digest)
+		printf 'key=%s\nbuilt=%s\n' "$key" "$RUNNER_TEMP/$key" >>"$GITHUB_OUTPUT"
+	fi
 }
 
+# source_digest prints a hash of the names and contents of the action's files, which identifies a build.
+source_digest() (
+	cd "$root"
+	find . -name .git -prune -o -type f -print | LC_ALL=C sort >"$tmp/files"
+	tr '\n' '\0' <"$tmp/files" | xargs -0 git hash-object --no-filters -- | cat - "$tmp/files" | git hash-object --stdin
+)
+
+# install builds into the folder that actions/cache restores and saves, unless that has the program already.
 install() {
-	dir=$(mktemp -d "$RUNNER_TEMP/kubectl-apl.XXXXXX")
-	KUBECTL_APL_REPOSITORY=${APL_REPOSITORY:-${KUBECTL_APL_REPOSITORY:-}} "$root/ci/install.sh" "$dir" "$APL_VERSION"
+	dir=${APL_BUILT:-$(mktemp -d "$RUNNER_TEMP/kubectl-apl.XXXXXX")}
+	[ -x "$dir/kubectl-apl" ] ||
+		KUBECTL_APL_REPOSITORY=${APL_REPOSITORY:-${KUBECTL_APL_REPOSITORY:-}} "$root/ci/install.sh" "$dir" "$APL_VERSION"
 	echo "$dir" >>"$GITHUB_PATH"
 }
 
@@ -78,7 +91,9 @@ find_base() {
 	else # the workflow checked out the branch itself, not GitHub's merge of it
 		problem='the merge base is not in this clone; give actions/checkout fetch-depth: 0, or no ref'
 		base=$(git -C "$APL_PATH" merge-base "$APL_BASE" HEAD)
-	fi
+	fi || return
+	problem='this partial clone lacks files of the base, and cannot fetch them; give actions/checkout no filter and no sparse-checkout'
+	fetch_files
 }
 
 preview() {

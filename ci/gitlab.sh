@@ -76,7 +76,8 @@ junit=kubectl-apl-validate.xml page=kubectl-apl-diff.html
 rm -rf -- "$junit" "$page"
 
 # A runner may leave out a variable that is empty.
-: "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}"
+: "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}" "${APL_VALIDATE:=true}"
+case $APL_VALIDATE in true | false) ;; *) fail 'the input validate takes true or false' ;; esac
 
 ref=$APL_REF
 is_release "$ref" || ref=source
@@ -85,9 +86,11 @@ PATH=$tmp/bin:$PATH
 
 # The first run is for the log. The second has the same verdict and warnings.
 verdict=0
-apl validate "$APL_VALIDATE_ARGS" -o text || verdict=$?
-apl validate "$APL_VALIDATE_ARGS" -o junit >"$tmp/junit" 2>/dev/null || true
-[ ! -s "$tmp/junit" ] || mv "$tmp/junit" "$junit"
+if [ "$APL_VALIDATE" = true ]; then
+	apl validate "$APL_VALIDATE_ARGS" -o text || verdict=$?
+	apl validate "$APL_VALIDATE_ARGS" -o junit >"$tmp/junit" 2>/dev/null || true
+	[ ! -s "$tmp/junit" ] || mv "$tmp/junit" "$junit"
+fi
 
 case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
 '') exit "$verdict" ;;
@@ -97,7 +100,7 @@ esac
 branch=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}
 
 code=2 problem='the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
-if fetch_base "$base"; then
+if fetch_base "$base" && problem='this partial clone lacks files of the base, and cannot fetch them; clone without --filter' && fetch_files; then
 	code=0 problem="diff could not compare the change; the job's log has the cause"
 	compare "$branch" html >"$tmp/page" || code=$?
 fi

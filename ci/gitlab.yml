@@ -40,6 +40,10 @@ spec:
       description: What fails the job in a merge request, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
       type: string
       default: ""
+    validate:
+      description: Set it to false to get only the preview, as in an Argo CD repository that is not a values repo.
+      type: string
+      default: "true"
     name:
       description: The name of the job.
       type: string
@@ -73,6 +77,7 @@ spec:
     APL_VALIDATE_ARGS: $[[ inputs.validate-args ]]
     APL_DIFF_ARGS: $[[ inputs.diff-args ]]
     APL_FAIL_ON: $[[ inputs.fail-on ]]
+    APL_VALIDATE: $[[ inputs.validate ]]
   # An include brings only this file, so the job fetches the scripts. Git offers the token to this GitLab alone.
   script:
     - apl_source=$(mktemp -d)

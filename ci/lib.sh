@@ -59,6 +59,15 @@ fetch_base() {
 	done
 }
 
+# fetch_files fetches the files of $base and HEAD that a partial clone lacks. diff itself fetches nothing.
+fetch_files() {
+	[ "$(in_clone config --get remote.origin.promisor)" = true ] || return 0
+	in_clone rev-list --objects --missing=print "$base^{tree}" 'HEAD^{tree}' | sed -n 's/^?//p' >"$tmp/missing"
+	[ -s "$tmp/missing" ] || return 0
+	in_clone -c fetch.negotiationAlgorithm=noop fetch --quiet --no-tags --no-write-fetch-head --recurse-submodules=no \
+		--filter=blob:none --stdin origin <"$tmp/missing"
+}
+
 # forks_at_base REVISION succeeds if $base is the common ancestor of a revision and HEAD.
 forks_at_base() {
 	[ "$(in_clone merge-base "$1" HEAD 2>/dev/null)" = "$base" ]

@@ -265,8 +265,43 @@ func TestActionChoosesReleaseOrBuild(t *testing.T) {
 		j := &job{machine: newMachine(t).withGo(), api: startAPI(t), source: withProgram(source(t, pack("#!/bin/sh\necho released\n"))),
 			inputs: files{"version": c.input}, workspace: t.TempDir(), ref: c.ref, event: "push"}
 		r := j.ends(true)
-		if builds := c.want == "source"; builds != strings.Contains(r.log, "built") || builds == strings.Contains(r.log, "released") || builds != (len(r.uses) == 1) {
+		if builds := c.want == "source"; builds != strings.Contains(r.log, "built") || builds == strings.Contains(r.log, "released") || builds != (len(r.uses) > 0) {
 			t.Errorf("%+v: used %q:\n%s", c, r.uses, r.log)
 		}
 	}
+}
+
+// The runner keeps the folder of a build between jobs, by a key that changes with the source.
+func TestActionReusesItsBuild(t *testing.T) {
+	t.Parallel()
+	m, action, work := newMachine(t).withGo(), t.TempDir(), t.TempDir()
+	write(t, action, withProgram(source(t, pack("#!/bin/sh\n"))))
+	m = m.with("GITHUB_ACTION_PATH="+action, "GITHUB_EVENT_NAME=push", "RUNNER_TEMP="+work, "GITHUB_OUTPUT="+work+"/output", "GITHUB_PATH="+work+"/path",
+		"APL_VALIDATE=true", "APL_COMMENT=true", "APL_VERSION=source")
+	install := func() string {
+		write(t, work, files{"output": ""})
+		m.exits(0, work, "sh", action+"/ci/github.sh", "choose")
+		_, built, _ := strings.Cut(read(work, "output"), "built=")
+		return m.with("APL_BUILT="+strings.TrimSpace(built)).exits(0, work, "sh", action+"/ci/github.sh", "install")
+	}
+	contains(t, install(), "Building")
+	lacks(t, install(), "Building")
+	write(t, action, files{"README.md": "changed"})
+	contains(t, install(), "Building")
+}
+
+func TestActionFetchesWhatAPartialCloneLacks(t *testing.T) {
+	t.Parallel()
+	outer := newMachine(t)
+	values, _ := outer.platform()
+	outer.git(values, "config", "uploadpack.allowFilter", "true")
+	pr := outer.propose(values, files{custom: "config:\n  motto: one\n"})
+	j := newJob(newMachine(t), startAPI(t), pr, files{"args": "--fetch", "validate": "false"})
+	j.workspace = t.TempDir()
+	j.git(j.workspace, "init", "--quiet")
+	j.git(j.workspace, "remote", "add", "origin", "file://"+values)
+	j.git(j.workspace, "fetch", "--quiet", "--depth=2", "--filter=blob:none", "origin", pr.merge)
+	j.with("GIT_NO_LAZY_FETCH=0").git(j.workspace, "checkout", "--quiet", pr.merge)
+	contains(t, j.exits(2, j.workspace, "kubectl-apl", "diff", "--base", pr.base), "as in a partial clone")
+	contains(t, j.ends(true).summary, "1 changed")
 }

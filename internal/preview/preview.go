@@ -77,6 +77,9 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 
 	// 1. List the files that differ.
 	changed := changeset.New(repo)
+	if err := changed.CheckBase(repo.Base.Tree); err != nil {
+		return nil, err
+	}
 
 	// 2. Add what apl-operator would write or delete.
 	operated, err := followOperator(ctx, repo, changed, request.Core)

@@ -51,7 +51,7 @@ func (b *Blobs) read(ctx context.Context, id string, limit int) ([]byte, error) 
 	var size int
 	header, _ := b.out.ReadString('\n') // a short header does not parse
 	if _, err := fmt.Sscanf(header, id+" blob %d", &size); err != nil {
-		return nil, fmt.Errorf("git has no blob %.12s", id)
+		return nil, fmt.Errorf("%w %.12s", ErrNoBlob, id)
 	}
 	if size > limit {
 		return nil, ErrTooLarge
@@ -75,3 +75,6 @@ func (b *Blobs) stop() {
 		b.cmd = nil
 	}
 }
+
+// ErrNoBlob means that the clone lacks the content of a file, as a partial clone can.
+var ErrNoBlob = errors.New("git has no blob")

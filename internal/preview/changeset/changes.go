@@ -2,11 +2,14 @@
 package changeset
 
 import (
+	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
@@ -21,6 +24,19 @@ type Changes struct {
 
 // ClusterSecret matches the label with which a Secret registers a cluster.
 var ClusterSecret = regexp.MustCompile(`argocd\.argoproj\.io/secret-type["']?\s*:\s*["']?cluster`)
+
+// CheckBase returns an error if the clone lacks the old content of a changed manifest. The report would lack its losses.
+func (c *Changes) CheckBase(base *source.Tree) error {
+	for _, name := range c.Paths {
+		if !IsData(name) {
+			continue
+		}
+		if _, err := base.ReadFile(name); errors.Is(err, gitcmd.ErrNoBlob) {
+			return fmt.Errorf("git lacks the base's version of %s, as in a partial clone; git diff --stat BASE fetches it", name)
+		}
+	}
+	return nil
+}
 
 // New lists the changed files. It reads none until it is asked about them.
 func New(repo *source.Repo) *Changes {
