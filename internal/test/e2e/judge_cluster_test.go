@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -35,6 +36,8 @@ const (
 type recorder struct {
 	*fleet
 	watches map[string]cache.Indexer // the Applications and the sets, by kind
+	// failedDiffs holds the uids of the Applications whose server-side diff has failed. Argo CD soon shows an older result.
+	failedDiffs sync.Map
 }
 
 func startRecorder(t *testing.T) *recorder {
@@ -63,6 +66,12 @@ func startRecorder(t *testing.T) *recorder {
 	for kind, resource := range map[string]string{"Application": "applications", "ApplicationSet": "applicationsets"} {
 		gvr := testcluster.Applications().GroupVersion().WithResource(resource)
 		informer := dynamicinformer.NewFilteredDynamicInformer(r.Dynamic, gvr, "argocd", 0, byChange, nil).Informer()
+		_, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{UpdateFunc: func(_, updated any) {
+			if o := updated.(*unstructured.Unstructured); strings.Contains(judge.Status(o), "serverSideDiff error") {
+				r.failedDiffs.Store(o.GetUID(), true)
+			}
+		}})
+		must(t, err)
 		go informer.RunWithContext(t.Context())
 		r.watches[kind] = informer.GetIndexer()
 	}

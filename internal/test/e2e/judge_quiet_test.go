@@ -233,6 +233,10 @@ func (r *trial) observe() (judge.Snapshot, map[string]string) {
 	for _, o := range objects {
 		key := judge.Key(o.GetKind(), o.GetNamespace(), o.GetName())
 		state := snapshot[key]
+		if _, hasFailed := r.failedDiffs.Load(o.GetUID()); hasFailed {
+			state.Fails = true
+			snapshot[key] = state
+		}
 		marks[key] = fmt.Sprint(state.UID, state.Digest, state.Deleting, field(o, "status", "operationState", "startedAt"), o.Object["operation"])
 	}
 	return snapshot, marks
@@ -245,6 +249,8 @@ func (r *trial) deployed() (objects []*unstructured.Unstructured) {
 		{Version: "v1", Resource: "configmaps"},
 		{Version: "v1", Resource: "secrets"},
 		{Group: "apps", Version: "v1", Resource: "statefulsets"},
+		{Group: "apps", Version: "v1", Resource: "deployments"},
+		{Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "rolebindings"},
 		{Version: "v1", Resource: "persistentvolumeclaims"},
 		{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"},
 	} {

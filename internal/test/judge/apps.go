@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"maps"
 	"strings"
 )
@@ -40,6 +41,8 @@ type app struct {
 	finalizer         string
 	prune, allowEmpty bool
 	syncOption        string
+	project           string // empty for the default one
+	retries           int    // 0 for Argo CD's own five, which take minutes
 }
 
 // newApp returns an Application that deploys a folder, prunes, and deletes its objects when it is deleted.
@@ -153,7 +156,10 @@ func (a *app) spec(r *repo) tree {
 		options = append(options, a.syncOption)
 	}
 	policy := tree{"automated": automated, "syncOptions": options}
-	spec := tree{"project": "default", "destination": tree{"server": "https://kubernetes.default.svc", "namespace": a.namespace}, "syncPolicy": policy}
+	if a.retries > 0 {
+		policy["retry"] = tree{"limit": a.retries, "backoff": tree{"duration": "2s", "maxDuration": "2s"}}
+	}
+	spec := tree{"project": cmp.Or(a.project, "default"), "destination": tree{"server": "https://kubernetes.default.svc", "namespace": a.namespace}, "syncPolicy": policy}
 
 	url := r.url
 	if a.foreign {

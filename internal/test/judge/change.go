@@ -92,8 +92,16 @@ func generate(seed uint64, url string) *Change {
 	for {
 		r := newRepo(SeedName(seed), url, random)
 		r.populate()
+		apply := first.apply
+		if first.stage != nil {
+			staged := first.stage(r)
+			apply = func(*repo) bool {
+				staged()
+				return true
+			}
+		}
 		c := r.begin()
-		if !first.apply(r) || maps.Equal(c.Before, r.files()) {
+		if !apply(r) || maps.Equal(c.Before, r.files()) {
 			continue
 		}
 		c.Edits = []string{first.name}

@@ -37,6 +37,8 @@ type State struct {
 	Owners []string `json:",omitempty"`
 	// Reads holds the files and folders of the repository that an Application or a set names.
 	Reads []string `json:",omitempty"`
+	// Fails is true for an Application that cannot be compared, or whose last sync has failed.
+	Fails bool `json:",omitempty"`
 	// Status is an Application's or a set's own account, for the reader of a failure.
 	Status string `json:",omitempty"`
 }
@@ -74,6 +76,7 @@ func NewSnapshot(objects []*unstructured.Unstructured) Snapshot {
 			Owners:   append(listedBy[key], Owners(o)...),
 			Reads:    reads(o),
 			Status:   Status(o),
+			Fails:    fails(o),
 		}
 	}
 	return snapshot
@@ -160,6 +163,13 @@ func Status(o *unstructured.Unstructured) string {
 		}
 	}
 	return strings.Join(where(parts, func(part string) bool { return part != "" }), "; ")
+}
+
+func fails(o *unstructured.Unstructured) bool {
+	isError := func(condition any) bool { return strings.HasSuffix(kube.NestedString(condition, "type"), "Error") }
+	phase := kube.NestedString(o.Object, "status", "operationState", "phase")
+	hasFailed := phase == "Failed" || phase == "Error" || slices.ContainsFunc(kube.Nested[[]any](o.Object, "status", "conditions"), isError)
+	return o.GetKind() == kindApplication && o.GetDeletionTimestamp() == nil && hasFailed
 }
 
 // Deleted returns the sorted keys of the objects that lost their uid without a confirmation.

@@ -19,6 +19,7 @@ type entry struct {
 	Assumptions           []assumption
 	Risks                 []risk
 	Objects, Hooks        []listing
+	Findings              []struct{ Rule string }
 }
 
 // listing is an object of an entry.

@@ -61,6 +61,7 @@ func (r *Record) Judge(output []byte, exitCode int) Verdict {
 			c.checkClaim(e)
 		}
 	}
+	c.checkFailures()
 	for _, app := range c.report.Apps {
 		faults := len(c.verdict.Faults)
 		c.checkLosses(app)

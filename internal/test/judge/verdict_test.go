@@ -35,6 +35,7 @@ func TestVerdict(t *testing.T) {
 		return `{"name": "web", "result": "changed", "objects": [{` + object + `}]}`
 	}
 	edited := Snapshot{settings: {UID: "3", Digest: "new"}}
+	failed := Snapshot{app: {UID: "2", Fails: true}}
 	rehashed := Snapshot{settings: {}, settings + "-2": {UID: "9"}}
 
 	for name, test := range map[string]struct {
@@ -49,10 +50,14 @@ func TestVerdict(t *testing.T) {
 		"a re-creation is no mere change": {
 			after: Snapshot{settings: {UID: "9"}}, apps: listed(aboutSettings + `, "change": "changed"`), want: []Fault{{"missed deletion", settings}},
 		},
-		"a predicted re-creation":       {after: Snapshot{settings: {UID: "9"}}, apps: listed(aboutSettings + `, "change": "changed", "recreated": true`)},
-		"a new object":                  {after: Snapshot{"Secret shop/new": {UID: "9"}}, want: []Fault{{"missed creation", "Secret shop/new"}}},
-		"a new spec deploys nothing":    {after: Snapshot{app: {UID: "2", Digest: "new"}}, apps: `{"name": "web", "result": "same"}`, exitZero: true},
-		"an owner that is not compared": {after: edited, apps: `{"name": "root", "result": "not-compared", "reason": "a plugin"}`, excused: 1},
+		"a predicted re-creation":         {after: Snapshot{settings: {UID: "9"}}, apps: listed(aboutSettings + `, "change": "changed", "recreated": true`)},
+		"a new object":                    {after: Snapshot{"Secret shop/new": {UID: "9"}}, want: []Fault{{"missed creation", "Secret shop/new"}}},
+		"a failure that is not predicted": {after: failed, apps: `{"name": "web", "result": "changed"}`, want: []Fault{{faultMissedFailure, app}}},
+		"a predicted failure":             {after: failed, apps: listed(aboutSettings + `, "change": "changed", "risks": [{"kind": "refused"}]`)},
+		"a refusal that does not happen":  {apps: listed(aboutSettings + `, "change": "changed", "risks": [{"kind": "refused"}]`), want: []Fault{{faultFalseFailure, app}}},
+		"a refusal with a condition":      {apps: listed(aboutSettings + `, "change": "changed", "risks": [{"kind": "refused", "condition": "if"}]`)},
+		"a new spec deploys nothing":      {after: Snapshot{app: {UID: "2", Digest: "new"}}, apps: `{"name": "web", "result": "same"}`, exitZero: true},
+		"an owner that is not compared":   {after: edited, apps: `{"name": "root", "result": "not-compared", "reason": "a plugin"}`, excused: 1},
 		"an untouched app is no excuse": {
 			after: edited, apps: `{"name": "web", "reason": "a plugin", "untouched": true}`, want: []Fault{{"missed change", settings}},
 		},
@@ -127,7 +132,9 @@ func TestSeeds(t *testing.T) {
 		}
 		seen[change.Edits[0]] = true
 	}
-	if len(seen) != len(edits()) {
-		t.Errorf("%d of %d kinds of edit were made", len(seen), len(edits()))
+	for _, e := range edits() {
+		if !seen[e.name] {
+			t.Errorf("no seed makes the edit %q", e.name)
+		}
 	}
 }
