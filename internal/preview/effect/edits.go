@@ -47,7 +47,7 @@ func findEdits(c *rendered.Comparison) (edits []Edit) {
 		}
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(byID), graph.CompareIDs) {
-		a, b, differences := lookup(before, id), lookup(after, id), byID[id]
+		a, b, differences := lookup(before, c.Before, id), lookup(after, c.After, id), byID[id]
 		from, to := c.Before.Place(id), c.After.Place(id)
 		removed := Edit{ID: from, Change: manifest.Removed, Before: a}
 		added := Edit{ID: to, Change: manifest.Added, After: b}
@@ -94,13 +94,17 @@ func addCopies(c *rendered.Comparison, before, after map[manifest.ID]manifest.Ob
 	}
 }
 
-// lookup finds an object, also if only the other side spells out its namespace. A random name is not found.
-func lookup(objects map[manifest.ID]manifest.Object, id manifest.ID) manifest.Object {
+// lookup finds an object, also if only the other side spells out the namespace that it gets. A random name is not found.
+func lookup(objects map[manifest.ID]manifest.Object, side rendered.Side, id manifest.ID) manifest.Object {
 	if o, ok := objects[id]; ok {
 		return o
 	}
-	id.Namespace = ""
-	return objects[id]
+	bare := id
+	bare.Namespace = ""
+	if side.Place(bare) != side.Place(id) {
+		return manifest.Object{}
+	}
+	return objects[bare]
 }
 
 // IsNewObject reports whether a report can show the whole text of the object. That of a CRD is too long to read.
