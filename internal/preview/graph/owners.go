@@ -178,6 +178,9 @@ func (w *pairing) handOver(ctx context.Context) bool {
 		gainsFinalizer := !cascades(p.Before) && cascades(next.After)
 		switch {
 		case p.Owner != nil && next.Owner == p.Owner:
+		case p.Fate.Kept != "" && isFromSet && p.Owner.After != nil && next.HasSetAsOwner(): // The old set still owns it.
+			next.replaced = true
+			p.Fate.Kept += ", so " + next.Owner.Name() + " cannot take it over"
 		case p.Fate.Kept != "": // The app stays, and gets the new spec.
 			w.join(ctx, p, next)
 			return true
