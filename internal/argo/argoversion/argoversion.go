@@ -38,6 +38,8 @@ const (
 	LocalClusterLast
 	// OwnValuesInMatrix means that the values of a matrix's second generator can use that generator's own parameters.
 	OwnValuesInMatrix
+	// PlainReplaceOfRBAC means that the replace of a binding goes without kubectl auth reconcile.
+	PlainReplaceOfRBAC
 	// ValueFilePatterns means that an entry of helm.valueFiles can be a glob pattern.
 	ValueFilePatterns
 	// ServerSideRBAC means that server-side apply of a binding goes without kubectl auth reconcile.

@@ -20,6 +20,8 @@ type Options struct {
 	NoNamespace bool
 	// ServerSideRBAC is true for a version of Argo CD that runs no kubectl auth reconcile before a server-side apply.
 	ServerSideRBAC bool
+	// ReconcilesReplace is true for an older version, which runs that before a replace too.
+	ReconcilesReplace bool
 }
 
 // Application is the part of an Argo CD Application that has its options.
@@ -70,7 +72,7 @@ func (o Options) MayLackKind(object map[string]any) bool {
 // Rebinds reports whether a sync runs kubectl auth reconcile for the object, which gives a binding another role by
 // creating it again.
 func (o Options) Rebinds(object map[string]any) bool {
-	isSkipped := o.Replaces(object) || (o.ServerSideRBAC && o.ServerSide(object))
+	isSkipped := (o.Replaces(object) && !o.ReconcilesReplace) || (o.ServerSideRBAC && o.ServerSide(object))
 	return object["apiVersion"] == "rbac.authorization.k8s.io/v1" && !isSkipped
 }
 

@@ -123,6 +123,8 @@ func (j Judge) ask(ctx context.Context, c *rendered.Comparison, e Edit, ignored 
 	if e.Before.Tree != nil {
 		change.Before = e.Before.In(e.ID.Namespace).Tree
 	}
+	replacesBinding := change.Before != nil && change.Object["roleRef"] != nil && change.Sync.Replaces(change.Object)
+	change.Sync.ReconcilesReplace = replacesBinding && !j.ArgoCD.Has(argoversion.PlainReplaceOfRBAC)
 	if ignored.respected {
 		change.Kept = ignored.rules
 	}
