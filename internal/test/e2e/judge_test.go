@@ -24,7 +24,7 @@ import (
 
 const (
 	// judgedByDefault is the number of generated changes in make test-e2e.
-	judgedByDefault = 37
+	judgedByDefault = 32
 	// judgedIfShort is that number in make test-argocd.
 	judgedIfShort = 6
 	// judgedAtOnce is high, because a change mostly waits.

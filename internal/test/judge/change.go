@@ -83,25 +83,24 @@ func New(name, url string) (*Change, error) {
 	return generate(seed, url), nil
 }
 
+// stagedEvery is how often a seed is for a staged edit. It shares no factor with the number of the other edits, so that
+// each of those still gets its turn.
+const stagedEvery = 3
+
 // generate takes the kinds of edit in turn, so that consecutive seeds cover them all. It draws repositories until one
 // has what the edit needs.
 func generate(seed uint64, url string) *Change {
 	random := rand.New(rand.NewPCG(seed, 0))
+	if staged := stagedEdits(); seed%stagedEvery == 0 {
+		return generateStaged(newRepo(SeedName(seed), url, random), staged[seed/stagedEvery%uint64(len(staged))])
+	}
 	all := edits()
 	first := all[seed%uint64(len(all))]
 	for {
 		r := newRepo(SeedName(seed), url, random)
 		r.populate()
-		apply := first.apply
-		if first.stage != nil {
-			staged := first.stage(r)
-			apply = func(*repo) bool {
-				staged()
-				return true
-			}
-		}
 		c := r.begin()
-		if !apply(r) || maps.Equal(c.Before, r.files()) {
+		if !first.apply(r) || maps.Equal(c.Before, r.files()) {
 			continue
 		}
 		c.Edits = []string{first.name}

@@ -13,11 +13,9 @@ type edit struct {
 	apply func(r *repo) bool
 	// alone is true if no second edit may join it, because it relies on Change.First or names a written file.
 	alone bool
-	// stage replaces apply for an edit that first adds what it needs to the base. Such an edit is alone.
-	stage func(r *repo) (apply func())
 }
 
-// edits returns all kinds of edit. A new one changes which seed gives which change.
+// edits returns the kinds of edit that take any repository. A new one changes which seed gives which change.
 func edits() []edit {
 	return []edit{
 		{name: "change an object", apply: on(find[*object], func(r *repo, o placed[*object]) { o.item.value = r.newValue() })},
@@ -27,11 +25,6 @@ func edits() []edit {
 
 		{name: "change a chart's values", apply: on(using[*chart], editSource)},
 		{name: "change a kustomization", apply: on(using[*kustomization], editSource)},
-		{name: "change a way of applying", stage: changeWayOfApplying, alone: true},
-		{name: "change a project", stage: changeProject, alone: true},
-		{name: "share an object", stage: shareObject, alone: true},
-		{name: "use a new namespace", stage: useNewNamespace, alone: true},
-		{name: "change a CRD", stage: changeDefinition, alone: true},
 		{name: "change Kustomize's options", apply: on(declaredKustomizations, editKustomizeOptions)},
 		{name: "change a generated object", apply: on(withGenerated, func(r *repo, a sourced[*kustomization]) { a.tool.editGenerated(r) })},
 		{name: "patch an app or a set", apply: on(kustomizedDeclarations, patchDeclaration)},
@@ -71,12 +64,6 @@ func edits() []edit {
 		{name: "change a source's options", apply: on((*repo).apps, func(r *repo, a *app) { a.source.editOption(r, a) })},
 		{name: "add an app or a set", apply: on(parents, func(r *repo, a *app) { a.items = append(a.items, r.randomChild()) })},
 		{name: "add a set's app", apply: on(find[*set], func(r *repo, s placed[*set]) { s.item.add(r.randomLeaf()) })},
-
-		// These have many variants, and so get more seeds.
-		{name: "change a way of applying", stage: changeWayOfApplying, alone: true},
-		{name: "change a way of applying", stage: changeWayOfApplying, alone: true},
-		{name: "change a way of applying", stage: changeWayOfApplying, alone: true},
-		{name: "change a project", stage: changeProject, alone: true},
 	}
 }
 

@@ -8,6 +8,33 @@ import (
 // The edits of this file are about whether a sync fails. Each first adds a parent with the apps that it needs, so that the
 // base works, and then draws a change that Argo CD refuses or a similar one that it takes.
 
+// stagedEdit is a kind of edit that adds to the base, and returns the change.
+type stagedEdit struct {
+	name  string
+	stage func(r *repo) (apply func())
+}
+
+// stagedEdits returns them in the order of their seeds. Those with many variants come more often.
+func stagedEdits() []stagedEdit {
+	way, project := stagedEdit{"change a way of applying", changeWayOfApplying}, stagedEdit{"change a project", changeProject}
+	return []stagedEdit{
+		way, project, way, {"share an object", shareObject}, way, {"use a new namespace", useNewNamespace}, project, way, {"change a CRD", changeDefinition},
+	}
+}
+
+// generateStaged returns the change of a seed for one of those edits.
+func generateStaged(r *repo, e stagedEdit) *Change {
+	r.populate()
+	apply := e.stage(r)
+	c := r.begin()
+	apply()
+	c.Edits = []string{e.name}
+	c.After = r.files()
+	c.First = r.first
+	r.addRegistry(c)
+	return c
+}
+
 // literal is an item with a fixed body, which the other edits leave alone.
 type literal struct {
 	metadata

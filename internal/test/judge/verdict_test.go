@@ -118,10 +118,10 @@ func TestVerdict(t *testing.T) {
 	}
 }
 
-// A failure is reproduced from its name alone, and a run of as many seeds as there are edits tries them all.
+// A failure is reproduced from its name alone, and a short run of seeds tries all kinds of edit.
 func TestSeeds(t *testing.T) {
 	seen := map[string]bool{}
-	for seed := range uint64(len(edits())) {
+	for seed := range uint64(stagedEvery * len(edits())) {
 		change := generate(seed, "file:///repo")
 		again, err := New(change.Name, change.URL)
 		if err != nil {
