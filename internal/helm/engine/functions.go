@@ -36,7 +36,11 @@ func helmFunctions(major helm.Major) template.FuncMap {
 	delete(functions, "env")
 	delete(functions, "expandenv")
 	fromYAML := func(data []byte, into any) error { return yaml.Unmarshal(data, into) }
+	deepCopy := fasterCopy(functions["mustDeepCopy"].(func(any) (any, error)))
 	maps.Copy(functions, template.FuncMap{
+		"deepCopy":     deepCopy,
+		"mustDeepCopy": deepCopy,
+
 		"toYaml":        orEmpty(ToYAML),
 		"toYamlPretty":  orEmpty(toPrettyYAML),
 		"toJson":        orEmpty(toJSON),
