@@ -165,8 +165,13 @@ func Status(o *unstructured.Unstructured) string {
 	return strings.Join(where(parts, func(part string) bool { return part != "" }), "; ")
 }
 
+// fails reports whether an Application shows an error. Argo CD also calls it one when it does not start a sync that would
+// prune all objects. That is no failure: the objects stay, which the judge compares by itself.
 func fails(o *unstructured.Unstructured) bool {
-	isError := func(condition any) bool { return strings.HasSuffix(kube.NestedString(condition, "type"), "Error") }
+	isError := func(condition any) bool {
+		isHeldBack := strings.Contains(kube.NestedString(condition, "message"), "will wipe out all resources")
+		return strings.HasSuffix(kube.NestedString(condition, "type"), "Error") && !isHeldBack
+	}
 	phase := kube.NestedString(o.Object, "status", "operationState", "phase")
 	hasFailed := phase == "Failed" || phase == "Error" || slices.ContainsFunc(kube.Nested[[]any](o.Object, "status", "conditions"), isError)
 	return o.GetKind() == kindApplication && o.GetDeletionTimestamp() == nil && hasFailed
