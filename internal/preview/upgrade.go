@@ -3,8 +3,12 @@ package preview
 import (
 	"cmp"
 	"context"
+	"reflect"
+	"regexp"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -13,7 +17,7 @@ import (
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
 func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.Release) {
 	c.checkOverrides(ctx, before, after)
-	if before.Chart == after.Chart {
+	if readsSameKeys(before.Chart, after.Chart) {
 		return
 	}
 	c.checkWrapper(ctx, before, after)
@@ -40,6 +44,20 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 		}
 	}
 }
+
+// readsSameKeys reports whether two charts differ in plain text at most, such as in a value file that lies in their
+// folder. That is no upgrade.
+func readsSameKeys(a, b *chart.Chart) bool {
+	if a == b {
+		return true
+	}
+	sameActions := func(x, y string) bool {
+		return x == y || slices.Equal(templateAction.FindAllString(x, -1), templateAction.FindAllString(y, -1))
+	}
+	return reflect.DeepEqual(a.Interface(), b.Interface()) && slices.EqualFunc(a.FilesWith("{{"), b.FilesWith("{{"), sameActions)
+}
+
+var templateAction = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
 
 // drift returns what "schema diff" reports about the new values. Its positions are not those of any file.
 func (c *description) drift(ctx context.Context, before, after *rendered.Release) ([]finding.Finding, error) {
