@@ -55,13 +55,29 @@ func (s *search) resemblance(p Problem, leaf values.Path) int {
 	switch {
 	case boolean && score == 0:
 		score += isSwitch
-	case v != nil && fmt.Sprint(v) == fmt.Sprint(p.Value()):
+	case v != nil && printsEqually(v, p.Value()):
 		score += sameValue
 	}
 	if s.before != nil && tree.Differs(s.before.custom(), s.after.custom(), leaf) {
 		score += changed
 	}
 	return score
+}
+
+// printsEqually reports whether a leaf of the values looks like a field. It does not print a field that is a map or a
+// list with items, since no leaf equals that, and it can be a megabyte.
+func printsEqually(leaf, field any) bool {
+	fields, _ := field.(map[string]any)
+	items, _ := field.([]any)
+	return len(fields)+len(items) == 0 && printed(leaf) == printed(field)
+}
+
+// printed returns the text of a scalar, without copying a string.
+func printed(scalar any) string {
+	if s, isString := scalar.(string); isString {
+		return s
+	}
+	return fmt.Sprint(scalar)
 }
 
 // commonEnd counts the steps that two paths end with. Any index equals any other.
