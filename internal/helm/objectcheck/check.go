@@ -66,7 +66,15 @@ func traces(problems, others []Problem) []dryrun.Trace {
 // Check judges the objects of an app as if a sync created them. It leaves out those that a sync never applies, such as
 // Helm tests. The error is that of helmtemplate.Input.Try, or of the context.
 func (c Checker) Check(ctx context.Context, app App) (Result, error) {
-	return c.check(ctx, nil, app)
+	result, err := c.check(ctx, nil, app)
+	for i := range result.Problems {
+		// Helm can have installed such an object, and Argo CD does not send one that is in sync.
+		if p := &result.Problems[i]; p.Message == dryrun.TooLongToApply {
+			p.Type = dryrun.Conditional
+			p.Condition = "unless the cluster has it as it is"
+		}
+	}
+	return result, err
 }
 
 // CheckChange is like Check for an app that goes from one state to another, with other values or another chart. An

@@ -135,3 +135,17 @@ func TestServerSideApply(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAChangeIsRefusedForBeingTooLongToApply(t *testing.T) {
+	loaded := load(t, map[string]string{"templates/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: '{{ .Values.text }}'}"})
+	long := newApp(t, loaded, "", "text: "+strings.Repeat("x", 300_000))
+	checker := objectcheck.Checker{Server: &apicheck.Server{}}
+	alone, err := checker.Check(t.Context(), long)
+	if err != nil || len(alone.Problems) != 1 || alone.Problems[0].Refuses() {
+		t.Errorf("want one warning for an object that may run already, got %d problems and %v", len(alone.Problems), err)
+	}
+	changed, err := checker.CheckChange(t.Context(), newApp(t, loaded, "", "text: short"), long)
+	if err != nil || len(changed.Problems) != 1 || !changed.Problems[0].Refuses() {
+		t.Errorf("want one refusal of the change, got %d problems and %v", len(changed.Problems), err)
+	}
+}

@@ -13,6 +13,9 @@ import (
 // MaxAnnotations is the number of bytes that the API server allows for all annotations of an object.
 const MaxAnnotations = 256 << 10
 
+// TooLongToApply is the message for an object that only client-side apply cannot send.
+const TooLongToApply = "too long: client-side apply copies the object into an annotation, which can have 256 KiB"
+
 // afterSecondTry leaves out the refusals of an update after which the sync deletes the object and creates it again.
 func (c Change) afterSecondTry(request Request, result Result) Result {
 	if request.Before == nil {
@@ -80,10 +83,7 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 	at := metadata.Key("annotations")
 	isReported := slices.ContainsFunc(result.Problems, func(p Problem) bool { return slices.Equal(p.At, at) })
 	if c.Sync.ClientSide(c.Object) && !isReported && annotatedSize(c.Object) > MaxAnnotations {
-		problems = append(problems, Problem{
-			At: at, Message: "too long: client-side apply copies the object into an annotation, which can have 256 KiB",
-			Next: "use the sync option ServerSideApply=true",
-		})
+		problems = append(problems, Problem{At: at, Message: TooLongToApply, Next: "use the sync option ServerSideApply=true"})
 	}
 	return problems
 }
