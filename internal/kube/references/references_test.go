@@ -95,6 +95,17 @@ func TestAddressOf(t *testing.T) {
 	}
 }
 
+func TestAnAddressCountsOutsideTheMetadataOfAnObject(t *testing.T) {
+	for spec, want := range map[string]bool{
+		"{triggers: [{metadata: {address: 'web:6000'}}]}":                  true,
+		"{template: {metadata: {annotations: {a: 'web:6000'}}, spec: {}}}": false,
+	} {
+		if got := AddressOf(parse(t, "keda.sh/v1alpha1 ScaledObject", "spec: "+spec), Target{Service, "shop", "web"}); (got != nil) != want {
+			t.Errorf("%s: got %v", spec, got)
+		}
+	}
+}
+
 func TestUndefinedVariables(t *testing.T) {
 	got := UndefinedVariables(parse(t, deployment, pod("containers: [{env: [{name: A}, {name: B, value: '$(A) $$(X) $(C)'}]}]")))
 	if len(got) != 1 || got[0].Name != "C" || got[0].At.String() != "spec.template.spec.containers[0].env[1].value" {

@@ -34,7 +34,9 @@ func AddressOf(o manifest.Object, service Target) values.Path {
 			}
 		case object:
 			for _, key := range values.Keys(v, nil) {
-				if key == "metadata" || strings.HasPrefix(key, "image") { // An image such as redis:60 is no address.
+				isObject := len(at) == 0 || v["spec"] != nil // A trigger of KEDA has its address under the key metadata.
+				isObjectMetadata := isObject && key == "metadata"
+				if isObjectMetadata || strings.HasPrefix(key, "image") { // An image such as redis:60 is no address.
 					continue
 				}
 				if found := search(v[key], at.Key(key)); found != nil {
