@@ -59,7 +59,7 @@ func (x *index) brokenByDefinitions(ctx context.Context, p *graph.Pair) (problem
 	if len(kinds) == 0 {
 		return nil
 	}
-	objects, _ := x.objectsOf(ctx, p, x.Apps.Work)
+	objects := x.objectsOf(ctx, p, x.Apps.Work)
 	for _, o := range objects {
 		isEdited := slices.ContainsFunc(x.edits(p), func(e effect.Edit) bool { return e.ID == o.ID })
 		if kinds[artifact.GroupKind{Group: o.ID.Group, Kind: o.ID.Kind}] && !isEdited {

@@ -26,7 +26,7 @@ type index struct {
 	groups groups
 	scopes *artifact.Scopes
 
-	objects   concurrent.Cache[*graph.Node, nodeObjects]
+	objects   concurrent.Cache[*graph.Node, []manifest.Object]
 	offers    concurrent.Cache[*graph.Node, []references.Offer]
 	mentioned concurrent.Cache[mention, bool]
 	inFiles   concurrent.Cache[sideWord, []string]
@@ -34,11 +34,6 @@ type index struct {
 	losses             func() []loss
 	changedProjects    func() map[string]bool
 	changedDefinitions func() map[*graph.Pair][]artifact.GroupKind
-}
-
-type nodeObjects struct {
-	list    []manifest.Object
-	isKnown bool
 }
 
 type mention struct {
@@ -72,26 +67,26 @@ func (x *index) node(p *graph.Pair, s *graph.Side) *graph.Node {
 	return p.After
 }
 
-// objectsOf returns what an app applies on one side, apart from CRDs, with the IDs that they get in the cluster. It
-// reports false if the app does not render.
-func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) ([]manifest.Object, bool) {
+// objectsOf returns what an app applies on one side, apart from CRDs, with the IDs that they get in the cluster. An app
+// that does not render has none.
+func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []manifest.Object {
 	n := x.node(p, s)
 	if n.Destination() == nil {
-		return nil, true
+		return nil
 	}
-	found := x.objects.Get(n, func() nodeObjects {
+	return x.objects.Get(n, func() []manifest.Object {
 		texts, err := n.Objects(ctx)
 		if err != nil {
-			return nodeObjects{}
+			return nil
 		}
-		objects, err := manifest.Objects(slices.DeleteFunc(texts, func(t manifest.Text) bool { return graph.OnlyCRDs(t.Content) }))
+		texts = slices.DeleteFunc(texts, func(t manifest.Text) bool { return graph.OnlyCRDs(t.Content) })
+		objects, _ := manifest.Objects(texts) // The comparison reports an invalid document.
 		objects = slices.DeleteFunc(objects, func(o manifest.Object) bool { return !syncrules.Applied(o.Tree) })
 		for i, o := range objects {
 			objects[i].ID = rendered.Side{Node: n}.Place(o.ID)
 		}
-		return nodeObjects{objects, err == nil}
+		return objects
 	})
-	return found.list, found.isKnown
 }
 
 // edits returns the objects that the change adds to an app, alters or removes.

@@ -69,8 +69,8 @@ func (x *index) getsNamespace(ctx context.Context, p *graph.Pair, namespace stri
 		if x.synced[other] == nil && !x.mentions(other, namespace) {
 			continue
 		}
-		after, _ := x.objectsOf(ctx, other, x.Apps.Work)
-		before, _ := x.objectsOf(ctx, other, x.Apps.Base)
+		after := x.objectsOf(ctx, other, x.Apps.Work)
+		before := x.objectsOf(ctx, other, x.Apps.Base)
 		creates := slices.ContainsFunc(after, func(o manifest.Object) bool { return o.ID == manifest.ID{Kind: "Namespace", Name: namespace} })
 		if creates || slices.ContainsFunc(before, func(o manifest.Object) bool { return o.ID.Namespace == namespace }) {
 			return true

@@ -62,7 +62,7 @@ func (x *index) whenGone(p *graph.Pair, e effect.Edit) (condition string, isGone
 
 func (x *index) offersOf(ctx context.Context, p *graph.Pair, s *graph.Side) []references.Offer {
 	return x.offers.Get(x.node(p, s), func() (offers []references.Offer) {
-		objects, _ := x.objectsOf(ctx, p, s)
+		objects := x.objectsOf(ctx, p, s)
 		for _, o := range objects {
 			offers = append(offers, references.Offers(o)...)
 		}

@@ -58,7 +58,7 @@ func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side,
 		if !x.groups.mayShareArgoCD(p, owner) || !x.mentions(owner, project.Kind) {
 			continue
 		}
-		objects, _ := x.objectsOf(ctx, owner, s)
+		objects := x.objectsOf(ctx, owner, s)
 		if x.groups.shareArgoCD(p, owner) {
 			own = append(own, projectsAmong(objects, name, "")...)
 		} else {
@@ -132,14 +132,14 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 	}
 	hasSameRules := slices.EqualFunc(earlier, now, func(a, b definedProject) bool { return project.SameObjectRules(a.Project, b.Project) })
 	if isMoved || !hasSameRules {
-		all, _ := x.objectsOf(ctx, p, x.Apps.Work)
+		all := x.objectsOf(ctx, p, x.Apps.Work)
 		objects = slices.Concat(all, slices.DeleteFunc(objects, func(o manifest.Object) bool { return o.Tree != nil }))
 	}
 	problems = x.refusedByAll(ctx, p, p.After, now, objects)
 	if problems == nil || earlier == nil {
 		return problems
 	}
-	before, _ := x.objectsOf(ctx, p, x.Apps.Base)
+	before := x.objectsOf(ctx, p, x.Apps.Base)
 	old := x.refusedByAll(ctx, p, p.Before, earlier, before)
 	return slices.DeleteFunc(problems, func(problem Problem) bool {
 		return slices.ContainsFunc(old, func(other Problem) bool { return other.Risk.Reason == problem.Risk.Reason })

@@ -24,7 +24,7 @@ func (x *index) brokenByLosses(ctx context.Context, p *graph.Pair) (problems []P
 	if len(losses) == 0 {
 		return nil
 	}
-	objects, _ := x.objectsOf(ctx, p, x.Apps.Work)
+	objects := x.objectsOf(ctx, p, x.Apps.Work)
 	for _, o := range objects {
 		earlier, isEdited := x.earlierVersion(p, o)
 		for _, r := range slices.Concat(references.From(o), addresses(o, losses)) {

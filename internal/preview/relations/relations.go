@@ -60,8 +60,8 @@ type stage func(x *index, ctx context.Context, p *graph.Pair) []Problem
 func Find(ctx context.Context, c Change) []Problem {
 	x := newIndex(c)
 	stages := []stage{
-		(*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).brokenByDefinitions,
-		(*index).brokenByLosses, (*index).newReferences,
+		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces,
+		(*index).brokenByDefinitions, (*index).olderVersions, (*index).brokenByLosses, (*index).newReferences,
 	}
 	found := make([][]Problem, len(c.Pairs))
 	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {

@@ -37,7 +37,7 @@ func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Pr
 
 func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest.Object) []Problem {
 	copyOn := func(s *graph.Side) object {
-		objects, _ := x.objectsOf(ctx, other, s)
+		objects := x.objectsOf(ctx, other, s)
 		if i := slices.IndexFunc(objects, func(copied manifest.Object) bool { return copied.ID == o.ID && !copied.Hook }); i >= 0 {
 			return objects[i].In(o.ID.Namespace).Tree
 		}
