@@ -23,8 +23,8 @@ func newCmdRecord(streams Streams, env Env, connection *connection) *cobra.Comma
 	f := o.define(o.run, &cobra.Command{
 		Use:   "record DIR",
 		Short: "Save what a plan or a preview needs of a cluster",
-		Long: `Saves the Applications and facts about the cluster for -f DIR of migrate, status,
-diff and validate. Secrets are masked, and an app with a mask cannot be moved.`,
+		Long: `Saves the Applications and facts about the cluster, for -f DIR of other
+commands. Secrets are masked, and an app with a mask cannot be moved.`,
 		Example: `  # Record for CI or a bug report
   kubectl apl record recording
 

@@ -172,9 +172,9 @@ func TestEachRule(t *testing.T) {
 		},
 		"object-suspect": {
 			reason: "a CronJob has the API group of another project",
-			edit: put("env/manifests/namespaces/docs/job.yaml",
+			edit: put("env/manifests/namespaces/docs/cronjob/a.yaml",
 				"apiVersion: argoproj.io/v1alpha1\nkind: CronJob\nmetadata: {name: a, namespace: docs}\nspec: {schedule: '@daily'}\n"),
-			rule: "object-suspect", want: finding.Warning, file: "env/manifests/namespaces/docs/job.yaml", at: "apiVersion",
+			rule: "object-suspect", want: finding.Warning, file: "env/manifests/namespaces/docs/cronjob/a.yaml", at: "apiVersion",
 		},
 		"chart-refused": {
 			reason: "the chart has the problem with any custom file",
