@@ -31,14 +31,15 @@ type valuesOptions struct {
 	charts     chartFlags
 	skipCharts bool
 	schemaDir  string
+	loaded     *offeredCharts // It is shared by the apps of a run.
 
 	path, search string
 	layer        origin.Layer
 	blame        bool
 
-	set, setString, setJSON, unset         []string
+	set, setString, setJSON, setFile       []string
 	append, appendJSON, remove, removeJSON []string
-	follow, keep, rename                   []string
+	unset, follow, keep, rename            []string
 	apply, yes                             bool
 	message, rootApp                       string
 }
@@ -50,8 +51,8 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	o := &valuesOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
 		Use: `values APP [--path PATH] [--blame]
-  kubectl apl values [APP] --search TEXT
-  kubectl apl values APP --set PATH=VALUE [--write | --push [--wait]]`,
+  kubectl apl values [APP...] --search TEXT
+  kubectl apl values APP... --set PATH=VALUE [--write | --push [--wait]]`,
 		Short: "Find, show and override an app's values",
 		Long: `Lists the values that an app's templates see, each with its file and line.
 --set shows what an override does to the objects, and exits 1 if it is refused.`,
@@ -61,7 +62,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
   # Override its value, and commit that
   kubectl apl values wiki --set replicas=5 -m 'More readers' --write`,
 		Args:              o.checkArgs,
-		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
+		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
 	})
 	f.StringVar(&o.search, "search", "", "find keys by their path, value or description")
 	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
@@ -71,6 +72,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	f.StringArrayVar(&o.set, "set", nil, "PATH=VALUE as in Helm; null removes a default")
 	f.StringArrayVar(&o.setString, "set-string", nil, "like --set, but the value is always a string")
 	f.StringArrayVar(&o.setJSON, "set-json", nil, "like --set, but the value is JSON")
+	f.StringArrayVar(&o.setFile, "set-file", nil, "PATH=FILE: set the text of a file, or of -")
 	f.StringArrayVar(&o.unset, "unset", nil, "remove the override at PATH")
 	f.StringArrayVar(&o.append, "append", nil, "PATH=VALUE: add an item to a list, and follow")
 	f.StringArrayVar(&o.appendJSON, "append-json", nil, "like --append, but the item is JSON")
@@ -91,7 +93,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	for _, name := range []string{"unset", "follow", "keep", "rename"} {
 		f.complete(name, o.completePaths(itempath.String, "", keysOnly))
 	}
-	for _, name := range []string{"set", "set-string", "set-json"} {
+	for _, name := range []string{"set", "set-string", "set-json", "set-file"} {
 		f.complete(name, o.completePaths(helmName, "=", intoLists))
 	}
 	for _, name := range []string{"append", "append-json", "remove-json"} {
@@ -106,7 +108,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 }
 
 func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 && cmd.Flags().Changed("search") {
+	if cmd.Flags().Changed("search") || len(args) > 1 && o.edits() {
 		return nil
 	}
 	return exactArgs("APP")(cmd, args)
@@ -114,7 +116,7 @@ func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
 
 // editFlags returns the flags that edit an app. Only the first two need no chart.
 func editFlags() []string {
-	return []string{"unset", "keep", "set", "set-string", "set-json", "append", "append-json", "remove", "remove-json", "follow", "rename"}
+	return []string{"unset", "keep", "set", "set-string", "set-json", "set-file", "append", "append-json", "remove", "remove-json", "follow", "rename"}
 }
 
 // sets reports whether the command can add values to the custom file.
@@ -153,7 +155,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
-	request, err := o.parseEdit()
+	request, err := o.parseEdit(ctx)
 	if err != nil {
 		return err
 	}
@@ -169,17 +171,32 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if o.search != "" {
 		return o.searchKeys(ctx, tree, args, path)
 	}
-	subject, err := o.read(ctx, tree, args[0])
+	apps, err := o.readAll(ctx, tree, args)
 	if err != nil {
 		return err
 	}
-	if subject.CustomSize() > 3<<20 {
-		tuneGC(o.env, 30, 360) // parsing takes up to 60 times the file's size
-	}
 	if o.edits() {
-		return o.override(ctx, subject, request)
+		return o.override(ctx, apps, request)
 	}
-	return o.show(ctx, tree.Dir, subject, path)
+	return o.show(ctx, tree.Dir, apps[0], path)
+}
+
+// readAll reads the named apps, each once.
+func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names []string) (apps []*workflow.AppValues, err error) {
+	tuneGCForSmallHeap(o.env)
+	for _, name := range names {
+		subject, err := o.read(ctx, tree, name)
+		if err != nil {
+			return nil, err
+		}
+		if subject.CustomSize() > 3<<20 {
+			tuneGC(o.env, 30, 360) // parsing takes up to 60 times the file's size
+		}
+		if !slices.ContainsFunc(apps, func(other *workflow.AppValues) bool { return other.App.ID == subject.App.ID }) {
+			apps = append(apps, subject)
+		}
+	}
+	return apps, nil
 }
 
 // read reads the named app, with its chart.
@@ -195,13 +212,15 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 	if err != nil {
 		return nil, err
 	}
-	if !o.skipCharts {
-		charts, err := o.charts.withOffer()
+	if !o.skipCharts && o.loaded == nil {
+		o.loaded, err = o.charts.withOffer()
 		if err != nil {
 			return nil, err
 		}
-		request.Charts = charts
-		request.LocalCharts = charts.cache
+	}
+	if !o.skipCharts {
+		request.Charts = o.loaded
+		request.LocalCharts = o.loaded.cache
 	}
 	return workflow.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}, request)
 }

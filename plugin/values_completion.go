@@ -43,7 +43,7 @@ func (o *valuesOptions) completePaths(format func(merge.Path) string, end string
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 		isInBrackets := strings.LastIndex(word, "[") > strings.LastIndex(word, "]")
-		if _, _, hasValue := itempath.Cut(word); len(args) != 1 || hasValue && !isInBrackets {
+		if _, _, hasValue := itempath.Cut(word); len(args) == 0 || hasValue && !isInBrackets {
 			return nil, directive
 		}
 		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)

@@ -1,12 +1,21 @@
 package plugin
 
 import (
+	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"os"
 	"strings"
+	"unicode/utf8"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -15,8 +24,8 @@ import (
 // maxSetDepth is how many dots Helm allows in the path of --set.
 const maxSetDepth = 30
 
-// parseEdit parses the flags that edit an app. --set-json, --set and --set-string come in Helm's order.
-func (o *valuesOptions) parseEdit() (request customedit.Request, err error) {
+// parseEdit parses the flags that edit an app. --set-json, --set, --set-string and --set-file come in Helm's order.
+func (o *valuesOptions) parseEdit(ctx context.Context) (request customedit.Request, err error) {
 	request.Helm = o.helm
 	request.Unset, err = parseKeys("unset", o.unset)
 	if err != nil {
@@ -36,6 +45,11 @@ func (o *valuesOptions) parseEdit() (request customedit.Request, err error) {
 			if err := parseSet(flag.name, text, &request); err != nil {
 				return request, err
 			}
+		}
+	}
+	for _, text := range o.setFile {
+		if err := o.parseSetFile(ctx, text, &request); err != nil {
+			return request, err
 		}
 	}
 	for _, a := range request.Set {
@@ -63,6 +77,37 @@ func parseSet(flag, text string, request *customedit.Request) error {
 	}
 	request.Set = append(request.Set, values.Assignment{Name: helmPath(name), Value: value, String: flag == "set-string"})
 	return nil
+}
+
+// maxSetFile limits the bytes of --set-file. No ConfigMap can be larger.
+const maxSetFile = 1 << 20
+
+// parseSetFile adds one --set-file to a request. Unlike Helm, it reads the text as UTF-8 with LF, however it was saved.
+func (o *valuesOptions) parseSetFile(ctx context.Context, argument string, request *customedit.Request) error {
+	name, file, _ := itempath.Cut(argument)
+	if name == "" || file == "" {
+		return errors.New("--set-file takes PATH=FILE, as in config=app.ini")
+	}
+	reader := o.streams.In
+	if file != "-" {
+		opened, err := os.Open(file)
+		if err != nil { // The name is left out, since it may be a value that was meant for --set.
+			return fmt.Errorf("--set-file %s: cannot open the file: %w; check its name", name, repotree.WithoutPath(err))
+		}
+		defer opened.Close() //nolint:errcheck // nothing was written
+		reader = opened
+	}
+	data, err := io.ReadAll(io.LimitReader(interruptible{ctx, reader}, maxSetFile+1))
+	text := charset.LF(render.AsUTF8(data))
+	switch {
+	case err != nil:
+		return fmt.Errorf("--set-file %s: cannot read %s: %w", name, file, repotree.WithoutPath(err))
+	case len(data) > maxSetFile:
+		return fmt.Errorf("--set-file %s: %s is larger than %d MiB; let the app read it from a volume", name, file, maxSetFile>>20)
+	case !utf8.Valid(text) || bytes.ContainsRune(text, 0):
+		return fmt.Errorf("--set-file %s: %s is not text in UTF-8; convert it, or encode it in base64", name, file)
+	}
+	return parseSet("set-json", name+"="+phrase.JSON(string(text)), request)
 }
 
 // helmPath converts a path in the syntax of --path to that of --set.

@@ -10,50 +10,77 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// override shows an edit of the custom file and its effect, and writes it with --write.
-func (o *valuesOptions) override(ctx context.Context, s *workflow.AppValues, edit customedit.Request) error {
+// override shows an edit of custom files and its effect, and writes it with --write.
+func (o *valuesOptions) override(ctx context.Context, apps []*workflow.AppValues, edit customedit.Request) error {
+	edits, err := o.check(ctx, apps, edit)
+	if err != nil {
+		return err
+	}
+	return o.finishEdit(ctx, edits)
+}
+
+// check validates and previews an edit.
+func (o *valuesOptions) check(ctx context.Context, apps []*workflow.AppValues, edit customedit.Request) (*workflow.Edits, error) {
+	defer o.streams.During(ctx, "checking the edit")()
 	request := workflow.EditRequest{
 		Request: edit, Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide,
 	}
 	request.Write.DryRun = !o.apply
-	result, err := s.Edit(ctx, request)
-	if err != nil {
-		return err
-	}
-	if len(result.NewSecrets) > 0 {
-		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(result.NewSecrets, 3))
-	}
-	r := o.view().Edit(result, o.sets() || len(o.keep) > 0)
-	switch {
-	case result.Change.Refused:
-		return o.finish(r, result, true, refused())
-	case o.push, o.apply && result.Changes:
-		return o.writeEdit(ctx, result, r)
-	case result.Changes:
-		return o.finish(r, result, false, outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
-	}
-	return o.finish(r, result, false, o.unchanged(result.Change.File))
+	return workflow.EditApps(ctx, apps, request)
 }
 
-// unchanged returns the outcome of an edit that leaves the file as it is.
-func (o *valuesOptions) unchanged(file string) outcome {
-	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
-		o.deps().WarnIfUncommitted(repo, file)
+// finishEdit reports a checked edit, and writes it with --write.
+func (o *valuesOptions) finishEdit(ctx context.Context, edits *workflow.Edits) error {
+	if keys := edits.NewSecrets(); len(keys) > 0 {
+		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
-	if o.sets() || len(o.keep) > 0 {
+	r := o.view().Edits(edits)
+	changes := edits.Changed() != nil
+	switch {
+	case edits.Refused():
+		return o.finish(r, editData(edits), true, refused())
+	case o.push, o.apply && changes:
+		return o.writeEdit(ctx, edits, r)
+	case changes:
+		return o.finish(r, editData(edits), false, outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
+	}
+	return o.finish(r, editData(edits), false, o.unchanged(edits))
+}
+
+// editData returns what -o json prints.
+func editData(edits *workflow.Edits) any {
+	if single := edits.Single(); single != nil {
+		return single
+	}
+	return edits
+}
+
+// unchanged returns the outcome of an edit that leaves the files as they are.
+func (o *valuesOptions) unchanged(edits *workflow.Edits) outcome {
+	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
+		for _, a := range edits.Apps {
+			o.deps().WarnIfUncommitted(repo, a.Change.File)
+		}
+	}
+	switch sets, several := edits.Apps[0].Sets, len(edits.Apps) > 1; {
+	case sets && several:
+		return outcome{text: "Nothing to do: the apps already have these values."}
+	case sets:
 		return outcome{text: "Nothing to do: the app already has these values."}
+	case several:
+		return outcome{text: "Nothing to do: the custom files do not set this."}
 	}
 	return outcome{text: "Nothing to do: the custom file does not set this."}
 }
 
 // writeEdit writes an edit whose report is r. Before a loss of data or a push, it prints that report first.
-func (o *valuesOptions) writeEdit(ctx context.Context, result *workflow.EditResult, r *report.Report) error {
-	losesData := result.Effect != nil && result.Effect.LosesData()
-	isUnread := len(result.Unknown) > 0 && result.Changes && o.streams.interactive() && !o.yes
+func (o *valuesOptions) writeEdit(ctx context.Context, edits *workflow.Edits, r *report.Report) error {
+	first := edits.Apps[0] // Of several apps, none has an unread key.
+	losesData := edits.Effect != nil && edits.Effect.LosesData()
+	isUnread := len(first.Unknown) > 0 && first.Changes && o.streams.interactive() && !o.yes
 	switch {
 	case o.humanReadable() && (o.push || losesData || isUnread):
 		if err := o.print(r, false); err != nil {
@@ -65,50 +92,64 @@ func (o *valuesOptions) writeEdit(ctx context.Context, result *workflow.EditResu
 		o.printStderr(r)
 	}
 	if isUnread {
-		question := fmt.Sprintf("The chart does not read %s. Write it anyway? [y/N]", result.Unknown[0].Path)
+		question := fmt.Sprintf("The chart does not read %s. Write it anyway? [y/N]", first.Unknown[0].Path)
 		if err := o.streams.confirm(ctx, question, "y", "yes"); err != nil {
 			return fmt.Errorf("the chart does not read the key: %w; nothing was written", err)
 		}
 	}
-	if len(result.NewSecrets) > 0 && o.streams.interactive() && !o.yes {
-		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
-			return fmt.Errorf("the value goes to a Secret: %w; nothing was written", err)
-		}
+	if err := o.confirmRisks(ctx, edits); err != nil {
+		return fmt.Errorf("%w; nothing was written", err)
 	}
-	if losesData {
-		if err := o.confirmLoss(ctx, result.Override.App); err != nil {
-			return fmt.Errorf("the change deletes data: %w; nothing was written", err)
-		}
+	edits.Override.RootApp = o.rootApp
+	written, err := workflow.Override(ctx, o.deps(), edits.Override)
+	for _, a := range edits.Apps {
+		a.Change.Commit = written.Commit
+		a.Change.Written = written.Commit != "" || err == nil && written.Files > 0
 	}
-	if err := o.confirmUnknown(ctx, result.Effect); err != nil {
-		return fmt.Errorf("the effect is not fully known: %w; nothing was written", err)
-	}
-	result.Override.RootApp = o.rootApp
-	written, err := workflow.Override(ctx, o.deps(), result.Override)
-	result.Change.Commit = written.Commit
-	result.Change.Written = written.Commit != "" || err == nil && written.Files > 0
 	did := o.gitOutcome(written, err)
 	did.partial = true
 	if written.Pushed != nil && !errors.Is(err, gitrepo.ErrNotPushed) {
-		result.Pushed = written.Branch.Upstream.String()
-		did.undo = "the history has the command: kubectl apl history " + result.Override.App.String() + o.repo.args()
+		edits.Pushed = written.Branch.Upstream.String()
+		did.undo = "the history has the command: kubectl apl history " + first.App + o.repo.args()
 	}
 	if written.Files == 0 && written.Pushed != nil && written.Pushed.Already {
-		did.text = o.unchanged(result.Change.File).text
+		did.text = o.unchanged(edits).text
 		if written.Synced > 0 {
 			did.text += " Argo CD has synced the app."
 		}
 		did.undo = ""
 	}
-	return o.finish(r, result, false, did)
+	return o.finish(r, editData(edits), false, did)
+}
+
+// confirmRisks asks about a new secret, a loss of data, and an unknown effect.
+func (o *valuesOptions) confirmRisks(ctx context.Context, edits *workflow.Edits) error {
+	if len(edits.NewSecrets()) > 0 && o.streams.interactive() && !o.yes {
+		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
+			return fmt.Errorf("the value goes to a Secret: %w", err)
+		}
+	}
+	if err := o.confirmLoss(ctx, edits); err != nil {
+		return fmt.Errorf("the change deletes data: %w", err)
+	}
+	if err := o.confirmUnknown(ctx, edits.Effect); err != nil {
+		return fmt.Errorf("the effect is not fully known: %w", err)
+	}
+	return nil
 }
 
 // confirmLoss asks on a terminal. A script may commit without --yes, but not push, because Argo CD would act on that.
-func (o *valuesOptions) confirmLoss(ctx context.Context, id app.ID) error {
-	if o.yes || !o.push && !o.streams.interactive() {
+func (o *valuesOptions) confirmLoss(ctx context.Context, edits *workflow.Edits) error {
+	losesData := edits.Effect != nil && edits.Effect.LosesData()
+	mayCommit := !o.push && !o.streams.interactive()
+	if !losesData || o.yes || mayCommit {
 		return nil
 	}
-	return o.streams.confirm(ctx, fmt.Sprintf("This change deletes data of %s. Write it anyway? [y/N]", id), "y", "yes")
+	what := "This change deletes data"
+	if single := edits.Single(); single != nil {
+		what += " of " + single.App
+	}
+	return o.streams.confirm(ctx, what+". Write it anyway? [y/N]", "y", "yes")
 }
 
 // confirmUnknown asks before it pushes a change that was not previewed, which could delete data too.

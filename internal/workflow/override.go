@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -21,38 +22,49 @@ import (
 // OverrideRequest is the input of Override.
 type OverrideRequest struct {
 	Write
-	App app.ID
-	// Custom is the custom file, and Choices is overrides.yaml. If neither changes, an earlier commit is still pushed.
+	// Apps holds the edited files. If none changes, an earlier commit is still pushed.
+	Apps    []AppFiles
+	Message string
+	RootApp string
+}
+
+// AppFiles holds the two files of an app that an edit can change: the custom file, and overrides.yaml.
+type AppFiles struct {
+	App             app.ID
 	Custom, Choices Texts
-	Message         string
-	RootApp         string
 }
 
 // Texts is a file before and after an edit. A file that does not exist is nil.
 type Texts struct{ Before, After []byte }
 
+func (t Texts) differ() bool { return !bytes.Equal(t.Before, t.After) }
+
 func (t Texts) has(text []byte) bool {
 	return charset.SameText(text, t.Before) || charset.SameText(text, t.After)
 }
 
-// Override writes an app's edited files, commits, pushes and waits. It fails if, since the edit was checked, such a
-// file has changed in the work tree, or one of the app's files has changed on the remote.
+// Override writes the edited files of apps, commits, pushes and waits. It fails if, since the edit was checked, such a
+// file has changed in the work tree, or one of those apps' files has changed on the remote.
 func Override(ctx context.Context, deps Deps, request OverrideRequest) (Written, error) {
 	r, err := deps.open(ctx, request.Write)
 	if err != nil {
 		return Written{Status: Failed}, err
 	}
-	custom, choices := layout.CustomFile(request.App), platform.OverridesFile(request.App)
-	inputs := []string{custom, choices, layout.ManagedFile(request.App), layout.ApplicationFile(request.App)}
-	plan := git.Plan{Message: request.Message, Edit: true, Inputs: inputs}
-	if err := errors.Join(r.planEdit(&plan, custom, request.Custom), r.planEdit(&plan, choices, request.Choices)); err != nil {
-		return Written{Status: Failed}, err
+	plan := git.Plan{Message: request.Message, Edit: true}
+	var names []string
+	for _, a := range request.Apps {
+		custom, choices := layout.CustomFile(a.App), platform.OverridesFile(a.App)
+		plan.Inputs = append(plan.Inputs, custom, choices, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
+		if err := errors.Join(r.planEdit(&plan, custom, a.Custom), r.planEdit(&plan, choices, a.Choices)); err != nil {
+			return Written{Status: Failed}, err
+		}
+		names = append(names, a.App.Name())
 	}
 	written, err := r.commit(ctx, plan)
 	if err != nil {
 		return written, err
 	}
-	err = r.await(ctx, &written, request.RootApp, []string{request.App.Name()})
+	err = r.await(ctx, &written, request.RootApp, names)
 	return written, err
 }
 
@@ -64,7 +76,7 @@ func (r *run) planEdit(plan *git.Plan, file string, texts Texts) error {
 		return fmt.Errorf("read %s: %w", file, err)
 	case found && !texts.has(now):
 		plan.Refusal = fmt.Errorf("%s has just changed, and nothing was written; try again", file)
-	case !bytes.Equal(texts.Before, texts.After):
+	case texts.differ():
 		plan.Changes = append(plan.Changes, gitrepo.Change{Path: file, Data: texts.After, Delete: texts.After == nil})
 	case (WorkTree{r.repo}).Uncommitted(file):
 		plan.Refusal = fmt.Errorf("%s has uncommitted changes, which a push would leave out; commit them first", file)
@@ -72,10 +84,15 @@ func (r *run) planEdit(plan *git.Plan, file string, texts Texts) error {
 	return nil
 }
 
-// OverrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
+// overrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
 // if there is room for it. The body has what the subject lacks.
-func OverrideMessage(id app.ID, did []customedit.Clause, reason string) string {
+func overrideMessage(apps []string, did []customedit.Clause, reason string) string {
 	const width = 72
+	target, list := apps[0], ""
+	if len(apps) > 1 {
+		target = finding.Count(len(apps), "app")
+		list = strings.Join(apps, "\n")
+	}
 	summary := func(most int) string {
 		var clauses []string
 		for _, clause := range did {
@@ -84,7 +101,7 @@ func OverrideMessage(id app.ID, did []customedit.Clause, reason string) string {
 		if len(clauses) == 0 { // The edit only drops the choices for overrides that are gone.
 			clauses = []string{"update overrides.yaml"}
 		}
-		text := strings.Join(clauses, "; ") + " of " + id.String()
+		text := strings.Join(clauses, "; ") + " of " + target
 		return strings.ToUpper(text[:1]) + text[1:]
 	}
 	subject := summary(1)
@@ -101,5 +118,5 @@ func OverrideMessage(id app.ID, did []customedit.Clause, reason string) string {
 		subject = withReason
 		reason = ""
 	}
-	return phrase.Join("\n\n", subject, reason, whole)
+	return phrase.Join("\n\n", subject, reason, whole, list)
 }

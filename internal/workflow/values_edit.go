@@ -1,7 +1,6 @@
 package workflow
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -26,7 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// EditRequest is the input of AppValues.Edit.
+// EditRequest is the input of EditApps.
 type EditRequest struct {
 	customedit.Request
 	// Write says how the edit is going to be written. Its DryRun is set if it is not.
@@ -39,22 +38,26 @@ type EditRequest struct {
 	Manifests bool
 }
 
-// EditResult is an edit that is checked and previewed, but not written.
+// EditResult is the edit of one app, which is checked but not written.
 type EditResult struct {
 	*origin.Report
-	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
+	// Effect and Pushed are those of Edits, if no other app was named.
 	Effect *result.Report `json:"effect,omitempty"`
 	// Choices is nil unless the edit changes overrides.yaml.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
 	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan.
 	NewSecrets []string `json:"newSecrets,omitempty"`
-	// Pushed is the branch that has the commit, with --push.
-	Pushed string `json:"pushed,omitempty"`
+	Pushed     string   `json:"pushed,omitempty"`
 
-	// Changes is true if the edit is accepted and changes a file.
+	// Changes is true if the edit is accepted and changes a file. Sets is false if it only removes keys.
 	Changes bool `json:"-"`
-	// Override writes the edit, once it has a RootApp.
-	Override OverrideRequest `json:"-"`
+	Sets    bool `json:"-"`
+
+	of      *AppValues
+	files   AppFiles
+	clauses []customedit.Clause
+	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
+	isForUpgrade bool
 }
 
 // ChoicesChange describes an edited overrides.yaml.
@@ -64,8 +67,9 @@ type ChoicesChange struct {
 	Followed []string `json:"followed"`
 }
 
-// Edit makes an edit of the custom file in memory, validates it, and previews its effect.
-func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult, error) {
+// edit makes an edit of the custom file in memory, and validates it.
+func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult, error) {
+	request.Set = slices.Clone(request.Set) // keepDigits decides for each app.
 	awaited := s.awaitedVersion()
 	isForUpgrade := awaited != "" && len(request.Rename) > 0
 	if isForUpgrade {
@@ -97,28 +101,19 @@ func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult,
 	if refused && awaited != "" && !isForUpgrade && len(request.Unset) > 0 {
 		s.deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", s.App.ID, awaited, s.source.TargetRevision)
 	}
-	result := &EditResult{Report: checked, Changes: !refused && (len(edit.Paths) > 0 || !bytes.Equal(choices, s.choices))}
+	result := &EditResult{
+		Report: checked, Sets: request.Sets() || len(edit.Set) > 0, of: s, clauses: edit.Clauses, isForUpgrade: isForUpgrade,
+		files: AppFiles{App: s.App.ID, Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices}},
+	}
+	result.Changes = !refused && (result.files.Custom.differ() || result.files.Choices.differ())
 	if result.Changes {
 		result.NewSecrets = newSecrets
 	}
-	result.Override = OverrideRequest{
-		Write: request.Write, App: s.App.ID, Message: OverrideMessage(s.App.ID, edit.Clauses, request.Reason),
-		Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices},
-	}
-	if !bytes.Equal(choices, s.choices) {
+	if result.files.Choices.differ() {
 		file := platform.OverridesFile(s.App.ID)
 		result.Choices = &ChoicesChange{File: file, Followed: s.keyNames(edit.Choices.Followed())}
 	}
-	base, err := s.previewBase(ctx, request.Write)
-	if err != nil || refused || len(edit.Paths) == 0 && base == "" {
-		return result, err
-	}
-	result.Effect, err = s.effect(ctx, request, edit.Text, base)
-	if err == nil && isForUpgrade && result.Effect.LosesData() {
-		return nil, fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set, and --unset the old one after the upgrade",
-			s.App.ID, s.source.TargetRevision)
-	}
-	return result, err
+	return result, nil
 }
 
 // prepare completes a request, and returns an error if the files rule out the edit.

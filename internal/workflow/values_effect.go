@@ -20,11 +20,12 @@ const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
 // Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
-func (s *AppValues) previewBase(ctx context.Context, write Write) (string, error) {
+func (e *Edits) previewBase(ctx context.Context, write Write) (string, error) {
 	if !write.Push {
 		return "", nil
 	}
-	repo, err := s.deps.Repo()
+	deps := e.Apps[0].of.deps
+	repo, err := deps.Repo()
 	if err != nil {
 		return "", err
 	}
@@ -32,23 +33,26 @@ func (s *AppValues) previewBase(ctx context.Context, write Write) (string, error
 	if err != nil {
 		return "", err
 	}
-	if err := s.checkCommitted(ctx, WorkTree{repo}, branch.Ahead > 0); err != nil || branch.Ahead == 0 {
+	if err := e.checkCommitted(ctx, WorkTree{repo}, branch.Ahead > 0); err != nil || branch.Ahead == 0 {
 		return "", err
 	}
-	s.deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
+	deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
 	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
 }
 
-// checkCommitted checks the files that an edit is judged by: those of its app, or of all apps, and the exceptions for
-// secrets. Override checks the two files that it writes.
-func (s *AppValues) checkCommitted(ctx context.Context, tree WorkTree, allApps bool) error {
-	files := []string{layout.ManagedFile(s.App.ID), layout.ApplicationFile(s.App.ID)}
+// checkCommitted checks the files that an edit is judged by: those of its apps, or of all apps, and the exceptions for
+// secrets. Override checks the files that it writes.
+func (e *Edits) checkCommitted(ctx context.Context, tree WorkTree, allApps bool) error {
+	var files, written []string
+	for _, a := range e.Override.Apps {
+		files = append(files, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
+		written = append(written, layout.CustomFile(a.App), platform.OverridesFile(a.App))
+	}
 	if allApps {
 		all, err := tree.yamlFiles(ctx, "env")
 		if err != nil {
 			return err
 		}
-		written := []string{layout.CustomFile(s.App.ID), platform.OverridesFile(s.App.ID)}
 		files = slices.DeleteFunc(all, func(file string) bool { return slices.Contains(written, file) })
 	}
 	now, err := ReadConfig(tree.Repo)
@@ -61,30 +65,39 @@ func (s *AppValues) checkCommitted(ctx context.Context, tree WorkTree, allApps b
 	return tree.checkCommitted(files)
 }
 
-// effect previews the work tree with a new text of the custom file. If it cannot, the app counts as not compared.
-func (s *AppValues) effect(ctx context.Context, request EditRequest, text []byte, base string) (*result.Report, error) {
-	unknown := result.App{Name: s.App.ID.String(), File: layout.ApplicationFile(s.App.ID)}
-	switch {
-	case s.chart == nil:
-		return result.Unknown(unknown, result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
-	case max(len(text), len(s.custom)) > maxPreviewed:
-		const format = "its custom file is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
-		return result.Unknown(unknown, result.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
+// effect previews the work tree with the new texts of the custom files. If it cannot, an app counts as not compared.
+func (e *Edits) effect(ctx context.Context, request EditRequest, base string) (*result.Report, error) {
+	unknown := func(a *EditResult, cause result.Cause, reason string) *result.Report {
+		return result.Unknown(result.App{Name: a.App, File: layout.ApplicationFile(a.files.App)}, cause, reason)
 	}
-	report, err := s.previewEdit(ctx, request, text, base)
+	for _, a := range e.Apps {
+		switch {
+		case a.of.chart == nil:
+			return unknown(a, result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
+		case max(len(a.files.Custom.Before), len(a.files.Custom.After)) > maxPreviewed:
+			const format = "its custom file is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
+			return unknown(a, result.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
+		}
+	}
+	report, err := e.compare(ctx, request, base)
 	if err != nil {
-		return result.Unknown(unknown, result.CauseOther, err.Error()), ctx.Err()
+		return unknown(e.Apps[0], result.CauseOther, err.Error()), ctx.Err()
 	}
 	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
 	return report, nil
 }
 
-// previewEdit compares all apps, because another one can read the same file.
-func (s *AppValues) previewEdit(ctx context.Context, request EditRequest, text []byte, base string) (*result.Report, error) {
-	// The app's chart is in the cache by now, so nothing is fetched.
+// compare compares all apps, because another one can read the same file.
+func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (*result.Report, error) {
+	before, after := map[string][]byte{}, map[string][]byte{}
+	for _, a := range e.Override.Apps {
+		before[layout.CustomFile(a.App)] = a.Custom.Before
+		after[layout.CustomFile(a.App)] = a.Custom.After
+	}
+	s := e.Apps[0].of
+	// The charts of the apps are in the cache by now, so nothing is fetched.
 	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache, Helm: request.Helm}
-	file := layout.CustomFile(s.App.ID)
-	repo, err := source.OpenEdit(ctx, options, map[string][]byte{file: s.custom}, map[string][]byte{file: text})
+	repo, err := source.OpenEdit(ctx, options, before, after)
 	if err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-// Package customedit applies the editing flags of the values command to the text of an app's custom file, and to its
+// Package customedit applies the edits of the commands values and edit to the text of an app's custom file, and to its
 // choices of what follows the platform. It validates nothing.
 package customedit
 
@@ -27,6 +27,8 @@ import (
 
 // Request holds the edits, in the order in which they are made.
 type Request struct {
+	// Text replaces the whole custom file, unless it is nil.
+	Text   []byte
 	Rename []Rename
 	Unset  []values.Path
 	Set    []values.Assignment
@@ -50,7 +52,7 @@ type Edit struct {
 	// Shown holds the paths of the values to report, which can lead into a list.
 	Shown []values.Path
 	// Clauses says what the edit does, for the commit message.
-	Clauses []Clause
+	Clauses Clauses
 	// Findings says what else it does.
 	Findings []finding.Finding
 }
@@ -60,6 +62,27 @@ type Clause struct {
 	Verb string
 	Keys []string
 }
+
+// Clauses holds one clause for each verb.
+type Clauses []Clause
+
+// Add adds the keys that the clause of a verb lacks.
+func (c *Clauses) Add(verb string, keys ...string) {
+	i := slices.IndexFunc(*c, func(other Clause) bool { return other.Verb == verb })
+	if i < 0 {
+		i = len(*c)
+		*c = append(*c, Clause{Verb: verb})
+	}
+	clause := &(*c)[i]
+	for _, key := range keys {
+		if !slices.Contains(clause.Keys, key) {
+			clause.Keys = append(clause.Keys, key)
+		}
+	}
+}
+
+// Sets reports whether the request names a value to write or to keep, rather than only keys to remove.
+func (r Request) Sets() bool { return r.Writes() || len(r.Keep) > 0 }
 
 // Writes reports whether the request can add values to the custom file.
 func (r Request) Writes() bool { return len(r.Rename)+len(r.Set)+len(r.Follow)+len(r.Items) > 0 }
@@ -91,6 +114,9 @@ func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit
 		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: layout.CustomFile(a.ID), detector: secret.New(),
 	}
 	e.App.Custom = nil
+	if err := e.replaceText(); err != nil {
+		return nil, err
+	}
 	for _, rename := range r.Rename {
 		if err := e.rename(ctx, rename); err != nil {
 			return nil, err
@@ -139,7 +165,7 @@ func (e *editor) unsetAndSet() error {
 		return err
 	}
 	for _, path := range e.Unset[renamed:] {
-		e.did("unset", e.name(path))
+		e.Clauses.Add("unset", e.name(path))
 	}
 	return nil
 }
@@ -173,18 +199,6 @@ func (e *editor) followAndKeep(ctx context.Context) (err error) {
 		e.App.Custom, err = e.parser.Parse(e.file, e.Text)
 	}
 	return err
-}
-
-// did adds a key to the clause of a verb.
-func (e *editor) did(verb, key string) {
-	i := slices.IndexFunc(e.Clauses, func(c Clause) bool { return c.Verb == verb })
-	if i < 0 {
-		i = len(e.Clauses)
-		e.Clauses = append(e.Clauses, Clause{Verb: verb})
-	}
-	if !slices.Contains(e.Clauses[i].Keys, key) {
-		e.Clauses[i].Keys = append(e.Clauses[i].Keys, key)
-	}
 }
 
 func (e *editor) unset(path values.Path) error {
@@ -252,7 +266,7 @@ func (e *editor) set(assignments []values.Assignment) (err error) {
 	e.Set = append(e.Set, result.Paths...)
 	e.Shown = append(e.Shown, result.Paths...)
 	for _, path := range result.Paths {
-		e.did(string(Set), e.name(path))
+		e.Clauses.Add(string(Set), e.name(path))
 	}
 	e.afterSet(text, result.Paths, assignments)
 	return nil

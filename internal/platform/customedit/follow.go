@@ -38,6 +38,11 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	if err != nil {
 		return err
 	}
+	if edits[0].Operation == Replace {
+		if err := e.requireCurrent(ctx, a, key); err != nil {
+			return err
+		}
+	}
 	start, conflicts, err := e.start(ctx, a, key)
 	if err != nil {
 		return err
@@ -69,7 +74,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 		return err
 	}
 	for _, edit := range done {
-		e.did(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))
+		e.Clauses.Add(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))
 	}
 	return e.write(key, overrides.Lookup(tree, key))
 }
@@ -239,7 +244,7 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 			return err
 		}
 		e.Shown = append(e.Shown, leaf.Path)
-		e.did("follow", e.name(leaf.Path))
+		e.Clauses.Add("follow", e.name(leaf.Path))
 	}
 	return nil
 }
@@ -257,7 +262,7 @@ func (e *editor) keep(path values.Path) error {
 		e.Choices = e.Choices.Keeping(leaf.Path, overrides.Lookup(e.managed.Values, leaf.Path))
 	}
 	e.Shown = append(e.Shown, path)
-	e.did("keep", e.name(path))
+	e.Clauses.Add("keep", e.name(path))
 	return nil
 }
 

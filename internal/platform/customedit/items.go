@@ -26,6 +26,8 @@ const (
 	Delete Operation = "remove"
 	// Set gives Value to the item at Path, or to the field of an item.
 	Set Operation = "set"
+	// Replace is like Set for a Value that was edited from the effective one. Path can also name a whole list or text.
+	Replace Operation = "edit"
 )
 
 // ItemEdit is an edit inside a list, which then follows the platform.
@@ -62,6 +64,7 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) { // As a number, it would lose its digits in a template.
 			value = e.Typed
 		}
+	case Replace:
 	case Delete:
 		value = merge.Absent{}
 		changed = at[:len(at)-1]

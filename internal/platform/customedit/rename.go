@@ -40,7 +40,7 @@ func (e *editor) rename(ctx context.Context, r Rename) error {
 		}
 	}
 	e.Unset = append(e.Unset, r.From)
-	e.did("rename", e.name(r.From)+" to "+e.name(r.To))
+	e.Clauses.Add("rename", e.name(r.From)+" to "+e.name(r.To))
 	return nil
 }
 

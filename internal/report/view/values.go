@@ -33,14 +33,8 @@ func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.R
 	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
 	var change, judged report.Group
 	if c := o.Change; c != nil {
-		findings, change.Title = c.Findings, c.File
-		for _, l := range c.Lines {
-			mark := "+"
-			if l.Gone {
-				mark = "-"
-			}
-			change.Diff = append(change.Diff, fmt.Sprintf("%s %3d | %s", mark, l.Number, l.Text))
-		}
+		findings = c.Findings
+		change = changedLines(c)
 		if c.Objects != nil {
 			judged.Line("%s", objectCounts(c.Objects))
 		}
@@ -57,6 +51,19 @@ func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.R
 	}
 	return newReport(verdict, findings, change, table, removed, judged,
 		v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
+}
+
+// changedLines lists the lines that an edit changes in a custom file.
+func changedLines(c *origin.Change) report.Group {
+	g := report.Group{Title: c.File}
+	for _, l := range c.Lines {
+		mark := "+"
+		if l.Gone {
+			mark = "-"
+		}
+		g.Diff = append(g.Diff, fmt.Sprintf("%s %3d | %s", mark, l.Number, l.Text))
+	}
+	return g
 }
 
 // valueRows adds a row for a value, or for each item of a list. Only the first row names the origin.

@@ -1,0 +1,125 @@
+package workflow
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+)
+
+// Edits is one edit of one or more apps, which is checked and previewed, but not written.
+type Edits struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	// Apps lacks those that are left alone.
+	Apps      []*EditResult `json:"apps"`
+	LeftAlone []UnreadKey   `json:"leftAlone,omitempty"`
+	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
+	Effect *result.Report `json:"effect,omitempty"`
+	// Pushed is the branch that has the commit, with --push.
+	Pushed string `json:"pushed,omitempty"`
+
+	// Override writes the edit, once it has a RootApp.
+	Override OverrideRequest `json:"-"`
+}
+
+// UnreadKey is an edited key that an app's chart does not read.
+type UnreadKey struct {
+	App  string `json:"app"`
+	Path string `json:"path"`
+	// Next may suggest another key.
+	Next string `json:"next,omitempty"`
+}
+
+// EditApps makes the same edit in each app, and previews the effect of all together. Of several apps, it leaves alone each
+// whose chart does not read one of the keys. If one of the others refuses the edit, it is refused for all.
+func EditApps(ctx context.Context, apps []*AppValues, request EditRequest) (*Edits, error) {
+	e := &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: OverrideRequest{Write: request.Write}}
+	for _, s := range apps {
+		edited, err := s.edit(ctx, request)
+		switch {
+		case err != nil && len(apps) > 1:
+			return nil, fmt.Errorf("%s: %w", s.App.ID, err)
+		case err != nil:
+			return nil, err
+		case len(edited.Unknown) > 0 && len(apps) > 1:
+			e.LeftAlone = append(e.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: edited.Unknown[0].Reason})
+		default:
+			e.Apps = append(e.Apps, edited)
+			e.Override.Apps = append(e.Override.Apps, edited.files)
+		}
+	}
+	if len(e.Apps) == 0 {
+		return e, nil
+	}
+	e.Override.Message = e.message(request.Reason)
+	return e, e.preview(ctx, request)
+}
+
+// Single returns the edit of the only app that was named, with the effect. It returns nil for several apps.
+func (e *Edits) Single() *EditResult {
+	if len(e.Apps) != 1 || e.LeftAlone != nil {
+		return nil
+	}
+	e.Apps[0].Effect = e.Effect
+	e.Apps[0].Pushed = e.Pushed
+	return e.Apps[0]
+}
+
+// Refused reports whether an app refuses the edit, or all are left alone.
+func (e *Edits) Refused() bool {
+	return len(e.Apps) == 0 || slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.Change.Refused })
+}
+
+// Changed returns the names of the apps whose files change.
+func (e *Edits) Changed() (names []string) {
+	for _, a := range e.Apps {
+		if a.Changes {
+			names = append(names, a.App)
+		}
+	}
+	return names
+}
+
+// NewSecrets returns those of all apps, each key once.
+func (e *Edits) NewSecrets() (keys []string) {
+	for _, a := range e.Apps {
+		keys = append(keys, a.NewSecrets...)
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// message returns the commit message, which has the clauses of all apps. It is "" if no file changes.
+func (e *Edits) message(reason string) string {
+	if e.Changed() == nil {
+		return ""
+	}
+	var clauses customedit.Clauses
+	for _, a := range e.Apps {
+		for _, c := range a.clauses {
+			clauses.Add(c.Verb, c.Keys...)
+		}
+	}
+	return overrideMessage(e.Changed(), clauses, reason)
+}
+
+// preview sets the effect, unless there can be none.
+func (e *Edits) preview(ctx context.Context, request EditRequest) error {
+	base, err := e.previewBase(ctx, request.Write)
+	changesValues := slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.Custom.differ() })
+	if err != nil || e.Refused() || !changesValues && base == "" {
+		return err
+	}
+	e.Effect, err = e.effect(ctx, request, base)
+	if err != nil {
+		return err
+	}
+	if i := slices.IndexFunc(e.Apps, func(a *EditResult) bool { return a.isForUpgrade }); i >= 0 && e.Effect.LosesData() {
+		return fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set, and --unset the old one after the upgrade",
+			e.Apps[i].App, e.Apps[i].of.source.TargetRevision)
+	}
+	return nil
+}

@@ -1,0 +1,167 @@
+package plugin
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
+)
+
+type editOptions struct {
+	valuesOptions
+	tree *repotree.Tree
+	app  string
+	key  merge.Path
+}
+
+func newCmdEdit(streams Streams, env Env, connection *connection) *cobra.Command {
+	o := &editOptions{valuesOptions: valuesOptions{command: newCommand(streams, env, connection), apply: true}}
+	f := o.define(o.run, &cobra.Command{
+		Use:   "edit APP [--path PATH] [-m REASON] [--push [--wait]]",
+		Short: "Edit an app's overrides, or one of its values, in your editor",
+		Long: `Opens the app's custom file in KUBE_EDITOR or EDITOR, or with --path the value
+that the app has. Checks, previews and commits what you save.`,
+		Example: `  # Edit all overrides
+  kubectl apl edit wiki
+
+  # Edit a list, which then follows the platform
+  kubectl apl edit wiki --path env -m 'Log more' --push`,
+		Args:              exactArgs("APP"),
+		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
+	})
+	f.StringVar(&o.path, "path", "", `edit only this: a.b, env[name=A], labels["a.b/c"]`)
+	f.complete("path", o.completePaths(itempath.String, "", intoLists))
+	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
+	f.BoolVar(&o.push, "push", false, "push the commit")
+	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
+	f.addWait()
+	f.rootApp(&o.rootApp)
+	o.charts.add(f, false)
+	f.schemaDir(&o.schemaDir)
+	f.writesRepo()
+	f.output(printer.Formats()...)
+	f.mark(rare, "root-app", "schema-dir")
+	return o.cmd
+}
+
+func (o *editOptions) run(ctx context.Context, args []string) (err error) {
+	o.app = args[0]
+	o.key, err = itempath.Parse(o.path)
+	if err != nil {
+		return fmt.Errorf("--path: %w", err)
+	}
+	if o.rootApp == "" {
+		return errNoRootApp
+	}
+	err = cmp.Or(o.excludes("push", "no-commit", "allow-detached"), o.excludes("message", "no-commit"), o.onlyWith("wait", "timeout"), o.checkWait())
+	if err != nil {
+		return err
+	}
+	silenceHelm()
+	o.tree, err = openTree(o.repo.dir)
+	if err != nil {
+		return err
+	}
+	defer o.tree.Close()
+	subject, original, err := o.readDraft(ctx)
+	if err != nil {
+		return err
+	}
+	d, err := newDraft(o.instructions(subject), original)
+	if err != nil {
+		return err
+	}
+	err = o.editUntilValid(ctx, d)
+	if err == nil || !d.isEdited() {
+		d.discard()
+		return err
+	}
+	o.warn("your text is kept in %s", d.file)
+	return err
+}
+
+// readDraft reads the app, and returns the text to edit.
+func (o *editOptions) readDraft(ctx context.Context) (*workflow.AppValues, []byte, error) {
+	apps, err := o.readAll(ctx, o.tree, []string{o.app})
+	if err != nil {
+		return nil, nil, err
+	}
+	text, err := apps[0].Draft(o.key)
+	return apps[0], text, err
+}
+
+func (o *editOptions) instructions(subject *workflow.AppValues) string {
+	const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
+	if len(o.key) == 0 {
+		return fmt.Sprintf("The overrides of %s.\n%s", subject.App.ID, howToEnd)
+	}
+	return fmt.Sprintf("The value that %s has. Only what you change is written, without comments.\n%s", subject.App.ID, howToEnd)
+}
+
+// editUntilValid opens the editor again after each error, until the text is accepted or is saved without a change.
+func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
+	var problem string
+	var giveUp func() error
+	for {
+		o.streams.Quiet()
+		last := d.text
+		if err := d.open(problem); err != nil {
+			return err
+		}
+		switch {
+		case len(bytes.TrimSpace(d.text)) == 0 && giveUp != nil:
+			d.text = last
+			return cmp.Or(d.save(""), giveUp())
+		case len(bytes.TrimSpace(d.text)) == 0, !d.isEdited():
+			return o.finish(&report.Report{}, printFunc(func(io.Writer) error { return nil }), false, outcome{text: "Edit cancelled. Nothing was written."})
+		case bytes.Equal(d.text, last):
+			return giveUp()
+		}
+		edits, err := o.checkDraft(ctx, d)
+		switch {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case errors.Is(err, errOutdatedDraft):
+			return err
+		case err != nil:
+			problem = "error: " + err.Error()
+			giveUp = func() error { return fmt.Errorf("%w; nothing was written", err) }
+		case edits.Refused():
+			refusal := o.view().Edits(edits)
+			problem = (&report.Text{}).Render(&report.Report{Groups: refusal.Groups[:1]})
+			giveUp = func() error { return o.finishEdit(ctx, edits) }
+		default:
+			return o.finishEdit(ctx, edits)
+		}
+	}
+}
+
+var errOutdatedDraft = errors.New("the values have changed while you edited them, and nothing was written; run the command again")
+
+// checkDraft validates and previews the saved text. It reads the app again, because a check uses it up.
+func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*workflow.Edits, error) {
+	subject, current, err := o.readDraft(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if !bytes.Equal(current, d.original) {
+		return nil, errOutdatedDraft
+	}
+	request, err := subject.EditFrom(o.key, d.text)
+	if err != nil {
+		return nil, err
+	}
+	request.Helm = o.helm
+	return o.check(ctx, []*workflow.AppValues{subject}, request)
+}
