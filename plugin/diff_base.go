@@ -50,57 +50,78 @@ func (b *baseFlags) add(f flags) {
 
 // runBase compares the work tree with a revision.
 func (o *diffOptions) runBase(ctx context.Context, names []string) error {
-	b := &o.base
-	err := cmp.Or(o.excludes("base", "manifests", "server-side"), b.target.validate(), o.resolveHelm(ctx, nil))
-	if err != nil {
+	if err := o.excludes("base", "manifests", "server-side"); err != nil {
 		return err
 	}
 	failOn, err := o.parseFailOn()
 	if err != nil {
 		return err
 	}
-	argoCD, err := b.argoVersion()
+	p, err := o.openPreview(ctx, source.Open)
 	if err != nil {
 		return err
+	}
+	defer p.repo.Close()
+	p.request.Apps = names
+	p.request.Manifests = o.view().Wide
+	p.request.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
+	result, err := o.runPreview(ctx, p.repo, p.request)
+	if err != nil {
+		return err
+	}
+	if age := p.known.age(o.env.Now()); age != "" {
+		result.Notes = append(result.Notes, age)
+	}
+	return o.finishPreview(result, p.repo.Root, failOn)
+}
+
+// openedPreview is a repo with all that is known to render its apps. The caller closes the repo.
+type openedPreview struct {
+	repo    *source.Repo
+	known   *outsideGit
+	request preview.Request
+}
+
+// opener is source.Open or source.OpenWorkTree.
+type opener func(context.Context, source.Options) (*source.Repo, error)
+
+func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPreview, error) {
+	b := &o.base
+	if err := cmp.Or(b.target.validate(), o.resolveHelm(ctx, nil)); err != nil {
+		return nil, err
+	}
+	argoCD, err := b.argoVersion()
+	if err != nil {
+		return nil, err
 	}
 	schemas, err := schemaCache(b.schemaDir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	tuneGCForSmallHeap(o.env)
-	repo, err := o.openSides(ctx)
+	repo, err := o.openSides(ctx, open)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	defer repo.Close()
 	known, err := o.readOutsideGit(ctx, o.filenames, o.recordingInBase(repo))
+	if err == nil && known.BuildOptions != nil {
+		err = repo.UseBuildOptions("the recording", *known.BuildOptions)
+	}
 	if err != nil {
-		return err
+		repo.Close()
+		return nil, err
 	}
 	if !argoCD.IsKnown() {
 		argoCD, _ = argoversion.Parse(known.ArgoCD) // A recording may lack the version, which then stays unknown.
 	}
-	if known.BuildOptions != nil {
-		if err := repo.UseBuildOptions("the recording", *known.BuildOptions); err != nil {
-			return err
-		}
-	}
 	target := known.target(b.target.Target)
-	result, err := o.runPreview(ctx, repo, preview.Request{
-		Apps: names, Outside: known.apps, Clusters: known.Clusters, Cluster: known.Cluster, ArgoCD: argoCD,
+	return &openedPreview{repo: repo, known: known, request: preview.Request{
+		Outside: known.apps, Clusters: known.Clusters, Cluster: known.Cluster, ArgoCD: argoCD,
 		Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: target.APIVersions,
-		Server: &apicheck.Server{}, ClusterVersion: target.KubeVersion, Manifests: o.view().Wide,
+		Server: &apicheck.Server{}, ClusterVersion: target.KubeVersion,
 		Ignored: o.ignoredInBase(repo), ArgoNamespace: cmp.Or(o.connection.namedNamespace(), known.Namespace), Worker: o.env.Executable,
-		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
-	})
-	if err != nil {
-		return err
-	}
-	if age := known.age(o.env.Now()); age != "" {
-		result.Notes = append(result.Notes, age)
-	}
-	return o.finishPreview(result, repo.Root, failOn)
+	}}, nil
 }
 
 // argoVersion returns the version of --argocd-version, which is unknown without the flag.
@@ -123,7 +144,7 @@ func (o *diffOptions) parseFailOn() (result.FailOn, error) {
 	return result.ParseFailOn(o.base.failOn)
 }
 
-func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
+func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo, error) {
 	charts, err := o.previewCharts()
 	if err != nil {
 		return nil, err
@@ -144,8 +165,9 @@ func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
 			return nil, err
 		}
 	}
-	repo, err := source.Open(ctx, options)
-	if err == nil && o.charts.dir != "" && !o.cmd.Flags().Changed("charts") && !o.sameChartsInput(repo) {
+	repo, err := open(ctx, options)
+	chartsFromInputs := o.charts.dir != "" && !o.cmd.Flags().Changed("charts")
+	if err == nil && o.has("base") && chartsFromInputs && !o.sameChartsInput(repo) {
 		repo.Close()
 		return nil, fmt.Errorf("%s: the change sets inputs.charts, which could name any folder of this machine; pass --charts", layout.ConfigFile)
 	}

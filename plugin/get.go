@@ -8,8 +8,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -19,13 +22,14 @@ type getOptions struct {
 	namespace  string
 	everywhere bool
 	overrides  bool
+	images     bool
 	charts     chartFlags
 }
 
 func newCmdGet(streams Streams, env Env) *cobra.Command {
 	o := &getOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "get [APP...] [--overrides] [-n NAMESPACE] [-o FORMAT]",
+		Use:   "get [APP...] [--overrides | --images] [-n NAMESPACE] [-o FORMAT]",
 		Short: "List the apps of the values repo, or show one",
 		Long: `Lists each app with its chart, version, overrides and last change, without a
 cluster. APP is namespace/release, the Application's name, or a release name.
@@ -42,6 +46,7 @@ Exits 1 if a value file is missing, or an Application or custom file is broken.`
 	f.BoolVarP(&o.everywhere, "all-namespaces", "A", false, "list the apps of all namespaces, as without -n")
 	f.complete("namespace", o.completeNamespaces)
 	f.BoolVar(&o.overrides, "overrides", false, "list each override with its state, author and reason")
+	f.BoolVar(&o.images, "images", false, "list the images that the apps run")
 	o.charts.add(f, false)
 	f.readsRepo()
 	return o.cmd
@@ -63,6 +68,9 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	o.format = printer.Format(o.output.format)
+	if o.images {
+		return o.printImages(ctx, names, template)
+	}
 	list, overrides, err := o.read(ctx, names)
 	if err != nil {
 		return err
@@ -99,15 +107,7 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 		return nil, nil, err
 	}
 	defer tree.Close()
-	repo, err := tree.Repo(ctx)
-	if err != nil {
-		return nil, nil, err
-	}
-	repo.Helm = o.helm
-	if o.everywhere { // As in kubectl, -A wins over -n.
-		o.namespace = ""
-	}
-	ids, err := applist.Select(repo, names, o.namespace)
+	repo, ids, err := o.selectApps(ctx, tree, names)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -120,9 +120,25 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	if err != nil || o.overrides {
 		return list, overrides, err
 	}
+	if store, err := o.charts.store(); err == nil { // readOverrides has reported a wrong --charts.
+		list.AddAppVersions(ctx, store)
+	}
 	showsMessages := len(names) == 1 || o.format != printer.Table
 	if err := list.AddLastChanges(ctx, tree.Dir, repo, showsMessages && o.format != formatName); err != nil && ctx.Err() == nil {
 		o.warn("the last changes are unknown: %v", err)
 	}
 	return list, overrides, ctx.Err()
+}
+
+func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names []string) (inventory.Repo, []app.ID, error) {
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return repo, nil, err
+	}
+	repo.Helm = o.helm
+	if o.everywhere { // As in kubectl, -A wins over -n.
+		o.namespace = ""
+	}
+	ids, err := applist.Select(repo, names, o.namespace)
+	return repo, ids, err
 }

@@ -109,7 +109,7 @@ func madeUpSecrets(seed int) (secrets []string) {
 
 // commandsFor returns the commands that read a planting. CHARTS stands for the flag with the charts.
 func commandsFor(p planting, typed string) []string {
-	commands := []string{"diff --base HEAD~1 CHARTS", "diff --base HEAD~2 CHARTS"}
+	commands := []string{"diff --base HEAD~1 CHARTS", "diff --base HEAD~2 CHARTS", "render CHARTS"}
 	if p.file != shopCustom {
 		return commands
 	}
@@ -119,7 +119,7 @@ func commandsFor(p planting, typed string) []string {
 	} else {
 		commands = append(commands, "history shop", "values shop --blame CHARTS", "values shop --skip-charts", "get", "get --overrides")
 	}
-	return append(commands, "validate CHARTS", "get --overrides CHARTS", "values shop CHARTS", "values shop --search login CHARTS",
+	return append(commands, "validate CHARTS", "get --overrides CHARTS", "get --images CHARTS", "values shop CHARTS", "values shop --search login CHARTS",
 		"values shop --set smtp.host=relay CHARTS", "values shop --unset "+key+" CHARTS", "values shop --unset "+key,
 		"values shop --set "+key+"="+typed+" CHARTS", "values shop --set "+key+"="+typed+",fail=true CHARTS")
 }
@@ -128,9 +128,16 @@ func commandsFor(p planting, typed string) []string {
 func searchOutputs(t *testing.T, dir, command string, secrets []string) {
 	t.Helper()
 	args := strings.Fields(strings.ReplaceAll(command, "CHARTS", "--charts "+filepath.Join(dir, "core")))
-	formats := formatsOf(t, args[0])
+	formats := []string{""}
+	if args[0] != "render" { // It has only one.
+		formats = formatsOf(t, args[0])
+	}
 	for _, format := range formats {
-		code, out, errOut := runMain(t, slices.Concat(args, []string{"--repo", dir, "-o", format})...)
+		flags := []string{"--repo", dir}
+		if format != "" {
+			flags = append(flags, "-o", format)
+		}
+		code, out, errOut := runMain(t, slices.Concat(args, flags)...)
 		if code == plugin.ExitFailed && format == "wide" && out == "" {
 			t.Errorf("%s fails: %s", command, errOut)
 		}

@@ -117,11 +117,10 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
 	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
-		newCmdHistory(streams, env), NewCmdDiff(streams, env, connection), NewCmdValidate(streams, env),
-		NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
-	addGroup(cmd, "Environments and instances", newCmdChart(streams, env, connection),
-		newCmdRun(streams, env, connection))
-	addGroup(cmd, "Optional steps of a move", newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
+		newCmdEdit(streams, env, connection), newCmdHistory(streams, env), NewCmdDiff(streams, env, connection),
+		newCmdRender(streams, env, connection), NewCmdValidate(streams, env), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
+	addGroup(cmd, "Environments, instances, and optional steps of a move", newCmdChart(streams, env, connection),
+		newCmdRun(streams, env, connection), newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
 		NewCmdArtifacts(streams, env, connection), NewCmdBootstrap(streams, env, connection),
 		NewCmdHandoff(streams, env, connection), NewCmdExport(streams, env, connection))
 	cmd.AddCommand(newCmdOptions(), NewCmdVersion(streams, env))

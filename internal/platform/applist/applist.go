@@ -1,4 +1,4 @@
-// Package applist describes the apps of a values repo from their files, without a cluster or a chart.
+// Package applist describes the apps of a values repo from their files. It needs no cluster and no chart.
 package applist
 
 import (
@@ -10,16 +10,21 @@ import (
 	"slices"
 	"strings"
 
+	"helm.sh/helm/v3/pkg/chartutil"
+	"sigs.k8s.io/yaml"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -45,8 +50,10 @@ type App struct {
 	Chart       string `json:"chart,omitempty"`
 	// Version is the targetRevision. For a chart in apl-core, that is the version of the platform.
 	Version string `json:"version,omitempty"`
-	RepoURL string `json:"repoURL,omitempty"`
-	Path    string `json:"path,omitempty"`
+	// AppVersion is the version of the program that the chart installs. It is empty unless the chart is at hand.
+	AppVersion string `json:"appVersion,omitempty"`
+	RepoURL    string `json:"repoURL,omitempty"`
+	Path       string `json:"path,omitempty"`
 	// Overrides holds the keys of the custom file. It is nil if that cannot be read.
 	Overrides []string `json:"overrides"`
 	// NeedAttention counts the overrides whose state is a warning. Read leaves it 0.
@@ -56,6 +63,8 @@ type App struct {
 	LastChange  *history.Commit   `json:"lastChange,omitempty"`
 	Uncommitted bool              `json:"uncommitted,omitempty"`
 	Findings    []finding.Finding `json:"findings,omitempty"`
+
+	source chart.Source
 }
 
 // Metadata names the app's Helm release.
@@ -165,6 +174,7 @@ func (a *App) readApplication(repo inventory.Repo) error {
 	}
 	a.reportMissing(source)
 	a.RepoURL = argocd.RedactURL(source.RepoURL)
+	a.source = live.ChartSource(source)
 	a.Path = source.Path
 	a.Chart = cmp.Or(source.Chart, path.Base(path.Join(a.RepoURL, source.Path)))
 	a.Version = cmp.Or(source.TargetRevision, "HEAD")
@@ -239,6 +249,28 @@ func (l *List) AddLastChanges(ctx context.Context, dir string, workTree inventor
 		a.Uncommitted = uncommitted[a.ID()]
 	}
 	return nil
+}
+
+// AddAppVersions fills in the appVersion of each chart that the store has. It reads only their Chart.yaml.
+func (l *List) AddAppVersions(ctx context.Context, store *chart.Store) {
+	var versions concurrent.Cache[chart.Source, string]
+	for i := range l.Items {
+		if a := &l.Items[i]; a.Chart != "" {
+			a.AppVersion = versions.Get(a.source, func() string { return appVersion(ctx, store, a.source) })
+		}
+	}
+}
+
+// appVersion returns "" after any error, since the list needs no chart.
+func appVersion(ctx context.Context, store *chart.Store, source chart.Source) string {
+	located, err := store.Locate(ctx, source)
+	if err != nil {
+		return ""
+	}
+	text, _ := located.ReadFile(chartutil.ChartfileName)
+	var metadata struct{ AppVersion string }
+	_ = yaml.Unmarshal(text, &metadata)
+	return metadata.AppVersion
 }
 
 // Find returns the listed app with an ID, or nil.

@@ -72,6 +72,15 @@ func findEdits(c *rendered.Comparison) (edits []Edit) {
 	return joinRehashed(c, edits)
 }
 
+// Additions returns the sync of a comparison from rendered.AsNew, without judging its objects.
+func Additions(c *rendered.Comparison) (s Sync) {
+	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has the error.
+	for _, o := range objects {
+		s.Edits = append(s.Edits, Edit{ID: c.After.Place(o.ID), Change: manifest.Added, After: o})
+	}
+	return s
+}
+
 // addCopies adds the unchanged copy of an object that seems added or removed, if an app renders it twice.
 func addCopies(c *rendered.Comparison, before, after map[manifest.ID]manifest.Object) {
 	searched := map[string]bool{}

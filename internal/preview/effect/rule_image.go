@@ -37,6 +37,13 @@ func newImages(c change) (risks []Risk) {
 	return risks
 }
 
+// Images returns the images of an object, sorted and each once.
+func Images(tree object) []string {
+	all := slices.Concat(slices.Collect(maps.Values(images(tree, "", map[string][]string{})))...)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
 // images adds the images below a value to a map, by the path of their container, and returns the map. The items of a list
 // without names share a path. It also finds the images of custom resources, which use the same field names.
 func images(value any, at string, found map[string][]string) map[string][]string {

@@ -74,6 +74,22 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 	return c
 }
 
+// AsNew renders the work tree's side of a pair, and lists its objects as added. It leaves CRDs out of the differences,
+// because parsing them takes longer than all else.
+func AsNew(ctx context.Context, p *graph.Pair) *Comparison {
+	c := &Comparison{Pair: &graph.Pair{After: p.After, Owner: p.Owner, Interest: p.Interest}, After: Side{Node: p.After}}
+	c.renderSide(ctx, &c.After, nil)
+	if c.HasObjects() {
+		c.Differences, c.After.Failed = Differences(nil, c.After.WithoutCRDs())
+	}
+	return c
+}
+
+// WithoutCRDs returns the documents of a side that have other objects than CRDs.
+func (r Side) WithoutCRDs() []manifest.Text {
+	return slices.DeleteFunc(slices.Clone(r.Texts), func(t manifest.Text) bool { return graph.OnlyCRDs(t.Content) })
+}
+
 func hasCluster(n *graph.Node) bool {
 	return kube.NestedString(n.Destination(), "name")+kube.NestedString(n.Destination(), "server") != ""
 }

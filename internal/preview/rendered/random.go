@@ -38,6 +38,15 @@ func (c *Comparison) compareReseeded(ctx context.Context) error {
 	return err
 }
 
+// RandomFields returns the fields and names that differ in each render of the side.
+func (r Side) RandomFields(ctx context.Context) ([]manifest.Difference, error) {
+	other, err := r.reseeded(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return manifest.Noise(r.Texts, other)
+}
+
 // reseeded returns the documents of a side with the second seed. Only a source with random output is rendered again.
 func (r Side) reseeded(ctx context.Context) (texts []manifest.Text, err error) {
 	for _, in := range r.Inputs {

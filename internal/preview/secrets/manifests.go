@@ -39,10 +39,20 @@ func (c *subject) pathsInManifests(p *probe) (paths []values.Path) {
 	return paths
 }
 
+// Masked returns a copy of a whole object without secrets. The search must have had ShowsManifests.
+func (m *Masker) Masked(o manifest.Object) object {
+	shown, _ := m.concealed(o.ID, o.Tree).(object)
+	return shown
+}
+
+func (m *Masker) concealed(id manifest.ID, tree object) any {
+	concealer := objectMasker{id: id, found: m.For(tree)}
+	return concealer.conceal(nil, m.Fields.Conceal(id, nil, tree), false)
+}
+
 // maskedManifest returns an object as lines of YAML, without secrets.
 func (m *Masker) maskedManifest(id manifest.ID, tree object) (lines []string) {
-	concealer := objectMasker{id: id, found: m.For(tree)}
-	shown := concealer.conceal(nil, m.Fields.Conceal(id, nil, tree), false)
+	shown := m.concealed(id, tree)
 	text, err := values.Marshal(shown)
 	if err != nil { // It refuses a number that Helm would round.
 		text = []byte(phrase.JSON(shown))

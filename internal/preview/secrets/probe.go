@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -21,6 +23,7 @@ type probe struct {
 	// Release has no Rendered unless the source is a chart that renders.
 	marker.Release
 	loaded    *render.Release
+	parsed    engine.Parsed // It serves the renders of one search.
 	coalesced bool
 	failed    bool
 	// data holds the entries of the source's Secrets.
@@ -62,7 +65,10 @@ func (p *probe) open(ctx context.Context) {
 }
 
 func (p *probe) renderWith(ctx context.Context, supplied object) ([]manifest.Text, error) {
-	return p.in.RenderChart(ctx, p.loaded, supplied)
+	release := *p.loaded
+	release.Engine.Parsed = &p.parsed
+	release.Known = helmtemplate.AsKnown(p.Rendered)
+	return p.in.RenderChart(ctx, &release, supplied)
 }
 
 // coalesce adds the defaults of the chart and its subcharts to the effective values. That is slow, and matters only for
@@ -78,11 +84,15 @@ func (p *probe) coalesce() {
 }
 
 // search sets the exposed values and the secrets. The counterpart is the same chart on the other side, or nil.
-func (p *probe) search(ctx context.Context, counterpart *probe, shown *marker.Shown) {
+func (p *probe) search(ctx context.Context, counterpart *probe, shown *marker.Shown, onlyGenerated bool) {
+	defer p.parsed.Clear()
 	if len(p.data) > 0 {
 		p.coalesce()
 	}
 	p.exposed = p.Exposed(slices.Concat(p.changed, p.inManifests), shown)
+	if onlyGenerated {
+		p.exposed = slices.DeleteFunc(p.exposed, func(v marker.Value) bool { return len(mask.Tokens(v.Text())) == 0 })
+	}
 	switch {
 	case p.failed:
 		p.secrets = p.unknown()

@@ -26,7 +26,10 @@ type Search struct {
 	Detector *secret.Detector
 	// ShowsManifests is true if the report has the whole text of added objects.
 	ShowsManifests bool
-	Answers        effect.Answers
+	// OnlyGenerated traces only the values that look generated. Tracing all values of a large chart exceeds the limit of
+	// renders, and then masks most of them. The entries of Secrets, and what the detector finds, still count.
+	OnlyGenerated bool
+	Answers       effect.Answers
 }
 
 // subject is a compared app during the search.
@@ -53,7 +56,7 @@ func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []
 	manifests, suspects := findSuspects(others, shown)
 	_ = concurrent.Each(ctx, suspects, func(_ int, p *probe) {
 		p.open(ctx)
-		p.search(ctx, nil, shown)
+		p.search(ctx, nil, shown, s.OnlyGenerated)
 	})
 
 	probes := suspects
@@ -190,7 +193,7 @@ func (c *subject) search(ctx context.Context, shown *marker.Shown) {
 	})
 	for _, p := range probes {
 		p.inManifests = c.pathsInManifests(p)
-		p.search(ctx, counterparts[p], shown)
+		p.search(ctx, counterparts[p], shown, c.OnlyGenerated)
 	}
 }
 
@@ -255,6 +258,7 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 		}
 		if p.Rendered != nil && len(c.Differences) > 0 {
 			m.Fields.Add(p.Fields(ctx, followed))
+			p.parsed.Clear()
 			m.followed = append(m.followed, marker.Texts(followed)...)
 		}
 	}

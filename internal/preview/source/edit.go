@@ -31,6 +31,16 @@ func OpenEdit(ctx context.Context, o Options, before, after map[string][]byte) (
 	return r, nil
 }
 
+// OpenWorkTree returns a repo for a command that reads only the work tree. Without git or a commit, Options.Dir is the root
+// of the files.
+func OpenWorkTree(ctx context.Context, o Options) (*Repo, error) {
+	o.Base = Head
+	if _, err := gitcmd.FindReader(o.Dir).Output(ctx, "rev-parse", "--verify", Head); err != nil {
+		return openWith(ctx, o, (*Repo).openFolder)
+	}
+	return Open(ctx, o)
+}
+
 // openFolder reads both sides from a plain folder, which has no remotes, branches or commits.
 func (r *Repo) openFolder(ctx context.Context) error {
 	r.Root = r.options.Dir

@@ -44,11 +44,18 @@ func (v View) Apps(list *applist.List, flags string, width int) *report.Report {
 // AppTable returns a row for each app.
 func (v View) AppTable(list *applist.List) report.Group {
 	table := report.Table("", "APP", "CHART", "VERSION", "OVERRIDES", "CHANGED")
+	hasAppVersions := slices.ContainsFunc(list.Items, func(a applist.App) bool { return a.AppVersion != "" })
+	if hasAppVersions {
+		table.Header = append(table.Header, "APP VERSION")
+	}
 	if v.Wide {
 		table.Header = append(table.Header, "COMMIT", "BY", "SUBJECT")
 	}
 	for _, a := range list.Items {
 		row := []string{a.App, orDash(a.Chart), argo.ShortRevision(orDash(a.Version)), overrideCount(a), changeDate(a)}
+		if hasAppVersions {
+			row = append(row, orDash(a.AppVersion))
+		}
 		if c := a.LastChange; v.Wide && c != nil {
 			row = append(row, shortCommit(c.ID), cmp.Or(c.Submitter, c.Author), c.Subject)
 		}
@@ -112,6 +119,9 @@ func (v View) App(a applist.App, flags string) *report.Report {
 	if a.Chart != "" {
 		facts.Row("Application", a.Application)
 		facts.Row("Chart", phrase.Join(" in ", cmp.Or(a.Path, a.Chart), a.RepoURL))
+	}
+	if a.AppVersion != "" {
+		facts.Row("App version", a.AppVersion)
 	}
 	if c := a.LastChange; c != nil {
 		facts.Row("Last change", commitTitle(*c))

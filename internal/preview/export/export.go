@@ -1,0 +1,103 @@
+// Package export turns the apps of the work tree into what leaves the program: their objects as YAML, or their images.
+package export
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// Form is what is exported of an app.
+type Form int
+
+// The forms.
+const (
+	MaskedObjects Form = iota
+	PlainObjects
+	Images
+)
+
+// Options configures Apps.
+type Options struct {
+	Form     Form
+	Detector *secret.Detector
+}
+
+// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects.
+type App struct {
+	Name string
+	// Problem says why the app is left out, or is "". Fails is true if Argo CD cannot render it either.
+	Problem string
+	Fails   bool
+	// Caveats holds what the objects rest on, although git does not show it.
+	Caveats   []string
+	Documents []Document
+	Images    []Image
+}
+
+// Apps exports the selected pairs. All others count in the search for secrets.
+func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
+	var selected, others []*graph.Pair
+	for _, p := range pairs {
+		if p.Interest == graph.Selected && (!p.IsSet() || p.After.Hidden != nil) {
+			selected = append(selected, p)
+		} else {
+			others = append(others, p)
+		}
+	}
+	compared := make([]*rendered.Comparison, len(selected))
+	err := concurrent.Each(ctx, selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p) })
+	if err != nil {
+		return nil, err
+	}
+	additions := make([]effect.Sync, len(compared))
+	if o.Form == MaskedObjects {
+		for i, c := range compared {
+			additions[i] = effect.Additions(c)
+		}
+	}
+	search := secrets.Search{Detector: o.Detector, ShowsManifests: true, OnlyGenerated: true}
+	maskers, contents := search.Run(ctx, compared, additions, others)
+	apps := make([]App, len(compared))
+	err = concurrent.Each(ctx, compared, func(i int, c *rendered.Comparison) {
+		hide := func(text string) string { return contents.HideInMessage(maskers[i].Hide(text)) }
+		a := App{Name: contents.HideTokens(c.Pair.Name())}
+		failed := c.After.Failed
+		switch {
+		case failed != nil:
+		case o.Form == Images:
+			a.Images = imagesOf(c, maskers[i])
+		case o.Form == PlainObjects:
+			a.Documents, failed = documentsOf(ctx, c, nil)
+		default:
+			a.Documents, failed = documentsOf(ctx, c, maskers[i])
+		}
+		if failed != nil {
+			a.Problem = hide(failed.Error())
+			a.Fails = !graph.IsSkipped(failed) && !c.After.Guessed
+		}
+		for _, caveat := range caveatsOf(c) {
+			a.Caveats = append(a.Caveats, hide(caveat))
+		}
+		apps[i] = a
+	})
+	return apps, err
+}
+
+func caveatsOf(c *rendered.Comparison) (caveats []string) {
+	for p := c.Pair; p != nil; p = p.Owner {
+		for _, assumption := range p.After.Assumptions {
+			caveats = append(caveats, "it is assumed that "+assumption.Detail)
+		}
+	}
+	for _, r := range c.After.Releases {
+		caveats = append(caveats, r.Warnings...)
+	}
+	return slices.DeleteFunc(caveats, func(text string) bool { return text == "" })
+}

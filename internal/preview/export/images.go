@@ -1,0 +1,58 @@
+package export
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+const apiVersion = "kubectl-apl/v1"
+
+// ImageList has the form of a Kubernetes list, so that kubectl's printers take it.
+type ImageList struct {
+	APIVersion string  `json:"apiVersion"`
+	Kind       string  `json:"kind"`
+	Items      []Image `json:"items"`
+}
+
+// Image is an image of one app.
+type Image struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	App        string `json:"app"`
+	Image      string `json:"image"`
+	// Objects holds the objects that name the image, each as "Kind name".
+	Objects []string `json:"objects"`
+}
+
+// ListImages returns the images of all apps.
+func ListImages(apps []App) *ImageList {
+	list := &ImageList{APIVersion: apiVersion, Kind: "ImageList", Items: []Image{}}
+	for _, a := range apps {
+		for _, image := range a.Images {
+			image.App = a.Name
+			list.Items = append(list.Items, image)
+		}
+	}
+	return list
+}
+
+// imagesOf returns the images of an app, sorted.
+func imagesOf(c *rendered.Comparison, m *secrets.Masker) (images []Image) {
+	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has parsed them.
+	users := map[string][]string{}
+	for _, o := range objects {
+		for _, image := range effect.Images(o.Tree) {
+			image = m.Hide(image)
+			users[image] = append(users[image], o.ID.Kind+" "+m.ID(o.ID).Name)
+		}
+	}
+	for _, image := range slices.Sorted(maps.Keys(users)) {
+		images = append(images, Image{APIVersion: apiVersion, Kind: "Image", Image: image, Objects: users[image]})
+	}
+	return images
+}

@@ -1,0 +1,33 @@
+package view
+
+import (
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Images lists the images of each app.
+func (v View) Images(list *export.ImageList) *report.Report {
+	images := report.Distinct(list.Items, func(i export.Image) string { return i.Image })
+	apps := report.Distinct(list.Items, func(i export.Image) string { return i.App })
+	verdict := fmt.Sprintf("%s in %s.", finding.Count(len(images), "image"), finding.Count(len(apps), "app"))
+	return newReport(verdict, nil, v.ImageTable(list))
+}
+
+// ImageTable returns a row for each image of each app.
+func (v View) ImageTable(list *export.ImageList) report.Group {
+	table := report.Table("", "APP", "IMAGE")
+	if v.Wide {
+		table.Header = append(table.Header, "OBJECTS")
+	}
+	for _, item := range list.Items {
+		row := []string{item.App, item.Image}
+		if v.Wide {
+			row = append(row, v.list(item.Objects))
+		}
+		table.Row(row...)
+	}
+	return table
+}

@@ -1,0 +1,70 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+)
+
+// printImages prints the list of --images. The template can be nil.
+func (o *getOptions) printImages(ctx context.Context, names []string, template printers.ResourcePrinter) error {
+	if err := o.excludes("images", "overrides"); err != nil {
+		return err
+	}
+	if o.format == formatName {
+		return errors.New("-o name lists apps; for images, use -o custom-columns=IMAGE:.image")
+	}
+	apps, err := o.readImages(ctx, names)
+	if err != nil {
+		return err
+	}
+	list := export.ListImages(apps)
+	var data any = list
+	r := o.view().Images(list)
+	switch {
+	case template != nil:
+		data = printWith(template, data)
+	case o.output.noHeaders:
+		table := o.view().ImageTable(list)
+		table.Header = nil
+		r = &report.Report{Groups: []report.Group{table}}
+	}
+	if err := o.finish(r, data, false, outcome{}); err != nil {
+		return err
+	}
+	return o.reportLeftOut(apps)
+}
+
+// readImages renders those of the selected apps that have an Application.
+func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.App, error) {
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return nil, err
+	}
+	defer tree.Close()
+	repo, ids, err := o.selectApps(ctx, tree, names)
+	if err != nil {
+		return nil, err
+	}
+	var deployed []string
+	for _, id := range ids {
+		application, err := applist.Application(repo, id)
+		if err != nil {
+			return nil, err
+		}
+		if application != nil {
+			deployed = append(deployed, id.String())
+		}
+	}
+	if deployed == nil {
+		return nil, nil
+	}
+	renderer := diffOptions{command: o.command, charts: o.charts}
+	renderer.repo.dir = tree.Dir
+	return renderer.export(ctx, deployed, export.Images)
+}

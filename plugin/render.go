@@ -1,0 +1,137 @@
+package plugin
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+type renderOptions struct {
+	diffOptions
+	showSecrets bool
+}
+
+func newCmdRender(streams Streams, env Env, connection *connection) *cobra.Command {
+	o := &renderOptions{diffOptions: diffOptions{command: newCommand(streams, env, connection)}}
+	f := o.define(o.run, &cobra.Command{
+		Use:   "render [APP...] [--show-secrets]",
+		Short: "Print the objects of apps as YAML",
+		Long: `Renders the work tree of any Argo CD repository, without a cluster.
+Exits 1 if an app fails to render, and 2 if one is left out for another reason.`,
+		Example: `  # Print the objects of one app
+  kubectl apl render docs/wiki --repo values --charts apl-core
+
+  # Save those of all apps, for a tool such as kubeconform
+  kubectl apl render --repo values --charts apl-core > objects.yaml`,
+		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
+	})
+	f.BoolVar(&o.showSecrets, "show-secrets", false, "do not mask secrets")
+	f.dir(&o.repo.dir, "repo", "any folder of the repository (default: this one)")
+	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording, or Applications that are not in git")
+	f.StringArrayVar(&o.base.repos, "repo-map", nil, "read a repo from a clone, as URL=DIR; repeatable")
+	f.StringVar(&o.base.buildOptions, buildOptionsFlag, "", "kustomize.buildOptions of argocd-cm (default: from the repo)")
+	f.StringVar(&o.base.argoCD, "argocd-version", "", "the version of Argo CD (default: "+argoversion.Reference+")")
+	o.charts.add(f, false)
+	f.schemaDir(&o.base.schemaDir)
+	o.base.target.addTarget(f)
+	f.Lookup("kube-version").Usage = "Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
+	f.mark(rare, buildOptionsFlag, "argocd-version", "schema-dir")
+	return o.cmd
+}
+
+func (o *renderOptions) run(ctx context.Context, names []string) error {
+	form := export.MaskedObjects
+	if o.showSecrets {
+		form = export.PlainObjects
+	}
+	apps, err := o.export(ctx, names, form)
+	if err != nil {
+		return err
+	}
+	out := bufio.NewWriter(o.streams.Out)
+	for _, a := range apps {
+		for _, d := range a.Documents {
+			fmt.Fprintf(out, "---\n# App: %s\n# Source: %s\n", finding.OneLine(a.Name), finding.OneLine(d.Source))
+			if d.StandIns != nil {
+				fmt.Fprintf(out, "# Stand-ins for random values, not to be applied: %s\n", finding.OneLine(strings.Join(d.StandIns, ", ")))
+			}
+			fmt.Fprint(out, d.Text)
+		}
+	}
+	if err := out.Flush(); err != nil {
+		return err
+	}
+	if o.showSecrets {
+		o.warnOfStandIns(apps)
+	}
+	return o.reportLeftOut(apps)
+}
+
+// export renders the named apps of the work tree, or all.
+func (o *diffOptions) export(ctx context.Context, names []string, form export.Form) ([]export.App, error) {
+	silenceHelm()
+	p, err := o.openPreview(ctx, source.OpenWorkTree)
+	if err != nil {
+		return nil, err
+	}
+	defer p.repo.Close()
+	defer o.streams.Quiet()
+	defer o.streams.During(ctx, "rendering")()
+	p.request.Apps = names
+	return preview.Render(ctx, p.repo, p.request, form)
+}
+
+func (o *renderOptions) warnOfStandIns(apps []export.App) {
+	var names []string
+	for _, a := range apps {
+		if slices.ContainsFunc(a.Documents, func(d export.Document) bool { return d.StandIns != nil }) {
+			names = append(names, a.Name)
+		}
+	}
+	if names != nil {
+		o.warn("the random values of %s are stand-ins that anyone can compute; do not apply them", phrase.List(names, report.Few))
+	}
+}
+
+// reportLeftOut prints the caveats and the apps that are left out, each cause once. Its error sets the exit code.
+func (c *command) reportLeftOut(apps []export.App) error {
+	type remark struct{ app, text string }
+	var caveats, problems []remark
+	for _, a := range apps {
+		for _, text := range a.Caveats {
+			caveats = append(caveats, remark{a.Name, text})
+		}
+		if a.Problem != "" {
+			problems = append(problems, remark{a.Name, a.Problem})
+		}
+	}
+	byText := func(r remark) string { return r.text }
+	byApp := func(r remark) string { return r.app }
+	for _, same := range report.GroupBy(caveats, byText) {
+		c.warn("%s: %s", phrase.List(report.Distinct(same, byApp), report.Few), same[0].text)
+	}
+	for _, same := range report.GroupBy(problems, byText) {
+		c.logStep("left out", strings.Join(report.Distinct(same, byApp), ", "), same[0].text)
+	}
+	switch {
+	case slices.ContainsFunc(apps, func(a export.App) bool { return a.Fails }):
+		return errFindings
+	case problems != nil:
+		return errors.New("the output lacks " + finding.Count(len(problems), "app"))
+	}
+	return nil
+}
