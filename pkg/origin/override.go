@@ -42,7 +42,8 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	}
 	out := &Override{App: a, Text: text}
 	out.App.Custom = nil // The old values must not stay in memory while the new text is parsed.
-	for _, path := range values.Differences(now, next.Values, maxSet) {
+	differences := values.Differences(now, next.Values, maxSet)
+	for _, path := range differences {
 		if i := slices.IndexFunc(path, func(s values.Step) bool { return s.IsIndex }); i >= 0 {
 			path = path[:i]
 		}
@@ -57,7 +58,11 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	}
 	if len(out.Paths) > 0 {
 		a.Custom = &values.Document{Values: want}
-		if !values.Equal(a.User(), next.Values) {
+		isReached := values.Equal(a.User(), next.Values)
+		if !isReached && len(differences) == maxSet {
+			return nil, fmt.Errorf("the edit sets more than %d values; write them to the custom file with kubectl apl edit", maxSet)
+		}
+		if !isReached {
 			return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)
 		}
 		out.Text, err = values.Revise(file, text, want)

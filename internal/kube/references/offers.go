@@ -41,7 +41,11 @@ func (o Offer) Serves(r Reference) bool {
 
 // Covers reports whether the offer serves all that another one does.
 func (o Offer) Covers(other Offer) bool {
-	isLost := func(part string) bool { return o.Parts != nil && !slices.Contains(o.Parts, part) }
+	parts := slices.Sorted(slices.Values(o.Parts))
+	isLost := func(part string) bool {
+		_, has := slices.BinarySearch(parts, part)
+		return o.Parts != nil && !has
+	}
 	getsKnownParts := other.Parts == nil && o.Parts != nil
 	return o.Has(Reference{Target: other.Target, Selector: other.Labels}) && !getsKnownParts && !slices.ContainsFunc(other.Parts, isLost)
 }

@@ -23,7 +23,8 @@ import (
 func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) (found []marker.Value, known bool) {
 	var managed, custom []marker.Value
 	if a.Managed != nil {
-		managed = slices.DeleteFunc(Generated(a.Managed.Values), func(v marker.Value) bool { return !marker.Changes(paths, v) })
+		changes := marker.ChangesAt(paths)
+		managed = slices.DeleteFunc(Generated(a.Managed.Values), func(v marker.Value) bool { return !changes.Touch(v) })
 	}
 	if a.Custom != nil {
 		custom = Generated(a.Custom.Values)

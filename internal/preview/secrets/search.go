@@ -241,10 +241,11 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 	}
 	for _, p := range c.probes() {
 		var followed []marker.Value
+		changes := marker.ChangesAt(p.changed)
 		for _, v := range p.exposed {
 			// Following a block of lines would mask all that is made of it. The word itself is masked wherever it stands.
 			isBlock := strings.Contains(strings.TrimSpace(v.Text()), "\n")
-			isEditedWord := !isBlock && marker.Changes(p.changed, v) && contents.HasWord(v.Text())
+			isEditedWord := !isBlock && changes.Touch(v) && contents.HasWord(v.Text())
 			isSecret := places[place(v)] || contents.HasToken(v.Text()) || isEditedWord
 			if !isSecret || v.IsKey {
 				continue

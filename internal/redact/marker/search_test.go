@@ -211,3 +211,25 @@ func TestCandidates(t *testing.T) {
 		})
 	}
 }
+
+func TestChangesTouchWhatIsAtAboveOrBelow(t *testing.T) {
+	changes := marker.ChangesAt([]values.Path{values.Path{}.Key("a").Key("b"), values.Path{}.Key("list").Index(1)})
+	for text, want := range map[string]bool{"a": true, "a.b": true, "a.b.c": true, "a.c": false, "b": false, "list[1].x": true, "list[0]": false} {
+		path, _ := values.ParsePath(text)
+		if got := changes.Touch(marker.Value{Path: path}); got != want {
+			t.Errorf("%s: got %t", text, got)
+		}
+	}
+}
+
+func TestALargeReportIsSearchedLikeASmallOne(t *testing.T) {
+	for _, n := range []int{10, 10_000} {
+		var shown marker.Shown
+		for i := range n {
+			shown.AddValue(fmt.Sprint("the line number-", i))
+		}
+		if !shown.Has(marker.Value{Content: "Number-7"}) || shown.Has(marker.Value{Content: "number-x"}) {
+			t.Errorf("the search in %d lines is wrong", n)
+		}
+	}
+}

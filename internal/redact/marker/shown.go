@@ -2,9 +2,11 @@ package marker
 
 import (
 	"encoding/base64"
+	"index/suffixarray"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/aymanbagabas/go-udiff"
 
@@ -16,11 +18,27 @@ import (
 type Shown struct {
 	added map[string]bool
 	// content holds the values, and all also the names and messages. Both are decoded and in lower case.
-	content, all strings.Builder
+	content, all searchedText
 	hasHash      bool
 	// tokens holds the tokens of all texts. words holds the words of the values, also in base64.
 	tokens, words map[string]bool
 	parts         []string
+}
+
+// searchedText is a text that is written first, and then searched once for each value of a chart.
+type searchedText struct {
+	strings.Builder
+	once  sync.Once
+	index *suffixarray.Index
+}
+
+func (t *searchedText) contains(part string) bool {
+	const worthAnIndex = 16 << 10
+	if t.Len() < worthAnIndex || part == "" {
+		return strings.Contains(t.String(), part)
+	}
+	t.once.Do(func() { t.index = suffixarray.New([]byte(t.String())) })
+	return len(t.index.Lookup([]byte(part), 1)) > 0
 }
 
 var hash = regexp.MustCompile(`[0-9a-f]{8}`)
@@ -137,7 +155,7 @@ var pin = regexp.MustCompile(`^\d{4,}$`)
 
 // Has reports whether a value, or a token or hash of it, would be shown. A setting such as 512Mi never counts.
 func (s *Shown) Has(v Value) bool {
-	anywhere := func(text string) bool { return strings.Contains(s.all.String(), strings.ToLower(text)) }
+	anywhere := func(text string) bool { return s.all.contains(strings.ToLower(text)) }
 	return slices.ContainsFunc(mask.Spellings(v.Content), func(text string) bool {
 		return s.hasLineOf(text) || s.HasPart(text) ||
 			slices.ContainsFunc(mask.Tokens(text), anywhere) ||
@@ -148,10 +166,9 @@ func (s *Shown) Has(v Value) bool {
 // hasLineOf reports whether a shown value has a line of a text, however it is indented.
 func (s *Shown) hasLineOf(text string) bool {
 	const shortestPart = 6 // a shorter text is too often a part of another word
-	content := s.content.String()
 	for line := range strings.Lines(strings.ToLower(text)) {
 		line = strings.TrimSpace(line)
-		if strings.Contains(content, line) && !isSetting(line) && (len(line) >= shortestPart || mask.HasWord(content, line)) {
+		if s.content.contains(line) && !isSetting(line) && (len(line) >= shortestPart || mask.HasWord(s.content.String(), line)) {
 			return true
 		}
 	}
