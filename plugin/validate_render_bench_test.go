@@ -33,10 +33,7 @@ func spentCPU(ended *exec.Cmd) time.Duration {
 func BenchmarkRenderedObjects(b *testing.B) {
 	charts := aplCore(b)
 	r := migratedCorpus(b)
-	helm := os.Getenv("HELM")
-	if helm == "" {
-		b.Skip("HELM does not name the program; make bench builds it")
-	}
+	helm := helmProgram(b)
 	files, _ := filepath.Glob(r.path("env/manifests/namespaces/argocd/applications/*.yaml"))
 	ours := time.Duration(math.MaxInt64)
 	rival := ours

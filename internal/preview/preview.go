@@ -53,6 +53,8 @@ type Request struct {
 	Manifests bool
 	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.
 	KeysChecked bool
+	// MayDeclare is that of render.Loader.
+	MayDeclare func(*argocd.Application) bool
 	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
 	// top of the work tree. It may be nil.
 	Ignored func(path string) bool

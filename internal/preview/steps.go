@@ -21,7 +21,7 @@ import (
 func (r Request) loader(workers *tools.Tools) *render.Loader {
 	return &render.Loader{
 		ArgoCD: r.ArgoCD, Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace,
-		Kustomize: workers, Jsonnet: workers, Assume: true,
+		Kustomize: workers, Jsonnet: workers, Assume: true, MayDeclare: r.MayDeclare,
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
 		},

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -106,5 +107,11 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
 		KubeVersion: cmp.Or(s.request.Target.KubeVersion, BuiltInKubernetes), ClusterVersion: s.request.Target.KubeVersion, APIVersions: s.request.Target.APIVersions,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker, KeysChecked: true,
+		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.names(a) },
 	})
+}
+
+// names reports whether an Application is one of the edited apps. What the chart of another owns reads no custom file.
+func (e *Edits) names(a *argocd.Application) bool {
+	return slices.ContainsFunc(e.Override.Apps, func(edited AppFiles) bool { return edited.App.Name() == a.Name() })
 }

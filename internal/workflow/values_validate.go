@@ -31,7 +31,9 @@ func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, chan
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
 	if edited.Custom != nil && !finding.HasError(found) {
-		more, objects := s.rules.Edit(ctx, gate.Gate(s.repo.Checker(&apicheck.Server{})), s.chart, edited, before)
+		checker := s.repo.Checker(&apicheck.Server{})
+		checker.OnlyChanged = true
+		more, objects := s.rules.Edit(ctx, gate.Gate(checker), s.chart, edited, before)
 		found = append(found, more...)
 		change.Objects = objects.Report()
 	}

@@ -38,6 +38,11 @@ type Chart struct {
 		err   error
 	}
 
+	asked struct { // the result of APIVersions
+		sync.Once
+		versions []string
+	}
+
 	varied [sdk.Chance + 1]atomic.Bool // which variances its renders have had
 
 	once    sync.Once // initializes the pruning field

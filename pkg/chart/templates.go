@@ -32,10 +32,21 @@ var quotedAPIVersion = regexp.MustCompile(`"([a-z0-9.-]+/v\d[a-z0-9]*(?:/[A-Z]\w
 
 // APIVersions returns the API versions, such as monitoring.coreos.com/v1, that the templates seem to look for in
 // .Capabilities. It finds only those that are written out.
-func (c *Chart) APIVersions() (out []string) {
-	for _, t := range templates(c.chart) {
-		if bytes.Contains(t.Data, []byte("Versions")) { // .Capabilities.APIVersions, or a helper such as apiVersions.has
-			for _, m := range quotedAPIVersion.FindAllSubmatch(t.Data, -1) {
+func (c *Chart) APIVersions() []string {
+	c.asked.Do(func() { c.asked.versions = askedVersions(c.chart) })
+	return slices.Clone(c.asked.versions)
+}
+
+func askedVersions(c *chart.Chart) (out []string) {
+	for _, t := range templates(c) {
+		if !bytes.Contains(t.Data, []byte("Versions")) { // .Capabilities.APIVersions, or a helper such as apiVersions.has
+			continue
+		}
+		for line := range bytes.Lines(t.Data) { // The pattern is slow, and a template can be a CRD of a megabyte.
+			if !bytes.Contains(line, []byte("/v")) && !bytes.Contains(line, []byte("v1/")) {
+				continue
+			}
+			for _, m := range quotedAPIVersion.FindAllSubmatch(line, -1) {
 				out = append(out, string(m[1]))
 			}
 		}

@@ -90,16 +90,18 @@ func DeclaresApps(files fs.FS, dir string) (found bool) {
 
 // chartWords returns the words of a chart. It searches each chart once, however many apps use it.
 func (l *Loader) chartWords(c Chart) words {
-	return l.scanned.Get(c.Key, func() words { return scanChart(c) })
+	return l.scanned.Get(c.Key, func() words { return scanChart(c, func([]byte) {}) })
 }
 
-func scanChart(c Chart) (w words) {
+// scanChart also passes the text of each file to a function.
+func scanChart(c Chart, visit func(text []byte)) (w words) {
 	for _, folder := range c.Folders {
 		_ = fs.WalkDir(c.Files, folder, func(name string, entry fs.DirEntry, err error) error { // It never fails.
 			if err == nil && (entry.IsDir() || path.Ext(name) == ".md") {
 				return nil
 			}
 			text, err := fs.ReadFile(c.Files, name)
+			visit(text)
 			w = w.with(wordsOf(text))
 			w.unsearched = w.unsearched || err != nil || path.Ext(name) == ".tgz"
 			if name == path.Join(folder, ChartFile) || name == path.Join(folder, "requirements.yaml") {

@@ -2,7 +2,6 @@ package render
 
 import (
 	"bytes"
-	"io/fs"
 	"maps"
 	"slices"
 
@@ -19,7 +18,7 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
 	fileDefines := func(f File) bool { return textDefines(f.Text) }
 	chartDefines := func(c Chart) bool {
-		texts := l.definitions.Get(c.Key, func() []string { return definitionTexts(c, l.chartWords(c).unsearched) })
+		texts := l.definitions.Get(c.Key, func() []string { return definitionTexts(c) })
 		return slices.ContainsFunc(texts, defines)
 	}
 	switch r := s.renderer.(type) {
@@ -38,22 +37,18 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 func hasDefinitionKind(text []byte) bool { return bytes.Contains(text, []byte(dryrun.DefinitionKind)) }
 
 // definitionTexts returns the files of a chart that can have a CRD.
-func definitionTexts(c Chart, isPacked bool) (texts []string) {
-	if isPacked {
-		loaded, _, err := c.Load()
-		if err != nil {
-			return nil
+func definitionTexts(c Chart) (texts []string) {
+	found := scanChart(c, func(text []byte) {
+		if hasDefinitionKind(text) {
+			texts = append(texts, string(text))
 		}
-		return loaded.FilesWith(dryrun.DefinitionKind)
+	})
+	if !found.unsearched {
+		return texts
 	}
-	for _, folder := range c.Folders {
-		_ = fs.WalkDir(c.Files, folder, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
-			text, _ := fs.ReadFile(c.Files, name) // A folder has no text.
-			if hasDefinitionKind(text) {
-				texts = append(texts, string(text))
-			}
-			return nil
-		})
+	loaded, _, err := c.Load()
+	if err != nil {
+		return nil
 	}
-	return texts
+	return loaded.FilesWith(dryrun.DefinitionKind)
 }

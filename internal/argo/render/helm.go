@@ -101,7 +101,9 @@ func (s *loading) loadHelm(ctx context.Context) {
 	}
 	if s.checkout.Files != nil {
 		files := s.checkout.Chart()
-		found = found.with(s.loader.chartWords(files))
+		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
+			found = found.with(s.loader.chartWords(files))
+		}
 		s.renderer = &helmSource{files, sync.OnceValues(func() (*Release, error) { return s.newRelease(files) }), s}
 	}
 	s.Declares = found.likelihood()

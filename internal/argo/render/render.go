@@ -66,6 +66,9 @@ type Loader struct {
 	Jsonnet   JsonnetEvaluator
 	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with placeholders.
 	Assume bool
+	// MayDeclare reports whether the chart of an app is to be searched for Applications, which reads all its files. If it is
+	// nil, all are.
+	MayDeclare func(*argocd.Application) bool
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 

@@ -10,4 +10,6 @@ type Gate struct {
 	Definitions dryrun.Definitions
 	// KubeVersion is the version of the cluster, or "" if it is not known. Never pass one that is only assumed.
 	KubeVersion string
+	// OnlyChanged leaves the unchanged objects out of a change that has no problem, and so out of its counts.
+	OnlyChanged bool
 }

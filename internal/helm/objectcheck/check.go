@@ -104,7 +104,7 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 			r.before = &earlier
 		}
 	}
-	result.Problems, result.Counts = r.judge(ctx, r.before, r.after)
+	result.Problems, result.Counts = r.judgeFirst(ctx)
 	result.Removed = r.removed()
 	if beforeFails {
 		result.Skip("the earlier state does not render", result.Checked)

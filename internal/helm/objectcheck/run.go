@@ -36,6 +36,36 @@ func newRun(c Checker) *run {
 	return &run{Checker: c, parsed: map[manifest.Text][]*object{}, results: map[question]dryrun.Result{}}
 }
 
+// judgeFirst dry-runs the objects as they are rendered. The search for a cause needs the problems of all objects.
+func (r *run) judgeFirst(ctx context.Context) ([]Problem, gate.Counts) {
+	if changed, ok := r.changedOnly(); ok {
+		if problems, counts := r.judge(ctx, r.before, changed); len(problems) == 0 {
+			return nil, counts
+		}
+	}
+	return r.judge(ctx, r.before, r.after)
+}
+
+// changedOnly returns the later state with only its changed documents. It reports false if the others need a check too.
+func (r *run) changedOnly() (rendered, bool) {
+	if !r.OnlyChanged || r.before == nil || r.before.Chart != r.after.Chart || r.before.Sync != r.after.Sync {
+		return rendered{}, false
+	}
+	r.definitionsFor(r.after) // It has to see the unchanged CRDs too.
+	changed := r.after
+	changed.side.Texts = without(r.after.side.Texts, r.before.side.Texts)
+	differing := slices.Concat(changed.side.Texts, without(r.before.side.Texts, r.after.side.Texts))
+	return changed, !slices.ContainsFunc(differing, func(text manifest.Text) bool { return hasDefinition(text.Content) })
+}
+
+func without(texts, others []manifest.Text) []manifest.Text {
+	known := make(map[manifest.Text]bool, len(others))
+	for _, text := range others {
+		known[text] = true
+	}
+	return slices.DeleteFunc(slices.Clone(texts), func(text manifest.Text) bool { return known[text] })
+}
+
 // judge dry-runs the objects of a state. before is nil if all are created.
 func (r *run) judge(ctx context.Context, before *rendered, after rendered) (problems []Problem, counts gate.Counts) {
 	earlier := map[manifest.ID]*object{}
