@@ -57,6 +57,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	o.streams.busy(ctx, "previewing")
 	p, err := o.openPreview(ctx, source.Open)
 	if err != nil {
 		return err

@@ -68,6 +68,7 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	o.format = printer.Format(o.output.format)
+	o.streams.busy(ctx, "reading the apps")
 	if o.images {
 		return o.printImages(ctx, names, template)
 	}

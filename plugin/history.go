@@ -59,6 +59,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
+	o.streams.busy(ctx, "reading the history")
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err

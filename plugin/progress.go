@@ -25,6 +25,8 @@ type progressWriter struct {
 	mu    sync.Mutex
 	drawn int // the length of the progress line on the screen
 	last  time.Time
+	// stopBusy ends the line of showBusy. It is nil if there is none.
+	stopBusy context.CancelFunc
 }
 
 // newProgressWriter wraps out. It enables the progress line only on a terminal, and only if mayDraw allows it.
@@ -76,6 +78,11 @@ func (s *progressWriter) draw(text string) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.drawLocked(text)
+}
+
+// drawLocked draws the progress line. The caller must hold s.mu.
+func (s *progressWriter) drawLocked(text string) {
 	now := s.now()
 	if s.drawn > 0 && now.Sub(s.last) < maxRedraw {
 		return
@@ -124,6 +131,36 @@ func (s *progressWriter) during(ctx context.Context, stage string) (stop func())
 	}
 }
 
+// showBusy shows the elapsed time from the first second on, whenever no other stage has shown progress for a second.
+func (s *progressWriter) showBusy(ctx context.Context, stage string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.width == nil || s.stopBusy != nil {
+		return
+	}
+	ctx, s.stopBusy = context.WithCancel(ctx)
+	began := s.now()
+	go func() {
+		tick := time.NewTicker(time.Second)
+		defer tick.Stop()
+		for ctx.Err() == nil {
+			<-tick.C
+			s.mu.Lock()
+			if ctx.Err() == nil && s.now().Sub(s.last) > time.Second-maxRedraw {
+				s.drawLocked(fmt.Sprintf("%s: %d s", stage, int(s.now().Sub(began).Seconds())))
+			}
+			s.mu.Unlock()
+		}
+	}()
+}
+
+// busy shows that a command is at work if it takes more than a second. The next call of Quiet ends that.
+func (s Streams) busy(ctx context.Context, stage string) {
+	if line, ok := s.ErrOut.(*progressWriter); ok {
+		line.showBusy(ctx, stage)
+	}
+}
+
 // Progress shows the progress of a stage on standard error. Pass 0 if the total is unknown. Progress does nothing
 // unless the command runs under Main on an interactive terminal.
 func (s Streams) Progress(stage string, done, total int) {
@@ -151,6 +188,10 @@ func (s Streams) Quiet() {
 	if line, ok := s.ErrOut.(*progressWriter); ok {
 		line.mu.Lock()
 		defer line.mu.Unlock()
+		if line.stopBusy != nil {
+			line.stopBusy()
+			line.stopBusy = nil
+		}
 		line.clear()
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -94,6 +95,25 @@ func TestDuring(t *testing.T) {
 	if got := out.String(); !strings.HasPrefix(got, "\rhelmfile") {
 		t.Errorf("got %q", got)
 	}
+}
+
+func TestBusyShowsOnlyAfterASecondAndUntilQuiet(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		streams := Streams{ErrOut: screen(&out, 80, time.Second)}
+		streams.busy(t.Context(), "working")
+		drawn := func(wait time.Duration) string {
+			time.Sleep(wait) // The clock is that of synctest.
+			synctest.Wait()
+			return out.String()
+		}
+		early, late := drawn(900*time.Millisecond), drawn(200*time.Millisecond)
+		streams.Quiet()
+		cleared := out.String()
+		if early != "" || !strings.HasPrefix(late, "\rworking: ") || drawn(time.Minute) != cleared {
+			t.Errorf("got %q early, %q late, and %q in the end", early, late, out.String())
+		}
+	})
 }
 
 func TestNoTerminalDrawsNothing(t *testing.T) {

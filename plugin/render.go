@@ -84,13 +84,13 @@ func (o *renderOptions) run(ctx context.Context, names []string) error {
 // export renders the named apps of the work tree, or all.
 func (o *diffOptions) export(ctx context.Context, names []string, form export.Form) ([]export.App, error) {
 	silenceHelm()
+	o.streams.busy(ctx, "rendering")
+	defer o.streams.Quiet()
 	p, err := o.openPreview(ctx, source.OpenWorkTree)
 	if err != nil {
 		return nil, err
 	}
 	defer p.repo.Close()
-	defer o.streams.Quiet()
-	defer o.streams.During(ctx, "rendering")()
 	p.request.Apps = names
 	return preview.Render(ctx, p.repo, p.request, form)
 }

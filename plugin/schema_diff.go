@@ -70,6 +70,7 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 	if o.chartRepo != "" && !strings.Contains(args[0]+args[1], "@") {
 		return errors.New("--chart-repo needs a chart written as NAME@VERSION")
 	}
+	o.streams.busy(ctx, "comparing the charts")
 	in := drift.Input{KubeVersion: o.kubeVersion, Secrets: secret.New()}
 	folders, err := o.readCharts(ctx, &in, args[0], args[1])
 	if err != nil {

@@ -37,6 +37,7 @@ git ignores, and prints or writes the setting for yaml-language-server.`,
 }
 
 func (o *schemaEditorOptions) run(ctx context.Context, names []string) error {
+	o.streams.busy(ctx, "reading the charts")
 	silenceHelm()
 	tree, err := openTree(o.repo.dir)
 	if err != nil {

@@ -84,6 +84,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err := cmp.Or(o.excludes("skip-charts", "charts", "fetch", "schema-dir"), o.target.validate()); err != nil {
 		return err
 	}
+	o.streams.busy(ctx, "validating")
 	tuneGCForSmallHeap(o.env)
 	silenceHelm()
 	dir, platform := o.findRepos(paths)

@@ -163,6 +163,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	silenceHelm()
+	o.streams.busy(ctx, "working")
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err

@@ -24,7 +24,7 @@ func (o *valuesOptions) override(ctx context.Context, apps []*workflow.AppValues
 
 // check validates and previews an edit.
 func (o *valuesOptions) check(ctx context.Context, apps []*workflow.AppValues, edit customedit.Request) (*workflow.Edits, error) {
-	defer o.streams.During(ctx, "checking the edit")()
+	o.streams.busy(ctx, "checking the edit")
 	request := workflow.EditRequest{
 		Request: edit, Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide,
 	}
