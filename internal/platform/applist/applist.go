@@ -10,9 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"helm.sh/helm/v3/pkg/chartutil"
-	"sigs.k8s.io/yaml"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
@@ -267,10 +264,13 @@ func appVersion(ctx context.Context, store *chart.Store, source chart.Source) st
 	if err != nil {
 		return ""
 	}
-	text, _ := located.ReadFile(chartutil.ChartfileName)
-	var metadata struct{ AppVersion string }
-	_ = yaml.Unmarshal(text, &metadata)
-	return metadata.AppVersion
+	const file = "Chart.yaml"
+	text, _ := located.ReadFile(file)
+	metadata, _ := values.DecodeObject(file, text)
+	if metadata["appVersion"] == nil {
+		return ""
+	}
+	return fmt.Sprint(metadata["appVersion"])
 }
 
 // Find returns the listed app with an ID, or nil.

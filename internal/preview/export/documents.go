@@ -5,8 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"sigs.k8s.io/yaml"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
@@ -47,11 +46,11 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.Masker)
 					d.StandIns[i] = m.Hide(field)
 				}
 			}
-			data, err := yaml.Marshal(tree)
+			d.Text, err = engine.ToYAML(tree)
 			if err != nil {
 				return nil, err
 			}
-			d.Text = string(data)
+			d.Text += "\n"
 			documents = append(documents, d)
 		}
 	}
