@@ -74,6 +74,7 @@ type Loader struct {
 
 	scanned     concurrent.Cache[string, words]    // by the key of a chart
 	chartTexts  concurrent.Cache[string, []byte]   // what Mentions searches of each chart
+	mentioned   concurrent.Cache[[2]string, bool]  // by the key of a chart and a word
 	definitions concurrent.Cache[string, []string] // the files of each chart that can have a CRD
 }
 
