@@ -184,7 +184,9 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 
 // readAll reads the named apps, each once.
 func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names []string) (apps []*workflow.AppValues, err error) {
-	tuneGCForSmallHeap(o.env)
+	if o.apply || o.edits() {
+		tuneGCForSmallHeap(o.env)
+	}
 	for _, name := range names {
 		subject, err := o.read(ctx, tree, name)
 		if err != nil {
