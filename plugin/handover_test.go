@@ -18,7 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
-// handoverRules are the rights that a hand-over of ConfigMaps and Secrets takes, as docs/guide/permissions.md lists them.
+// handoverRules are the rights that a hand-over of ConfigMaps and Secrets takes, as docs/reference/permissions.md lists them.
 func handoverRules() []rbacv1.PolicyRule {
 	return []rbacv1.PolicyRule{
 		{APIGroups: []string{"argoproj.io"}, Resources: []string{"applications"}, Verbs: []string{"get", "list", "patch", "delete"}},

@@ -27,7 +27,7 @@ func TestSchemaPublish(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// What docs/guide/permissions.md says that publishing needs, and no more.
+	// What docs/reference/permissions.md says that publishing needs, and no more.
 	publisher := server.UserKubeconfig(t, "publisher", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"list", "create", "patch", "delete"}})
 	base := []string{"--kubeconfig", publisher, "-f", filepath.Join(dir, "live", "applications.yaml"), "--charts", dir}
 	if code, output := publish(t, base...); code != plugin.ExitFailed || !strings.Contains(output, "namespace apl-webhook not found") {

@@ -40,7 +40,7 @@ import (
 // chartsNamespace has the charts that scripts publish. The webhook's own namespace is made by the script that installs it.
 const chartsNamespace = "apl-charts"
 
-// submitters are kubeconfigs of users who may do what docs/guide/permissions.md says that submit and collect need, and no more. ADA and BOB submit values of some
+// submitters are kubeconfigs of users who may do what docs/reference/permissions.md says that submit and collect need, and no more. ADA and BOB submit values of some
 // apps, EVE may create ConfigMaps alone, COLLECTOR collects but cannot publish custom files. OWNER has Role apl-submitter, and CONTROLLER is
 // the service account of apl-controller. ADMIN is KUBECONFIG.
 func submitters(t *testing.T, c *testcluster.Cluster) map[string]string {

@@ -101,7 +101,7 @@ run 0 cat values/env/manifests/namespaces/argocd/applications/observe-telemetry.
 
 title "Where its values come from, and the line that overrides one."
 run 0 kubectl-apl values observe/telemetry --path collector.resources --repo values --charts apl-core
-run 0 kubectl-apl values observe/telemetry --set collector.replicas=3 --repo values --charts apl-core
+run 0 kubectl-apl values observe/telemetry --set collector.retention.days=90 --repo values --charts apl-core
 
 title "Once more. There is nothing to do, and the commit is the same."
 at 2026-10-05T10:00:00+00:00

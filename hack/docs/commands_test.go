@@ -24,6 +24,7 @@ func TestUntestedCommands(t *testing.T) {
 			"$ kubectl apl a\nA=b kubectl apl fails | cat\n### kubectl apl heading\n```\n")},
 		"docs/guide/a.md": {Data: []byte("- item\n  ```\n  kubectl apl live && kubectl apl comment\n" +
 			"  kubectl apl data\n  kubectl apl waits\n  ```\n")},
+		"docs/reference/a.md": {},
 		"testdata/script/a.txtar": {Data: []byte("exits 1 kubectl-apl a -b\nexits 2 kubectl-apl fails\n" +
 			"# exits 0 kubectl-apl comment\n-- file --\nexits 0 kubectl-apl data\n")},
 		"internal/test/e2e/a_test.go": {Data: []byte(`inClone("git pull -q; kubectl-apl waits")`)},
@@ -62,7 +63,7 @@ func untestedCommands(t *testing.T, files fs.FS) (untested []string) {
 			tested[match[1]] = true
 		}
 	})
-	eachFile(t, files, []string{"README.md", "docs/guide/*.md"}, func(name, page string) {
+	eachFile(t, files, []string{"README.md", "docs/guide/*.md", "docs/reference/*.md"}, func(name, page string) {
 		code := strings.Join(codeBlock.FindAllString(page, -1), "\n")
 		code = strings.ReplaceAll(notACommand.ReplaceAllString(code, ""), "\\\n", "")
 		for _, match := range pageCommand.FindAllStringSubmatch(code, -1) {

@@ -172,7 +172,7 @@ func (p *platform) in(t *testing.T) *platform {
 // manual returns the first command on a page of the manual that matches a pattern, with the image under test.
 func (p *platform) manual(page, pattern string) string {
 	p.t.Helper()
-	text, err := os.ReadFile("../../docs/guide/" + page)
+	text, err := os.ReadFile(filepath.Join("../../docs/guide", page))
 	line := regexp.MustCompile(`(?m)^` + pattern + `.*`).Find(text)
 	if line == nil {
 		p.t.Fatalf("%s has no command like %s (%v)", page, pattern, err)

@@ -41,7 +41,7 @@ func (p *platform) startPrivateCharts() (*gitserver.Server, string) {
 		certificate, p.startProxy(server.Listener.Addr().String()))
 	file := filepath.Join(p.dir, "proxy.yaml")
 	p.check(os.WriteFile(file, []byte(values), 0o600))
-	p.run("https://ada:"+password+"@"+privateHost, "cat >.git-credentials\n"+p.manual("controller.md", "kubectl create secret generic chart-logins"))
+	p.run("https://ada:"+password+"@"+privateHost, "cat >.git-credentials\n"+p.manual("../reference/controller.md", "kubectl create secret generic chart-logins"))
 	return charts, " --values " + file
 }
 

@@ -149,7 +149,7 @@ helm: 3`
 }
 
 func TestSchemaAcceptsTheManual(t *testing.T) {
-	pages, err := filepath.Glob("../../docs/guide/*.md")
+	pages, err := filepath.Glob("../../docs/reference/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// TestDocumentedOutput holds the examples of docs/guide/validate.md to what is printed.
+// TestDocumentedOutput holds the examples of docs/reference/validate.md to what is printed.
 func TestDocumentedOutput(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "guide", "validate.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "reference", "validate.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -93,7 +93,7 @@ func request(plan *migrate.Plan, same, other int, dry bool, err error) string {
 		finding.Count(same+other, "app"), state, effect, answer)
 }
 
-// approvalSteps lists the steps of docs/guide/runbook.md, or of artifacts.md if the plan includes artifacts.
+// approvalSteps lists the steps of docs/guide/move.md, or of artifacts.md if the plan includes artifacts.
 func approvalSteps(plan *migrate.Plan) report.Group {
 	g := report.Table("STEPS", "STEP", "WHAT HAPPENS", "THE WAY BACK")
 	step := func(name, effect, back string) { g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back) }

@@ -44,7 +44,7 @@ type unattended struct {
 	beforeMove  map[string]*unstructured.Unstructured
 }
 
-// startUnattended deploys a platform from git servers, and follows docs/guide/runbook.md to its end.
+// startUnattended deploys a platform from git servers, and follows docs/guide/move.md to its end.
 func startUnattended(t *testing.T) *unattended {
 	t.Helper()
 	u := &unattended{

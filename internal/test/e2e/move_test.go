@@ -35,7 +35,7 @@ func TestMove(t *testing.T) {
 	p.stage("Admission", (*platform).admission)
 }
 
-// moveApps follows docs/guide/runbook.md while the operator keeps running. It refreshes and patches no Application.
+// moveApps follows docs/guide/move.md while the operator keeps running. It refreshes and patches no Application.
 func (p *platform) moveApps() {
 	inClone := func(commands string) string { return p.run("cd values; " + commands) }
 	setLimit := func(cpu string) {
