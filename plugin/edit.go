@@ -78,7 +78,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	if err != nil {
 		return err
 	}
-	d, err := newDraft(o.instructions(subject), original)
+	d, err := newDraft(o.instructions(subject, original), original)
 	if err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 		d.discard()
 		return err
 	}
-	o.warn("your text is kept in %s", d.file)
+	o.warn("your text is kept in %s, to copy from", d.file)
 	return err
 }
 
@@ -101,10 +101,13 @@ func (o *editOptions) readDraft(ctx context.Context) (*workflow.AppValues, []byt
 	return apps[0], text, err
 }
 
-func (o *editOptions) instructions(subject *workflow.AppValues) string {
+func (o *editOptions) instructions(subject *workflow.AppValues, text []byte) string {
 	const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
 	if len(o.key) == 0 {
 		return fmt.Sprintf("The overrides of %s.\n%s", subject.App.ID, howToEnd)
+	}
+	if bytes.Count(text, []byte("\n")) == 1 && bytes.HasSuffix(text, []byte(": null\n")) {
+		return fmt.Sprintf("%s has no value at this path, so check its spelling.\n%s", subject.App.ID, howToEnd)
 	}
 	return fmt.Sprintf("The value that %s has. Only what you change is written, without comments.\n%s", subject.App.ID, howToEnd)
 }
@@ -135,17 +138,24 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 		case errors.Is(err, errOutdatedDraft):
 			return err
 		case err != nil:
-			problem = "error: " + err.Error()
+			problem = "error: " + err.Error() + "\n" + linesStartBelow
 			giveUp = func() error { return fmt.Errorf("%w; nothing was written", err) }
 		case edits.Refused():
 			refusal := o.view().Edits(edits)
 			problem = (&report.Text{}).Render(&report.Report{Groups: refusal.Groups[:1]})
+			if len(o.key) == 0 { // Otherwise the lines are those of the custom file, which the editor does not show.
+				problem += linesStartBelow
+			}
 			giveUp = func() error { return o.finishEdit(ctx, edits) }
+		case edits.Changed() == nil:
+			return o.finish(&report.Report{}, editData(edits), false, outcome{text: "Nothing to do: the text has the same values."})
 		default:
 			return o.finishEdit(ctx, edits)
 		}
 	}
 }
+
+const linesStartBelow = "\nLine numbers count from the next line."
 
 var errOutdatedDraft = errors.New("the values have changed while you edited them, and nothing was written; run the command again")
 

@@ -53,7 +53,7 @@ func (d *draft) open(problem string) error {
 func (d *draft) save(problem string) error {
 	header := d.instructions
 	if problem != "" {
-		header += "\n\n" + strings.TrimSpace(problem) + "\n\nLine numbers count from the next line."
+		header += "\n\n" + strings.TrimSpace(problem)
 	}
 	var text bytes.Buffer
 	for line := range strings.SplitSeq(header, "\n") {

@@ -72,7 +72,7 @@ func (l Layers) addChanges(r *Request, key values.Path, value any) {
 	isEmptyList := isList && len(items) == 0
 	isSameType := merge.IsAbsent(old) || old == nil || phrase.Type(old) == phrase.Type(value)
 	switch {
-	case isSame(old, value):
+	case isSame(old, value), merge.IsAbsent(old) && value == nil:
 	case isSame(below, value):
 		r.Unset = append(r.Unset, key)
 	case isMap && (wasMap || len(fields) > 0 && isSameType && old != nil):
