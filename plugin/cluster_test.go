@@ -49,6 +49,8 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 			rbacv1.PolicyRule{APIGroups: []string{"argoproj.io"}, Resources: []string{"applications", "appprojects"}, Verbs: getList},
 			rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"secrets", "configmaps"}, Verbs: getList},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: getList}),
+		"RECORDER": c.UserKubeconfig(t, "recorder",
+			rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: getList}),
 		"LISTER": c.UserKubeconfig(t, "lister",
 			rbacv1.PolicyRule{APIGroups: []string{"argoproj.io"}, Resources: []string{"applications"}, Verbs: []string{"list"}}),
 		"MEMBER": c.MemberKubeconfig(t, "argocd", "member",
