@@ -40,7 +40,7 @@ type Chart struct {
 
 	asked struct { // the result of APIVersions
 		sync.Once
-		versions []string
+		versions *[]string // a pointer, since Chart was released as a comparable type
 	}
 
 	varied [sdk.Chance + 1]atomic.Bool // which variances its renders have had

@@ -33,8 +33,8 @@ var quotedAPIVersion = regexp.MustCompile(`"([a-z0-9.-]+/v\d[a-z0-9]*(?:/[A-Z]\w
 // APIVersions returns the API versions, such as monitoring.coreos.com/v1, that the templates seem to look for in
 // .Capabilities. It finds only those that are written out.
 func (c *Chart) APIVersions() []string {
-	c.asked.Do(func() { c.asked.versions = askedVersions(c.chart) })
-	return slices.Clone(c.asked.versions)
+	c.asked.Do(func() { c.asked.versions = new(askedVersions(c.chart)) })
+	return slices.Clone(*c.asked.versions)
 }
 
 func askedVersions(c *chart.Chart) (out []string) {
