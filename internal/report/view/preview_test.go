@@ -16,8 +16,11 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 		{Name: "blog", Result: result.Same, Assumptions: local, Untouched: true},
 	}}
 	r := View{}.Preview(previewed)
-	if !previewed.Incomplete() || !r.Failed {
+	if !previewed.Incomplete() || !r.Doubtful {
 		t.Error("a result that rests on an assumption passes for a complete one")
+	}
+	if r.Failed {
+		t.Error("an assumption makes the heading red, though nothing breaks")
 	}
 	page, err := report.HTML(r)
 	if err != nil {
