@@ -244,7 +244,8 @@ func (tr *trial) mayPointAt(p dryrun.Problem, before map[string]any) bool {
 	return present || removed || required
 }
 
-// refusedByUs reports whether we say that the sync fails.
+// refusedByUs reports whether we say that the sync fails on any cluster. A conditional problem does not say that.
 func (tr *trial) refusedByUs() bool {
-	return tr.ours.Refused() || tr.serverSide && len(tr.ours.Problems) > 0
+	dropsField := slices.ContainsFunc(tr.ours.Problems, func(p dryrun.Problem) bool { return p.Type == dryrun.Dropped })
+	return tr.ours.Refused() || tr.serverSide && dropsField
 }
