@@ -295,6 +295,7 @@ func TestActionFetchesWhatAPartialCloneLacks(t *testing.T) {
 	outer := newMachine(t)
 	values, _ := outer.platform()
 	outer.git(values, "config", "uploadpack.allowFilter", "true")
+	outer.commit(values, files{custom: "config:\n  motto: zero\n"}) // No other file has this content, so the checkout lacks it.
 	pr := outer.propose(values, files{custom: "config:\n  motto: one\n"})
 	j := newJob(newMachine(t), startAPI(t), pr, files{"args": "--fetch", "validate": "false"})
 	j.workspace = t.TempDir()

@@ -138,7 +138,7 @@ type result struct {
 var (
 	expression = regexp.MustCompile(`\$\{\{ (.*?) \}\}`)
 	comparison = regexp.MustCompile(`^(\S+) ([=!]=) '(.*)'$`)
-	output     = regexp.MustCompile(`^steps\.\w+\.(outcome|outputs\.\w+)$`)
+	output     = regexp.MustCompile(`^steps\.\w+\.(outcome|outputs\.[\w-]+)$`)
 )
 
 // ends runs the steps of action.yml, and checks whether the job passes. It fails on syntax that it does not know.
