@@ -193,7 +193,7 @@ func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names 
 			return nil, err
 		}
 		if subject.CustomSize() > 3<<20 {
-			tuneGC(o.env, 30, 360) // parsing takes up to 60 times the file's size
+			tuneGC(o.env, 20, 360) // parsing takes up to 60 times the file's size
 		}
 		if !slices.ContainsFunc(apps, func(other *workflow.AppValues) bool { return other.App.ID == subject.App.ID }) {
 			apps = append(apps, subject)

@@ -40,8 +40,8 @@ func (s Side) Secrets(ctx context.Context, changed []values.Path, shown *marker.
 	return append(texts, marker.Texts(secrets)...), fields
 }
 
-// SecretsAmong returns those of the side's values that reach a Secret. If the side does not render, it returns them
-// all, and known is false.
+// SecretsAmong returns the candidates that reach a Secret. They must be from s.Values. If the side does not render, it
+// returns them all, and known is false.
 func (s Side) SecretsAmong(ctx context.Context, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true
@@ -50,7 +50,7 @@ func (s Side) SecretsAmong(ctx context.Context, candidates []marker.Value) (secr
 	if err != nil {
 		return candidates, false
 	}
-	effective, _ := s.Chart.Effective(s.Values) // The render has coalesced the same values.
-	release := marker.Release{Supplied: s.Values, Effective: effective, Render: s.Render, Rendered: rendered}
+	// No candidate is a default of the chart, so the search needs no copy of the values with the defaults.
+	release := marker.Release{Supplied: s.Values, Effective: s.Values, Render: s.Render, Rendered: rendered}
 	return release.Secrets(ctx, candidates), true
 }

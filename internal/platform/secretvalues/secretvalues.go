@@ -4,6 +4,7 @@ package secretvalues
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
@@ -59,9 +60,18 @@ func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []val
 	return found, known
 }
 
-// Generated returns the values of a tree that look generated.
-func Generated(tree map[string]any) []marker.Value {
-	return slices.DeleteFunc(marker.Values(values.Plain(tree)), func(v marker.Value) bool { return len(mask.Tokens(v.Text())) == 0 })
+// Generated returns the values of a tree that look generated. It copies one top-level key at a time, because a copy of
+// the whole tree with a list of its values takes 20 times the size of the file.
+func Generated(tree map[string]any) (generated []marker.Value) {
+	for _, key := range slices.Sorted(maps.Keys(tree)) {
+		branch := values.Plain(map[string]any{key: tree[key]})
+		for _, v := range marker.Values(branch) {
+			if len(mask.Tokens(v.Text())) > 0 {
+				generated = append(generated, v)
+			}
+		}
+	}
+	return generated
 }
 
 // Texts returns what to mask for secret values: each whole text, and its generated parts, which a line can show alone.
