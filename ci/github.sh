@@ -51,7 +51,8 @@ choose() {
 source_digest() (
 	cd "$root"
 	find . -name .git -prune -o -type f -print | LC_ALL=C sort >"$tmp/files"
-	tr '\n' '\0' <"$tmp/files" | xargs -0 git hash-object --no-filters -- | cat - "$tmp/files" | git hash-object --stdin
+	tr '\n' '\0' <"$tmp/files" | xargs -0 git hash-object --no-filters -- >"$tmp/hashes"
+	cat "$tmp/hashes" "$tmp/files" | git hash-object --stdin
 )
 
 # install builds into the folder that actions/cache restores and saves, unless that has the program already.
