@@ -55,6 +55,8 @@ type operator struct {
 	postHook func(context.Context) error
 	// derive returns the values that a release gets from the settings of a commit, besides its recorded ones. It can be nil.
 	derive func(ctx context.Context, commit, name string) (map[string]any, error)
+	// slowFor names an Application that the operator writes only once it exists: the controller wins the race for it.
+	slowFor string
 	// beforeFolders stands for the minute between the operator's apps and its root app in a first round. It can be nil.
 	beforeFolders func(context.Context) error
 }
@@ -159,6 +161,20 @@ func (o *operator) runPostHook(ctx context.Context) error {
 	return hook(ctx)
 }
 
+func (o *operator) waitForApplication(ctx context.Context, name string) error {
+	exists, err := steps.Wait(ctx, 3*time.Minute, func() (bool, error) {
+		_, err := o.apps.Get(ctx, name, metav1.GetOptions{})
+		if apierrors.IsNotFound(err) {
+			return false, nil
+		}
+		return err == nil, err
+	})
+	if !exists {
+		return errors.Join(fmt.Errorf("the operator has waited in vain for the Application %s", name), err)
+	}
+	return nil
+}
+
 // report merges keys into the ConfigMap otomi-status. Each manager keeps the keys that the other does not write.
 func (o *operator) report(ctx context.Context, manager string, data map[string]string) error {
 	_, err := o.client.CoreV1().ConfigMaps("otomi").Apply(ctx, corev1.ConfigMap("otomi-status", "otomi").WithData(data),
@@ -176,6 +192,11 @@ func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *un
 	}
 	if settings["enabled"] == false || settings["enabled"] == nil && slices.Contains(o.optional, app.GetName()) {
 		return o.delete(ctx, app.GetName())
+	}
+	if app.GetName() == o.slowFor {
+		if err := o.waitForApplication(ctx, o.slowFor); err != nil {
+			return err
+		}
 	}
 	recorded, err := values.DecodeObject("helm.values", []byte(cmp.Or(kube.NestedString(helm, "values"), "{}")))
 	if err != nil {

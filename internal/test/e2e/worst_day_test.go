@@ -197,7 +197,7 @@ func (u *unattended) enabledAgain() {
 	u.startController("")
 	defer u.stopController()
 	u.disableApp()
-	u.operator.change(func() { u.operator.helmfile = 15 * time.Second })
+	u.operator.change(func() { u.operator.slowFor = disabledApp })
 	const custom = "env/values/mail/mailer-cache/values.custom.yaml"
 	u.consoleCommit(custom, "persistence: {size: 20Gi}\n")
 	u.operator.change(func() { // The operator writes inline values only, and they change while the app is disabled.
