@@ -66,32 +66,38 @@ func (a App) custom() map[string]any {
 
 // Without returns the input of a render that lacks some keys.
 func (a App) Without(keys ...values.Path) helmtemplate.Input {
-	for _, key := range keys {
-		a.Values = remove(a.Values, a.Below, key)
-	}
+	a.Values = remove(a.Values, a.Below, keys)
 	return a.Input
 }
 
-// remove returns a copy of tree in which path has its value from below, or none. It drops the maps that this empties.
-func remove(tree, below map[string]any, path values.Path) map[string]any {
-	key := path[0].Key
+// remove returns a copy of tree in which each path has its value from below, or none. It drops the maps that this empties.
+func remove(tree, below map[string]any, paths []values.Path) map[string]any {
 	tree = maps.Clone(tree)
-	lower, inLower := below[key]
-	if len(path) > 1 {
-		child, isMap := tree[key].(map[string]any)
-		if !isMap {
-			return tree
-		}
-		lowerMap, _ := lower.(map[string]any)
-		child = remove(child, lowerMap, path[1:])
-		if len(child) > 0 {
-			tree[key] = child
-			return tree
+	reset := func(key string) {
+		delete(tree, key)
+		if lower, inLower := below[key]; inLower {
+			tree[key] = lower
 		}
 	}
-	delete(tree, key)
-	if inLower {
-		tree[key] = lower
+	inside := map[string][]values.Path{} // Each map is copied once, however many of its keys go.
+	for _, path := range paths {
+		if key := path[0].Key; len(path) == 1 {
+			reset(key)
+		} else {
+			inside[key] = append(inside[key], path[1:])
+		}
+	}
+	for key, rest := range inside {
+		child, isMap := tree[key].(map[string]any)
+		if !isMap {
+			continue
+		}
+		lower, _ := below[key].(map[string]any)
+		child = remove(child, lower, rest)
+		tree[key] = child
+		if len(child) == 0 {
+			reset(key)
+		}
 	}
 	return tree
 }

@@ -64,14 +64,16 @@ func (s *search) key(ctx context.Context, problem int, alone effect) values.Path
 
 // without returns the effect on each problem of removing keys.
 func (s *search) without(ctx context.Context, keys []values.Path) []effect {
-	id := fmt.Sprint(slices.SortedFunc(slices.Values(keys), values.Path.Compare))
+	keys = slices.SortedFunc(slices.Values(keys), values.Path.Compare)
+	id := fmt.Sprint(keys)
 	if s.effects[id] != nil {
 		return s.effects[id]
 	}
 	effects := make([]effect, len(s.problems))
 	s.effects[id] = effects
 	others, rendered := s.try(ctx, func(path values.Path, v any) (any, bool) {
-		return v, !slices.ContainsFunc(keys, func(key values.Path) bool { return slices.Equal(key, path) })
+		_, isRemoved := slices.BinarySearchFunc(keys, path, values.Path.Compare)
+		return v, !isRemoved
 	})
 	if !rendered {
 		return effects

@@ -2,12 +2,15 @@ package objectcheck_test
 
 import (
 	"cmp"
+	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 )
 
 func claimOf(size string) string {
@@ -66,6 +69,49 @@ metadata: {name: web}
 			}
 			if got := slices.Sorted(slices.Values(causes(result.Problems))); !slices.Equal(got, c.want) {
 				t.Errorf("the causes are %q, want %q: %+v", got, c.want, result.Problems)
+			}
+		})
+	}
+}
+
+// countingServer counts the objects that it is asked about.
+type countingServer struct {
+	apicheck.Server
+	requests int
+}
+
+func (s *countingServer) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+	s.requests++
+	return s.Server.DryRun(ctx, request)
+}
+
+func TestSearchInATooLargeTable(t *testing.T) {
+	const maxRequests = 2*8 + 4 // two for each halving of 200 entries, and a few to reach the table
+	table := func(entries, size int) string {
+		var text strings.Builder
+		for i := range entries {
+			fmt.Fprintf(&text, "  k%d: %s\n", i, strings.Repeat("a", size))
+		}
+		return text.String()
+	}
+	for name, c := range map[string]struct{ entries, want string }{
+		"no entry is at fault alone": {table(200, 6000), "conf"},
+		"one entry is too large":     {table(200, 1) + "  large: " + strings.Repeat("a", 1_100_000), "conf.large"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			loaded := load(t, map[string]string{"templates/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {{ toJson .Values.conf }}"})
+			app := newApp(t, loaded, "", "conf:\n"+c.entries)
+			app.Sync.ServerSideApply = true
+			server := &countingServer{}
+			result, err := objectcheck.Checker{Server: server}.Check(t.Context(), app)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := causes(result.Problems); !slices.Equal(got, []string{c.want}) {
+				t.Errorf("the causes are %q, want %s", got, c.want)
+			}
+			if server.requests > maxRequests {
+				t.Errorf("the search tried %d objects, want at most %d", server.requests, maxRequests)
 			}
 		})
 	}
