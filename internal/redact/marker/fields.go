@@ -28,18 +28,24 @@ func (f Fields) Add(other Fields) {
 
 // Conceal returns the value at a path of an object, with a mask in place of each of the fields.
 func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
+	if value == nil {
+		return nil
+	}
+	var masks []marked
 	for _, field := range f.of(id) {
 		switch {
-		case value == nil:
 		case path.HasPrefix(field):
 			return redact.Mask
 		case field.HasPrefix(path):
 			if _, exists := lookup(value, field[len(path):]); exists {
-				value = put(value, value, field[len(path):], marked{marker: redact.Mask})
+				masks = append(masks, marked{Value: Value{Path: field}, marker: redact.Mask})
 			}
 		}
 	}
-	return value
+	if len(masks) == 0 {
+		return value
+	}
+	return put(value, value, len(path), masks)
 }
 
 // Renamed reports whether the name of an object depends on one of the values.

@@ -132,8 +132,8 @@ func (s *search) renderWith(ctx context.Context, markers []marked) ([]manifest.T
 	}
 	s.renders++
 	supplied := s.Supplied
-	for _, m := range markers {
-		supplied, _ = put(supplied, s.Effective, m.Path, m).(map[string]any)
+	if len(markers) > 0 {
+		supplied, _ = put(supplied, s.Effective, 0, markers).(map[string]any)
 	}
 	return s.Render(ctx, supplied)
 }

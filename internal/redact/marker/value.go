@@ -139,33 +139,52 @@ type marked struct {
 	marker any
 }
 
-// put returns a copy of the supplied values in which a marker is at a path. It takes what they lack on the way
-// from the effective values, because Helm replaces a list whole. A marked key is added beside the original, since
-// removing a default would take a null, which templates can see.
-func put(supplied, effective any, path values.Path, m marked) any {
-	if len(path) == 0 {
-		return m.marker
+// put returns a copy of the supplied values with the markers in place. All their paths lead through these values after
+// depth steps. It takes what the values lack on the way from the effective ones, because Helm replaces a list whole.
+func put(supplied, effective any, depth int, markers []marked) any {
+	if i := slices.IndexFunc(markers, func(m marked) bool { return len(m.Path) == depth }); i >= 0 {
+		return markers[i].marker
 	}
-	step := path[0]
-	below, _ := lookup(effective, path[:1])
-	if step.IsIndex {
-		list, _ := supplied.([]any)
-		if step.Index >= len(list) {
-			list, _ = effective.([]any)
-		}
-		list = slices.Clone(list)
-		list[step.Index] = put(list[step.Index], below, path[1:], m)
-		return list
+	if markers[0].Path[depth].IsIndex {
+		return putInList(supplied, effective, depth, markers)
 	}
 	original, _ := supplied.(map[string]any)
 	tree := make(map[string]any, len(original)+1)
 	maps.Copy(tree, original)
-	if key, isText := m.marker.(string); isText && m.IsKey && len(path) == 1 {
-		tree[key] = below
-		return tree
+	inner := map[string][]marked{} // Each map is copied once, however many markers it gets.
+	for _, m := range markers {
+		key := m.Path[depth].Key
+		if added, isText := m.marker.(string); isText && m.IsKey && len(m.Path) == depth+1 {
+			// A marked key is added beside the original, since removing a default would take a null, which templates can see.
+			tree[added], _ = lookup(effective, m.Path[depth:])
+		} else {
+			inner[key] = append(inner[key], m)
+		}
 	}
-	tree[step.Key] = put(tree[step.Key], below, path[1:], m)
+	for key, group := range inner {
+		below, _ := lookup(effective, values.Path{{Key: key}})
+		tree[key] = put(original[key], below, depth+1, group)
+	}
 	return tree
+}
+
+// putInList is put for markers in the items of a list.
+func putInList(supplied, effective any, depth int, markers []marked) []any {
+	list, _ := supplied.([]any)
+	inner := map[int][]marked{}
+	for _, m := range markers {
+		index := m.Path[depth].Index
+		inner[index] = append(inner[index], m)
+		if index >= len(list) {
+			list, _ = effective.([]any)
+		}
+	}
+	list = slices.Clone(list)
+	for index, group := range inner {
+		below, _ := lookup(effective, values.Path{}.Index(index))
+		list[index] = put(list[index], below, depth+1, group)
+	}
+	return list
 }
 
 // lookup is like values.Lookup, but the root may also be a list.

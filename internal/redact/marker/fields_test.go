@@ -1,0 +1,50 @@
+package marker_test
+
+import (
+	"runtime"
+	"strconv"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+func TestConcealMasksEachFieldInACopy(t *testing.T) {
+	id := manifest.ID{Kind: "ConfigMap", Name: "a"}
+	spec := values.Path{}.Key("spec")
+	fields := marker.Fields{id: {spec.Key("args").Index(1), spec.Key("auth").Key("user"), spec.Key("auth"), spec.Key("absent")}}
+	newSpec := func() any {
+		return map[string]any{"args": []any{"--token", "t"}, "auth": map[string]any{"user": "u", "realm": "r"}, "mode": "fast"}
+	}
+
+	value := newSpec()
+	want := map[string]any{"args": []any{"--token", redact.Mask}, "auth": redact.Mask, "mode": "fast"}
+	if got := fields.Conceal(id, spec, value); !values.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	if !values.Equal(value, newSpec()) {
+		t.Errorf("the value has changed to %v", value)
+	}
+}
+
+func TestConcealCopiesALargeMapOnce(t *testing.T) {
+	const entries, maxBytesPerEntry = 3000, 10_000
+	id := manifest.ID{Kind: "ConfigMap", Name: "a"}
+	table := map[string]any{}
+	fields := marker.Fields{}
+	for i := range entries {
+		key := strconv.Itoa(i)
+		table[key] = "secret"
+		fields[id] = append(fields[id], values.Path{}.Key(key))
+	}
+
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	fields.Conceal(id, nil, table)
+	runtime.ReadMemStats(&after)
+	if perEntry := (after.TotalAlloc - before.TotalAlloc) / entries; perEntry > maxBytesPerEntry {
+		t.Errorf("each entry allocates %d bytes, want at most %d", perEntry, maxBytesPerEntry)
+	}
+}
