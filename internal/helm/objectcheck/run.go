@@ -48,7 +48,8 @@ func (r *run) judgeFirst(ctx context.Context) ([]Problem, gate.Counts) {
 
 // changedOnly returns the later state with only its changed documents. It reports false if the others need a check too.
 func (r *run) changedOnly() (rendered, bool) {
-	if !r.OnlyChanged || r.before == nil || r.before.Chart != r.after.Chart || r.before.Sync != r.after.Sync {
+	sameChartAndSync := r.before != nil && r.before.Chart == r.after.Chart && r.before.Sync == r.after.Sync
+	if !r.OnlyChanged || !sameChartAndSync {
 		return rendered{}, false
 	}
 	r.definitionsFor(r.after) // It has to see the unchanged CRDs too.

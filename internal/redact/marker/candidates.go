@@ -27,7 +27,8 @@ func (r Release) Uncleared(other Release, changed []values.Path, exposed []Value
 	}
 	var out []Value
 	for _, v := range exposed {
-		if sameSecrets && changes.Touch(v) && !v.IsKey && v.canSwitch() && !moved[v.Content] {
+		isChangedSwitch := changes.Touch(v) && !v.IsKey && v.canSwitch()
+		if sameSecrets && isChangedSwitch && !moved[v.Content] {
 			continue
 		}
 		if accepted, _ := values.Lookup(other.Effective, v.Path); len(mask.Spellings(accepted)) > 0 {

@@ -168,7 +168,10 @@ func (s *Shown) hasLineOf(text string) bool {
 	const shortestPart = 6 // a shorter text is too often a part of another word
 	for line := range strings.Lines(strings.ToLower(text)) {
 		line = strings.TrimSpace(line)
-		if s.content.contains(line) && !isSetting(line) && (len(line) >= shortestPart || mask.HasWord(s.content.String(), line)) {
+		if !s.content.contains(line) || isSetting(line) {
+			continue
+		}
+		if len(line) >= shortestPart || mask.HasWord(s.content.String(), line) {
 			return true
 		}
 	}
