@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -18,6 +19,9 @@ import (
 )
 
 const maxNamed = 5
+
+// maxReadSingly is the most Applications that a check reads one by one. A list costs as much as the cluster has apps.
+const maxReadSingly = 5
 
 const refreshPending = "its refresh is pending; check that argocd-application-controller runs"
 
@@ -38,13 +42,9 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	list, err := w.Cluster.Applications(ctx, cluster.ListOptions{Namespace: w.Namespace})
+	live, err := w.read(ctx, names)
 	if err != nil {
 		return "", err
-	}
-	live := map[string]*argocd.Application{}
-	for _, a := range list {
-		live[a.Name()] = a
 	}
 	waiting := map[string][]string{}
 	ready := len(names)
@@ -72,6 +72,26 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 		return "", fmt.Errorf("%w: %s", ErrStuck, summary)
 	}
 	return summary, nil
+}
+
+// read returns at least the named Applications that exist, by name.
+func (w *waiter) read(ctx context.Context, names []string) (map[string]*argocd.Application, error) {
+	live := map[string]*argocd.Application{}
+	if len(names) > maxReadSingly {
+		list, err := w.Cluster.Applications(ctx, cluster.ListOptions{Namespace: w.Namespace})
+		for _, a := range list {
+			live[a.Name()] = a
+		}
+		return live, err
+	}
+	for _, name := range names {
+		a, err := liveapps.Get(ctx, w.Cluster, w.Namespace, name)
+		if err != nil {
+			return nil, err
+		}
+		live[name] = a
+	}
+	return live, nil
 }
 
 // checkApp returns what an Application still waits for. Pass nil for an Application that does not exist.

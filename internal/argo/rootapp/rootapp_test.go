@@ -131,6 +131,8 @@ func TestAwait(t *testing.T) {
 			{read, web("pushed", "older", "pushed", "Synced")},
 			{read, web("pushed", "pushed", "pushed", "OutOfSync")},
 			{read, synced}, {read, synced}, {read, synced}}, refreshed: "0:root 2:web 6:web"},
+		"ManyApps": {reason: "so many are read in one list", apps: []string{"a", "b", "c", "d", "e", "web"},
+			states: [][]string{{read, synced}, {read, synced}}, refreshed: "0:web"},
 		"LaterFile": {reason: "the root app applies the file of the commit that it has read", apps: []string{"web"},
 			states: slices.Repeat([][]string{{root("later", ""), web("later", "later", "later", "Synced")}}, 2), refreshed: "0:web"},
 		"Reported": {reason: "an app can report a commit whose values it has not rendered", apps: []string{"web"}, states: [][]string{
