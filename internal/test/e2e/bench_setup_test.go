@@ -23,6 +23,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/dynamic/dynamicinformer"
+	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/yaml"
 
@@ -135,20 +137,23 @@ func (f *bench) move(apps int) {
 }
 
 // answerRefreshes stands in for Argo CD: a refreshed Application is Synced at once, at the head of the values repo.
+// It needs an informer, because the API server ends a plain watch that falls behind.
 func (f *bench) answerRefreshes() {
-	watcher, err := f.apps.Watch(f.Context(), metav1.ListOptions{TimeoutSeconds: new(int64(3600))})
+	answer := func(object any) {
+		app := object.(*unstructured.Unstructured)
+		if app.GetAnnotations()["argocd.argoproj.io/refresh"] == "" {
+			return
+		}
+		if err := f.synced(app, f.git.Head(f)); err != nil && f.Context().Err() == nil {
+			f.Error(err)
+		}
+	}
+	informer := dynamicinformer.NewFilteredDynamicInformer(f.cluster.Dynamic, testcluster.Applications(), argocd.Namespace, 0, nil, nil).Informer()
+	_, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{AddFunc: answer, UpdateFunc: func(_, now any) { answer(now) }})
 	f.check(err)
 	var running sync.WaitGroup
 	f.Cleanup(running.Wait)
-	running.Go(func() {
-		for event := range watcher.ResultChan() {
-			if app, ok := event.Object.(*unstructured.Unstructured); ok && app.GetAnnotations()["argocd.argoproj.io/refresh"] != "" {
-				if err := f.synced(app, f.git.Head(f)); err != nil && f.Context().Err() == nil {
-					f.Error(err)
-				}
-			}
-		}
-	})
+	running.Go(func() { informer.RunWithContext(f.Context()) })
 }
 
 // synced writes the status of an Application with 20 resources.
