@@ -111,6 +111,9 @@ func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
 	if cmd.Flags().Changed("search") || len(args) > 1 && o.edits() {
 		return nil
 	}
+	if len(args) > 1 {
+		return errors.New("only --search and edits such as --set take several apps; name one app, and a key with --path")
+	}
 	return exactArgs("APP")(cmd, args)
 }
 

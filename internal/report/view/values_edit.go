@@ -24,7 +24,7 @@ func (v View) Edits(edits *workflow.Edits) *report.Report {
 	r := v.Values(single.Report)
 	r.Add(v.choices(single))
 	if !single.Sets && !single.Change.Refused {
-		r.Verdict = single.App + ": the values without the override."
+		r.Verdict = single.App + ": the edit is accepted."
 	}
 	return v.withEffect(r, edits)
 }
