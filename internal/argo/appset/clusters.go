@@ -56,6 +56,7 @@ func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
 
 // selectClusters returns the parameters of the clusters that a selector matches, in the order of the names of their
 // Secrets. A local cluster without a Secret is among them only if the selector is empty. Only a flat list shows the order.
+// An Argo CD that has LocalClusterLast puts the other clusters in a random order, so ours is just one that it can choose.
 func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelSelector, isOrdered bool) (list []object, err error) {
 	isEmpty := len(selector.MatchLabels)+len(selector.MatchExpressions) == 0
 	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, SecretTypeLabel, ClusterType))

@@ -40,6 +40,11 @@ func (f *fleet) generators(server string) {
 	f.run("cd generators; git init -q -b main; git add -A; git commit -qm Start")
 	specs, err := values.DecodeObject("sets.yaml", f.read(dir+"/sets.yaml"))
 	f.check(err)
+	version, err := argoversion.Parse(f.version)
+	f.check(err)
+	if version.Has(argoversion.LocalClusterLast) { // Such a version lists the other clusters in a random order.
+		delete(specs, "ordered-clusters")
+	}
 	secrets := f.read(dir + "/clusters.txt")
 	f.Install(f.t, secrets)
 	sets := map[string]map[string]any{}
@@ -50,8 +55,6 @@ func (f *fleet) generators(server string) {
 	}
 	files := func(context.Context, string, string) (fs.FS, error) { return os.DirFS(dir), nil }
 	clusters := func() ([]appset.Cluster, error) { return appset.ReadClusters(secrets), nil }
-	version, err := argoversion.Parse(f.version)
-	f.check(err)
 	for name, set := range sets {
 		apps, err := appset.GenerateForClusters(f.t.Context(), version, set, files, clusters)
 		fails := strings.HasPrefix(name, "fails")
