@@ -141,7 +141,8 @@ func countRefreshes(events []watch.Event) (count int) {
 
 // refusedWithoutController has no program look at the app while Argo CD shows the error.
 func (u *unattended) refusedWithoutController() {
-	u.aplSays("values wiki --set storage.size=20Gi --charts ../platform --push", 0)
+	// The Application can still have the refusal of the size that refusedSync has tried, so this is another one.
+	u.aplSays("values wiki --set storage.size=30Gi --charts ../platform --push", 0)
 	u.awaitCachedSynced()
 	u.aplSays("status wiki -o json", 1, `"reason": "Unconfirmed"`, "reconcile --push --wait")
 	u.aplSays("reconcile --push --wait", 2, cannotGrow)
