@@ -51,6 +51,8 @@ type Clone struct {
 	store    *filesystem.Storage
 	reader   *gitrepo.Repo // used by FileAt; does not see packs that arrive after it is opened
 	searches map[string]search
+	commits  decoded[object.Commit]
+	trees    decoded[object.Tree]
 }
 
 // New returns a clone in dir, which must be empty or hold an earlier Clone. The now function provides commit times.
@@ -115,6 +117,8 @@ func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 		}
 	}
 	c.store = filesystem.NewStorage(osfs.New(filepath.Join(c.dir, ".git")), cache.NewObjectLRU(8*cache.MiByte))
+	clear(c.commits.objects) // They would keep the earlier store, and its cache, in memory.
+	clear(c.trees.objects)
 	if err := c.store.Init(); err != nil {
 		return err
 	}

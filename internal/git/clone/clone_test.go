@@ -31,6 +31,12 @@ type fixture struct {
 func start(t *testing.T, o gitserver.Options) *fixture {
 	t.Helper()
 	t.Parallel()
+	return startAlone(t, o)
+}
+
+// startAlone is like start, but no other test runs meanwhile.
+func startAlone(t *testing.T, o gitserver.Options) *fixture {
+	t.Helper()
 	f := &fixture{Clone: New(filepath.Join(t.TempDir(), "clone"), time.Now), t: t, server: gitserver.Start(t, o)}
 	f.server.Commit(t, "Start", files{"env/a.yaml": "a: 1\n", "apps/x/values.yaml": "x: 1\n"})
 	var err error

@@ -16,7 +16,7 @@ func (c *Clone) SameAt(a, b, path string) bool {
 	}
 	var trees []plumbing.Hash
 	for _, id := range []string{a, b} {
-		commit, err := object.GetCommit(c.store, plumbing.NewHash(id))
+		commit, err := c.commits.get(c.store, plumbing.NewHash(id), object.GetCommit)
 		if err != nil {
 			return false
 		}

@@ -124,7 +124,7 @@ func (c *Clone) differ(a, b plumbing.Hash, path []string) (bool, error) {
 		if id.IsZero() {
 			continue
 		}
-		tree, err := object.GetTree(c.store, id)
+		tree, err := c.trees.get(c.store, id, object.GetTree)
 		if err != nil {
 			return false, err
 		}
