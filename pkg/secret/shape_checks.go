@@ -141,10 +141,13 @@ func checkSQL(m match) verdict {
 // checkNextWord checks the word after "password", in a sentence or in a two-word line as in Fluent Bit's config.
 func checkNextWord(m match) verdict {
 	name, value := strings.ToLower(m.name), m.word()
+	if !looksSecret(value) {
+		return clean
+	}
 	isLine := isOneOf(strings.TrimSpace(m.before), "", "ENV") && (m.after == "" || startsWithAny(m.after, "\r\n"))
 	isSet := isLine && strings.Contains(name, "passw") && tierOf(name) == password ||
 		isOneOf(name, "requirepass", "masterauth")
-	return checkText("password", value).when(isSet && looksSecret(value) && isAlnum(value[0]) ||
+	return checkText("password", value).when(isSet && isAlnum(value[0]) ||
 		isOneOf(name, "password", "passwd", "passphrase") && looksGenerated(value))
 }
 

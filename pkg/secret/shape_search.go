@@ -110,7 +110,7 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 	}
 	for i := range rows {
 		s := &rows[i]
-		if use != nil && !use(s) {
+		if use != nil && !use(s) || len(names[s.scope])+len(parts[i]) == 0 || !strings.Contains(text, s.needs) {
 			continue
 		}
 		for n, name := range names[s.scope] {
@@ -122,9 +122,6 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 			}
 			end = endOfLine(text[:end], min(end, endOfLine(text[:end], name.to)+1)) // the value may be on the next line
 			w.try(s, r, text[name.from:name.to], span{name.to, end})
-		}
-		if len(parts[i]) == 0 || !strings.Contains(text, s.needs) {
-			continue
 		}
 		var part span
 		for _, keyword := range parts[i] {
