@@ -133,11 +133,14 @@ func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overr
 	if loaded == nil {
 		return nil
 	}
-	without, err := loaded.Effective(a.Managed.Values)
+	without, _, err := loaded.Judged(a.Managed.Values)
 	if err != nil {
 		return nil
 	}
-	return &overrides.Chart{Without: without, Unread: unreadKeys(ctx, files, loaded, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom))}
+	return &overrides.Chart{
+		Without: func() map[string]any { return without },
+		Unread:  unreadKeys(ctx, files, loaded, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom)),
+	}
 }
 
 // describe adds the key, the value and the author to each of an app's overrides.

@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -28,7 +29,10 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 	}
 	if c.loaded != nil {
 		a.Chart = &overrides.Chart{Unread: c.unread(ctx, managed, custom)}
-		a.Chart.Without, _ = c.loaded.Effective(managed.Values) // The check of the schema reports this error.
+		a.Chart.Without = sync.OnceValue(func() map[string]any {
+			without, _, _ := c.loaded.Judged(managed.Values) // The check of the schema reports this error.
+			return without
+		})
 	}
 	found := a.Findings(ctx, c.run.in.Detector)
 	if len(found) > maxListed {

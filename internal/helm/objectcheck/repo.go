@@ -120,16 +120,8 @@ func (r *Repo) readSources(ctx context.Context) {
 	if r.Charts == nil {
 		return
 	}
-	applications := r.Files
-	applications.Read = func(file string) ([]byte, error) { // Most apps' values are never needed.
-		if strings.HasPrefix(file, layout.ValuesDir+"/") {
-			return nil, fs.ErrNotExist
-		}
-		return r.Files.Read(file)
-	}
-	for _, id := range applications.Apps() {
-		a, err := applications.App(id)
-		if err != nil || a.Application == nil {
+	for _, a := range r.applications(ctx) {
+		if a.Application == nil {
 			continue
 		}
 		from, err := a.Application.ChartSource()
@@ -138,9 +130,32 @@ func (r *Repo) readSources(ctx context.Context) {
 		}
 		loaded, err := r.Charts.Chart(ctx, live.ChartSource(from))
 		if err == nil && len(r.definitionFiles(loaded)) > 0 {
-			r.sources = append(r.sources, source{id, loaded})
+			r.sources = append(r.sources, source{a.ID, loaded})
 		}
 	}
+}
+
+// applications returns the apps without their values, most of which are never needed. An unreadable app has no
+// Application. The files are parsed on all cores, because every other check waits for them.
+func (r *Repo) applications(ctx context.Context) []inventory.App {
+	var reading sync.Mutex
+	repo := r.Files
+	repo.Read = func(file string) ([]byte, error) {
+		if strings.HasPrefix(file, layout.ValuesDir+"/") {
+			return nil, fs.ErrNotExist
+		}
+		reading.Lock()
+		defer reading.Unlock()
+		return r.Files.Read(file)
+	}
+	ids := repo.Apps()
+	apps := make([]inventory.App, len(ids))
+	_ = concurrent.Each(ctx, ids, func(i int, id app.ID) { // The caller's next step reports a cancellation.
+		if a, err := repo.App(id); err == nil {
+			apps[i] = a
+		}
+	})
+	return apps
 }
 
 // definitionFiles returns the files of a chart that may hold a CRD.

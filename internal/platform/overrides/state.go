@@ -57,8 +57,9 @@ type App struct {
 
 // Chart is what an app's chart says about its overrides.
 type Chart struct {
-	// Without holds the values that the templates see without the custom file.
-	Without map[string]any
+	// Without returns the values that the templates see without the custom file, which must not be modified. It is
+	// slow, and an override of a managed value does not need it.
+	Without func() map[string]any
 	// Unread has a finding for each key that the chart does not read, with the likely name as its next step.
 	Unread []finding.Finding
 }
@@ -166,7 +167,7 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	o := Override{State: Redundant, Why: "it repeats the managed value", Next: j.command("--unset", j.detector.MaskPath(leaf.Path))}
 	below := Lookup(j.Managed.Values, leaf.Path)
 	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
-		below = Lookup(j.Chart.Without, leaf.Path)
+		below = Lookup(j.Chart.Without(), leaf.Path)
 		o.Why = "it repeats the chart's default"
 		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
 	}

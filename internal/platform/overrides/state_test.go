@@ -61,7 +61,7 @@ func TestStatesFromHistory(t *testing.T) {
 			}}
 			parsed, _ := workTree.App(web()) // It has no Application.
 			a := must(overrides.Load(workTree, parsed, clone.FileLog()))(t)
-			a.Chart = &overrides.Chart{}
+			a.Chart = &overrides.Chart{Without: func() map[string]any { return nil }}
 			got := a.Overrides(t.Context(), secret.New())[0]
 			state, why, _ := strings.Cut(tc.want, " ")
 			if string(got.State) != state || !strings.Contains(got.Why, why) || strings.Contains(got.Why, "walnut") {
