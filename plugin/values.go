@@ -187,18 +187,17 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 
 // readAll reads the named apps, each once.
 func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names []string) (apps []*workflow.AppValues, err error) {
-	percentIfLarge := 50
-	if o.apply || o.edits() {
+	editing := o.apply || o.edits()
+	if editing {
 		tuneGCForSmallHeap(o.env)
-		percentIfLarge = 20 // An edit parses the file several times.
 	}
 	for _, name := range names {
 		subject, err := o.read(ctx, tree, name)
 		if err != nil {
 			return nil, err
 		}
-		if subject.CustomSize() > 3<<20 {
-			tuneGC(o.env, percentIfLarge, 360) // parsing takes up to 60 times the file's size
+		if editing && subject.CustomSize() > 3<<20 {
+			tuneGC(o.env, 20, 360) // An edit parses the file several times, and each time takes up to 60 times its size.
 		}
 		if !slices.ContainsFunc(apps, func(other *workflow.AppValues) bool { return other.App.ID == subject.App.ID }) {
 			apps = append(apps, subject)
