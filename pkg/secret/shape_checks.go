@@ -147,8 +147,8 @@ func checkNextWord(m match) verdict {
 	isLine := isOneOf(strings.TrimSpace(m.before), "", "ENV") && (m.after == "" || startsWithAny(m.after, "\r\n"))
 	isSet := isLine && strings.Contains(name, "passw") && tierOf(name) == password ||
 		isOneOf(name, "requirepass", "masterauth")
-	return checkText("password", value).when(isSet && isAlnum(value[0]) ||
-		isOneOf(name, "password", "passwd", "passphrase") && looksGenerated(value))
+	isGenerated := isOneOf(name, "password", "passwd", "passphrase") && looksGenerated(value)
+	return checkText("password", value).when(isSet && isAlnum(value[0]) || isGenerated)
 }
 
 // checkSentence checks a sentence such as "the api key is x". Most of these contain no secret, so x counts only if it

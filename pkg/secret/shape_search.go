@@ -110,7 +110,9 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 	}
 	for i := range rows {
 		s := &rows[i]
-		if use != nil && !use(s) || len(names[s.scope])+len(parts[i]) == 0 || !strings.Contains(text, s.needs) {
+		isSelected := use == nil || use(s)
+		hasStart := len(names[s.scope]) > 0 || len(parts[i]) > 0
+		if !isSelected || !hasStart || !strings.Contains(text, s.needs) {
 			continue
 		}
 		for n, name := range names[s.scope] {
