@@ -5,7 +5,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/storer"
 )
 
-// maxDecoded is the number of objects that a decoded keeps. One comparison reads about eight.
+// maxDecoded is the number of objects at which a decoded drops them all. One comparison reads about eight.
 const maxDecoded = 64
 
 // decoded keeps the commits or trees that were read last. The controller compares the same commits once for each app,
