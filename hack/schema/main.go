@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
@@ -37,7 +37,7 @@ func schemas() []schema {
 	return []schema{
 		{"apl.schema.json", func() ([]byte, error) { return editor.ConfigSchema(), nil }},
 		{"apps.schema.json", settings.Schema},
-		{"overrides.schema.json", func() ([]byte, error) { return overrides.Schema(), nil }},
+		{"overrides.schema.json", func() ([]byte, error) { return state.Schema(), nil }},
 		{"validation-report.schema.json", finding.ReportSchema},
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	overridestate "github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -116,7 +116,7 @@ func (r *round) reportApps(ctx context.Context) {
 		switch {
 		case i < len(r.held):
 			reason = "Held"
-		case f.Rule == overrides.RuleConflict:
+		case f.Rule == overridestate.RuleConflict:
 			reason = "OverrideConflict"
 		case f.Rule == ruleNotMoved:
 			reason = "NotMoved"
@@ -195,7 +195,7 @@ func forState(findings []finding.Finding) []finding.Finding {
 }
 
 func (r *round) conflicts() []finding.Finding {
-	return slices.DeleteFunc(slices.Clone(r.notes), func(f finding.Finding) bool { return f.Rule != overrides.RuleConflict })
+	return slices.DeleteFunc(slices.Clone(r.notes), func(f finding.Finding) bool { return f.Rule != overridestate.RuleConflict })
 }
 
 // updateState edits the state in the cluster. It writes nothing if the edit changes nothing.

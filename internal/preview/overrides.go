@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -18,9 +18,9 @@ func (c *description) checkOverrides(ctx context.Context, before, after *rendere
 	if len(custom) == 0 {
 		return
 	}
-	a := overrides.App{
+	a := state.App{
 		Managed: &values.Document{Values: managed}, Custom: &values.Document{Values: custom},
-		Past: overrides.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: managed},
+		Past: state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: managed},
 	}
 	var found []finding.Finding
 	if before.Chart != after.Chart {
@@ -32,13 +32,13 @@ func (c *description) checkOverrides(ctx context.Context, before, after *rendere
 	}
 	if id, err := after.Of.App.ID(); err == nil && after.Managed() > 0 {
 		a.ID = id
-		a.Choices, err = overrides.Read(a.ID, after.Of.Side.Tree.ReadFile)
+		a.Choices, err = state.Read(a.ID, after.Of.Side.Tree.ReadFile)
 		if err != nil {
-			c.Findings = append(c.Findings, overrides.Unreadable(a.ID, err))
+			c.Findings = append(c.Findings, state.Unreadable(a.ID, err))
 			return
 		}
 		// One change cannot show whether an older override is stale, which validate reports.
-		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.detector), func(f finding.Finding) bool { return f.Rule == overrides.RuleUnknown })...)
+		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.detector), func(f finding.Finding) bool { return f.Rule == state.RuleUnknown })...)
 	}
 	for _, f := range found {
 		at, _ := values.ParsePath(f.Path) // A finding has a valid path.

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -47,12 +47,12 @@ type OverrideList struct {
 
 // ListedOverride is a key of a custom file.
 type ListedOverride struct {
-	APIVersion string          `json:"apiVersion"`
-	Kind       string          `json:"kind"`
-	App        string          `json:"app"`
-	Path       string          `json:"path"`
-	Value      any             `json:"value"`
-	State      overrides.State `json:"state"`
+	APIVersion string      `json:"apiVersion"`
+	Kind       string      `json:"kind"`
+	App        string      `json:"app"`
+	Path       string      `json:"path"`
+	Value      any         `json:"value"`
+	State      state.State `json:"state"`
 	// NeedsAttention is true for a state that is a warning. Why explains the state, and Next answers it.
 	NeedsAttention bool   `json:"needsAttention"`
 	Why            string `json:"why,omitempty"`
@@ -88,9 +88,9 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 		f.App = id.String()
 		return nil, []finding.Finding{f}
 	}
-	a, err := overrides.Load(l.Repo, files, l.History)
+	a, err := state.Load(l.Repo, files, l.History)
 	if err != nil {
-		return nil, []finding.Finding{overrides.Unreadable(id, err)}
+		return nil, []finding.Finding{state.Unreadable(id, err)}
 	}
 	a.WarningsOnly = l.WarningsOnly
 	a.Flags = l.Flags
@@ -113,7 +113,7 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 }
 
 // load returns nil if the app has no overrides, or if its chart cannot be loaded.
-func (l *overrideLister) load(ctx context.Context, files inventory.App, a overrides.App) *chart.Chart {
+func (l *overrideLister) load(ctx context.Context, files inventory.App, a state.App) *chart.Chart {
 	if l.Charts == nil || files.Application == nil || len(a.Custom.Values) == 0 {
 		return nil
 	}
@@ -129,7 +129,7 @@ func (l *overrideLister) load(ctx context.Context, files inventory.App, a overri
 }
 
 // chart returns what a chart tells about the overrides, or nil. The chart can be nil.
-func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overrides.App, loaded *chart.Chart) *overrides.Chart {
+func (l *overrideLister) chart(ctx context.Context, files inventory.App, a state.App, loaded *chart.Chart) *state.Chart {
 	if loaded == nil {
 		return nil
 	}
@@ -137,17 +137,17 @@ func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overr
 	if err != nil {
 		return nil
 	}
-	return &overrides.Chart{
+	return &state.Chart{
 		Without: func() map[string]any { return without },
 		Unread:  unreadKeys(ctx, files, loaded, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom)),
 	}
 }
 
 // describe adds the key, the value and the author to each of an app's overrides.
-func (l *overrideLister) describe(ctx context.Context, a overrides.App, items []ListedOverride, hidden secret.Texts) {
+func (l *overrideLister) describe(ctx context.Context, a state.App, items []ListedOverride, hidden secret.Texts) {
 	masker := mask.New(l.detector, a.Managed.Values, a.Custom.Values, values.Merge(a.Managed.Values, a.Custom.Values))
 	masker.AddTexts(hidden)
-	past, _ := a.Past.(*overrides.History) // Load makes no other.
+	past, _ := a.Past.(*state.History) // Load makes no other.
 	describer := history.NewDescriber(masker)
 	for i, leaf := range values.Leaves(a.Custom.Values, nil)[:len(items)] {
 		shown := masker.Path(leaf.Path)

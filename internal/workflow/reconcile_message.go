@@ -10,9 +10,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -162,7 +162,7 @@ func (c appChange) write(body *strings.Builder, findings []finding.Finding, dete
 	}
 	warnings := slices.DeleteFunc(slices.Clone(findings), func(f finding.Finding) bool { return f.Severity != finding.Warning })
 	for _, f := range warnings[:min(len(warnings), maxWarnings)] {
-		if f.Rule == overrides.RuleStale { // Its message can have values.
+		if f.Rule == state.RuleStale { // Its message can have values.
 			f.Message = "the override hides a change of the platform"
 		}
 		lines = append(lines, "warning ("+f.Rule+"): "+inert(phrase.Join(": ", f.Path, detector.Mask(f.Message))))

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -73,7 +73,7 @@ func (r *reviewer) hiddenDefaults(c change, old, loaded *chart.Chart) []finding.
 	if errBefore != nil || errAfter != nil { // The render reports these.
 		return nil
 	}
-	return overrides.App{ID: c.id, Managed: c.after.managed, Custom: c.after.custom}.HiddenDefaults(before, after, secret.New())
+	return state.App{ID: c.id, Managed: c.after.managed, Custom: c.after.custom}.HiddenDefaults(before, after, secret.New())
 }
 
 func pathOf(f finding.Finding) values.Path {
@@ -93,7 +93,7 @@ func droppedKeys(ctx context.Context, c change, before, after objectcheck.App) (
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != overrides.RuleDead }), nil
+	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != state.RuleDead }), nil
 }
 
 // keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or

@@ -11,9 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
@@ -125,9 +125,9 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err erro
 	if len(request.Rename)+len(request.Follow)+len(request.Items) > 0 {
 		log = s.request.History()
 	}
-	a, err := overrides.Load(s.repo.Files, s.App, log)
+	a, err := state.Load(s.repo.Files, s.App, log)
 	if err != nil {
-		return fmt.Errorf("%w; %s", err, overrides.Unreadable(s.App.ID, err).Next)
+		return fmt.Errorf("%w; %s", err, state.Unreadable(s.App.ID, err).Next)
 	}
 	s.choices, _ = s.request.Tree.Read(platform.OverridesFile(s.App.ID)) // Load has read it, unless it is missing.
 	request.Chart = s.chart
@@ -216,7 +216,7 @@ func (s *AppValues) resume(ctx context.Context, request *customedit.Request) {
 		return
 	}
 	fromHead := *request
-	fromHead.Choices, err = overrides.Parse(s.App.ID, choices)
+	fromHead.Choices, err = state.Parse(s.App.ID, choices)
 	if err != nil {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -30,9 +30,9 @@ func unreadKeys(ctx context.Context, a inventory.App, loaded *chart.Chart, undef
 
 // OverrideFindings reports the overrides that are stale or in conflict. Report lists those that are dead or redundant.
 func (s *AppValues) OverrideFindings(ctx context.Context, flags string) []finding.Finding {
-	a, err := overrides.Load(s.repo.Files, s.App, s.request.History())
+	a, err := state.Load(s.repo.Files, s.App, s.request.History())
 	if err != nil {
-		return []finding.Finding{overrides.Unreadable(s.App.ID, err)}
+		return []finding.Finding{state.Unreadable(s.App.ID, err)}
 	}
 	a.Flags = flags
 	return a.Findings(ctx, s.detector)

@@ -4,7 +4,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
@@ -100,8 +100,8 @@ func Rules() []finding.Rule {
 		{ID: RuleChart, Severity: e, Summary: "the chart is not available, so values are not validated"},
 		{ID: ruleDependencies, Severity: e, Summary: "Argo CD cannot build the chart's dependencies, or picks them at random"},
 		{ID: objectcheck.RuleChart, Severity: i, Summary: "a rendered object has a problem also without the custom values"},
-		{ID: overrides.RuleStale, Severity: w, Summary: "an override hides a change of the platform"},
-		{ID: overrides.RuleDead, Severity: w, Summary: "the chart does not read an override"},
+		{ID: state.RuleStale, Severity: w, Summary: "an override hides a change of the platform"},
+		{ID: state.RuleDead, Severity: w, Summary: "the chart does not read an override"},
 		{ID: RuleDuplicate, Severity: e, Summary: "a resource is defined twice"},
 		{ID: RuleException, Severity: w, Summary: "an exception in .apl.yaml is unused"},
 		{ID: RuleCase, Severity: e, Summary: "two paths differ only in case"},
@@ -116,10 +116,10 @@ func Rules() []finding.Rule {
 		{ID: dryrun.RuleSuspect, Severity: w, Summary: "an object may not arrive as it is written"},
 		{ID: RuleOrphanApplication, Severity: w, Summary: "an Application's app is not installed by the platform"},
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},
-		{ID: overrides.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},
-		{ID: overrides.RuleRedundant, Severity: i, Summary: "an override repeats the chart's default"},
-		{ID: overrides.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},
-		{ID: overrides.RuleParse, Severity: e, Summary: "overrides.yaml is invalid"},
+		{ID: state.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},
+		{ID: state.RuleRedundant, Severity: i, Summary: "an override repeats the chart's default"},
+		{ID: state.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},
+		{ID: state.RuleParse, Severity: e, Summary: "overrides.yaml is invalid"},
 		{ID: RuleOwnedTwice, Severity: e, Summary: "two Applications manage the same resources"},
 		{ID: RuleSchemaMissing, Severity: i, Summary: "the chart has no schema"},
 		{ID: RuleSchemaUnchecked, Severity: w, Summary: "part of the chart's schema was skipped"},

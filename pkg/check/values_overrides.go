@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -17,9 +17,9 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 	if !c.unit.overrides { // A link is reported as a stray file.
 		repo.Read = func(string) ([]byte, error) { return nil, nil }
 	}
-	a, err := overrides.Load(repo, apps.App{ID: c.unit.id, Managed: managed, Custom: custom}, c.run.in.History)
+	a, err := state.Load(repo, apps.App{ID: c.unit.id, Managed: managed, Custom: custom}, c.run.in.History)
 	if err != nil {
-		c.findings = append(c.findings, overrides.Unreadable(c.unit.id, err))
+		c.findings = append(c.findings, state.Unreadable(c.unit.id, err))
 		c.findings = append(c.findings, c.run.scanUnused(RuleSecret, c.unit.overridesFile())...)
 		return
 	}
@@ -28,7 +28,7 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 		return
 	}
 	if c.loaded != nil {
-		a.Chart = &overrides.Chart{Unread: c.unread(ctx, managed, custom)}
+		a.Chart = &state.Chart{Unread: c.unread(ctx, managed, custom)}
 		a.Chart.Without = sync.OnceValue(func() map[string]any {
 			without, _, _ := c.loaded.Judged(managed.Values) // The check of the schema reports this error.
 			return without

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -22,7 +22,7 @@ const ruleUncommitted = "override-uncommitted"
 // run which was killed between two writes gets the same result again.
 type follower struct {
 	*decision
-	app overrides.App
+	app state.App
 	// customText is the custom file with the plan's changes so far, and choicesText is overrides.yaml.
 	customText, choicesText []byte
 	// refusals holds, by key, why a check has refused the new override.
@@ -55,9 +55,9 @@ func (f *follower) read() (ok bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	choices, err := overrides.Parse(f.id, f.choicesText)
+	choices, err := state.Parse(f.id, f.choicesText)
 	if err != nil {
-		f.add(overrides.Unreadable(f.id, err))
+		f.add(state.Unreadable(f.id, err))
 		return false, nil
 	}
 	file := layout.CustomFile(f.id)
@@ -78,8 +78,8 @@ func (f *follower) read() (ok bool, err error) {
 	}
 	managed, _ := f.in.Config.Helm.Parse(layout.ManagedFile(f.id), text) // A broken file is replaced, and was never applied.
 	managed = cmp.Or(managed, f.managed)
-	past := overrides.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
-	f.app = overrides.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: past}
+	past := state.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
+	f.app = state.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: past}
 	return true, nil
 }
 
@@ -124,7 +124,7 @@ func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf)
 	if _, _, err := f.in.Repo.ReadFile(file); errors.Is(err, gitrepo.ErrUnsafePath) {
 		return nil, "the custom file is a symbolic link", nil
 	}
-	edited, err = overrides.Rewrite(file, text, updates...)
+	edited, err = state.Rewrite(file, text, updates...)
 	if err != nil {
 		return nil, err.Error(), nil //nolint:nilerr // The rest of the update goes on.
 	}
@@ -150,7 +150,7 @@ func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf)
 }
 
 // planChoices records the edits that were made by hand or by a submission.
-func (f *follower) planChoices(choices overrides.Choices) error {
+func (f *follower) planChoices(choices state.Choices) error {
 	text, err := choices.Update(f.app.Choices, f.choicesText)
 	if err != nil || charset.SameText(text, f.choicesText) {
 		return err

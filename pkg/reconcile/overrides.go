@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -94,7 +94,7 @@ func (d *decision) reportHidden() {
 	for _, h := range d.hidden {
 		path := d.detector.MaskPath(h.Path).String()
 		line, column := d.custom.Position(h.Path)
-		d.add(finding.Finding{Rule: overrides.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
+		d.add(finding.Finding{Rule: state.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
 			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
 	}
 }

@@ -10,10 +10,10 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -112,7 +112,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	}
 	p := &planner{in: in, options: options, scanner: scanner, detector: detector, applied: platform,
 		plan: &Plan{APIVersion: APIVersion, Kind: Kind, ManagedFrom: applied.Origin(platform), Inputs: []string{}, keepGoing: options.KeepGoing}}
-	p.log = sync.OnceValue(func() *filelog.Log { return overrides.LogOf(in.Repo) })
+	p.log = sync.OnceValue(func() *filelog.Log { return state.LogOf(in.Repo) })
 	if err := p.readSettings(); err != nil {
 		return nil, err
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -15,7 +15,7 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 	if found.Custom == nil || found.Managed == nil || found.Application == nil {
 		return
 	}
-	a, err := overrides.Load(*r.in.Repo, found.App, r.log())
+	a, err := state.Load(*r.in.Repo, found.App, r.log())
 	if err != nil {
 		result.problem = r.masked(err.Error())
 		return
@@ -25,7 +25,7 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 	result.overrides = slices.DeleteFunc(a.Findings(ctx, r.in.Detector), func(f finding.Finding) bool { return f.Severity == finding.Info })
 }
 
-func isConflict(f finding.Finding) bool { return f.Rule == overrides.RuleConflict }
+func isConflict(f finding.Finding) bool { return f.Rule == state.RuleConflict }
 
 // conflict explains the first conflict that the repo or the controller knows of an app, or returns the zero reason.
 func (r *reporter) conflict(id app.ID, inRepo []finding.Finding) reason {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -79,7 +79,7 @@ func New(ctx context.Context, in Input) (*Report, error) {
 
 func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
-	r.log = sync.OnceValue(func() *filelog.Log { return overrides.LogOf(in.Clone) })
+	r.log = sync.OnceValue(func() *filelog.Log { return state.LogOf(in.Clone) })
 	r.judge = arrival.Judge{Repo: in.Clone}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.setRoot(root)

@@ -4,8 +4,8 @@ import (
 	"context"
 	"io/fs"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -14,7 +14,7 @@ import (
 // follow makes the followed edits of an app on its new managed values, as apl-controller does. It leaves a key that is
 // in conflict, and files that cannot be read, to the comparison, which reports them.
 func (a *applier) follow(id app.ID) {
-	choices, err := overrides.Read(id, func(name string) ([]byte, error) { return fs.ReadFile(a.after.fs, name) })
+	choices, err := state.Read(id, func(name string) ([]byte, error) { return fs.ReadFile(a.after.fs, name) })
 	if err != nil || len(choices.Followed()) == 0 {
 		return
 	}
@@ -28,14 +28,14 @@ func (a *applier) follow(id app.ID) {
 		return
 	}
 	managed := &values.Document{Values: a.after.valuesIn(layout.ManagedFile(id))}
-	past := overrides.Change{ManagedBefore: a.before.valuesIn(layout.ManagedFile(id)), CustomBefore: a.before.valuesIn(name), Managed: managed.Values}
-	followed := overrides.App{ID: id, Managed: managed, Custom: custom, Choices: choices, Past: past}
+	past := state.Change{ManagedBefore: a.before.valuesIn(layout.ManagedFile(id)), CustomBefore: a.before.valuesIn(name), Managed: managed.Values}
+	followed := state.App{ID: id, Managed: managed, Custom: custom, Choices: choices, Past: past}
 	updates, choices := followed.Follow(context.Background(), a.after.releases[id].values) // This past reads nothing.
 	if recorded, err := choices.Text(); err == nil && recorded != nil {
 		a.Work.Files[platform.OverridesFile(id)] = recorded
 	}
 	for _, update := range updates {
-		if edited, err := overrides.Rewrite(name, text, update); err == nil {
+		if edited, err := state.Rewrite(name, text, update); err == nil {
 			text = edited
 			a.Work.Files[name] = text
 		}

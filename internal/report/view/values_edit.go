@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -128,7 +128,7 @@ const ruleInput = "preview-input"
 
 // isHarmless reports whether an edit sets one plain value, has at most a restart as its risk, and gets no remark.
 func isHarmless(a *workflow.EditResult, changes []report.Group) bool {
-	isOneValue := len(a.Values) == 1 && len(a.Removed) == 0 && !overrides.IsMergeable(a.Values[0].Value)
+	isOneValue := len(a.Values) == 1 && len(a.Removed) == 0 && !state.IsMergeable(a.Values[0].Value)
 	hasRemark := len(a.Unknown)+len(a.Removable)+len(a.NewSecrets)+len(a.Effect.Notes) > 0 || a.Choices != nil
 	if !a.Sets || !isOneValue || hasRemark || len(a.Effect.Apps) != 1 || len(changes) > 1 {
 		return false

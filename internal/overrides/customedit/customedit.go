@@ -1,0 +1,273 @@
+// Package customedit applies the edits of the commands values and edit to the text of an app's custom file, and to its
+// choices of what follows the platform. It validates nothing.
+package customedit
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Request holds the edits, in the order in which they are made.
+type Request struct {
+	// Text replaces the whole custom file, unless it is nil.
+	Text   []byte
+	Rename []Rename
+	Unset  []values.Path
+	Set    []values.Assignment
+	Follow []values.Path
+	Items  []ItemEdit
+	Keep   []values.Path
+
+	Helm helm.Major
+	// Chart has the default lists, whose items an edit can change. It may be nil.
+	Chart *chart.Chart
+	// Choices and Past are those of the app before the edit. Only Rename, Follow and Items need the past.
+	Choices state.Choices
+	Past    state.Past
+}
+
+// Edit is an edited custom file. Its Paths are those of Set and Unset, which hold only what has changed.
+type Edit struct {
+	origin.Override
+	Set, Unset []values.Path
+	Choices    state.Choices
+	// Shown holds the paths of the values to report, which can lead into a list.
+	Shown []values.Path
+	// Clauses says what the edit does, for the commit message.
+	Clauses Clauses
+	// Findings says what else it does.
+	Findings []finding.Finding
+}
+
+// Clause is a verb with the keys that it applies to. Their secrets are masked.
+type Clause struct {
+	Verb string
+	Keys []string
+}
+
+// Clauses holds one clause for each verb.
+type Clauses []Clause
+
+// Add adds the keys that the clause of a verb lacks.
+func (c *Clauses) Add(verb string, keys ...string) {
+	i := slices.IndexFunc(*c, func(other Clause) bool { return other.Verb == verb })
+	if i < 0 {
+		i = len(*c)
+		*c = append(*c, Clause{Verb: verb})
+	}
+	clause := &(*c)[i]
+	for _, key := range keys {
+		if !slices.Contains(clause.Keys, key) {
+			clause.Keys = append(clause.Keys, key)
+		}
+	}
+}
+
+// Sets reports whether the request names a value to write or to keep, rather than only keys to remove.
+func (r Request) Sets() bool { return r.Writes() || len(r.Keep) > 0 }
+
+// Writes reports whether the request can add values to the custom file.
+func (r Request) Writes() bool { return len(r.Rename)+len(r.Set)+len(r.Follow)+len(r.Items) > 0 }
+
+// Paths returns the leaves that the assignments name.
+func (r Request) Paths() (paths []values.Path) {
+	for _, leaf := range assignedLeaves(r.Set) {
+		paths = append(paths, leaf.Path)
+	}
+	return paths
+}
+
+// assignedLeaves returns what each assignment sets when there are no other values.
+func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
+	for _, a := range assignments {
+		applied, err := (&values.Document{}).Set([]values.Assignment{a})
+		if err != nil {
+			continue // Apply returns it.
+		}
+		leaves = append(leaves, values.Leaves(applied.Values, nil)...)
+	}
+	return leaves
+}
+
+// Apply edits the text of an app's custom file. It ignores the app's parsed custom file.
+func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit, error) {
+	e := &editor{
+		Edit: &Edit{Override: origin.Override{App: a, Text: text}, Choices: r.Choices}, request: r,
+		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: layout.CustomFile(a.ID), detector: secret.New(),
+	}
+	e.App.Custom = nil
+	if err := e.replaceText(); err != nil {
+		return nil, err
+	}
+	for _, rename := range r.Rename {
+		if err := e.rename(ctx, rename); err != nil {
+			return nil, err
+		}
+	}
+	if err := e.unsetAndSet(); err != nil {
+		return nil, err
+	}
+	if err := e.followAndKeep(ctx); err != nil {
+		return nil, err
+	}
+	e.Choices = e.Choices.For(e.App.Custom.Values)
+	if !bytes.Equal(e.Text, text) {
+		e.Paths = slices.Concat(e.Set, e.Unset)
+	}
+	return e.Edit, nil
+}
+
+type editor struct {
+	*Edit
+	request  Request
+	managed  *values.Document // It is not nil.
+	parser   valuesinput.For
+	file     string
+	detector *secret.Detector
+}
+
+func (e *editor) unsetAndSet() error {
+	renamed := len(e.Unset)
+	for _, path := range e.request.Unset {
+		if err := e.unset(path); err != nil {
+			return err
+		}
+	}
+	assignments := slices.Clone(e.request.Set)
+	for i := range assignments {
+		if err := e.prepareMap(&assignments[i]); err != nil {
+			return err
+		}
+	}
+	assignments, err := e.prepareLists(assignments, e.request.Chart)
+	if err != nil {
+		return err
+	}
+	if err := e.set(assignments); err != nil {
+		return err
+	}
+	for _, path := range e.Unset[renamed:] {
+		e.Clauses.Add("unset", e.name(path))
+	}
+	return nil
+}
+
+// followAndKeep makes the edits that concern overrides.yaml. It leaves the parsed custom file current.
+func (e *editor) followAndKeep(ctx context.Context) (err error) {
+	text := e.Text
+	for _, path := range e.request.Follow {
+		if err := e.follow(ctx, path); err != nil {
+			return err
+		}
+	}
+	for edits := e.request.Items; len(edits) > 0; {
+		key := itempath.Key(edits[0].Path)
+		isOfKey := func(edit ItemEdit) bool { return itempath.Key(edit.Path).Compare(key) == 0 }
+		if err := e.editItems(ctx, key, slices.DeleteFunc(slices.Clone(edits), func(edit ItemEdit) bool { return !isOfKey(edit) })); err != nil {
+			return err
+		}
+		edits = slices.DeleteFunc(slices.Clone(edits), isOfKey)
+	}
+	for _, path := range e.request.Keep {
+		if err := e.keep(path); err != nil {
+			return err
+		}
+	}
+	e.Findings = slices.DeleteFunc(e.Findings, func(f finding.Finding) bool {
+		key, _ := values.ParsePath(f.Path) // A finding has a valid path.
+		return f.Rule == ruleCopied && e.Choices.Answers(key, e.managed.Values)
+	})
+	if !bytes.Equal(text, e.Text) {
+		e.App.Custom, err = e.parser.Parse(e.file, e.Text)
+	}
+	return err
+}
+
+func (e *editor) unset(path values.Path) error {
+	doc, err := e.parser.Parse(e.file, e.Text)
+	if err != nil {
+		return err
+	}
+	if _, found := values.Lookup(doc.Values, path); found {
+		e.Unset = append(e.Unset, path)
+	}
+	e.Text, err = rawvalues.Remove(doc, e.Text, path)
+	return err
+}
+
+// prepareMap makes a map in --set-json act as it would in the custom file: it replaces the overrides below its path,
+// and is merged over the managed values. Helm's flag would drop those too, which no values file can do.
+func (e *editor) prepareMap(a *values.Assignment) error {
+	var wanted map[string]any
+	isMap := a.JSON && jsonnum.NewDecoder(strings.NewReader(a.Value)).Decode(&wanted) == nil && wanted != nil
+	path, _ := values.ParsePath(a.Name) // An invalid path is empty, and is left to Helm.
+	if !isMap || len(path) == 0 || slices.ContainsFunc(path, func(s values.Step) bool { return s.IsIndex }) {
+		return nil
+	}
+	if e.App.Managed != nil {
+		managed, _ := values.Lookup(e.App.Managed.Values, path)
+		below, _ := managed.(map[string]any)
+		a.Value = phrase.JSON(values.Merge(below, wanted))
+	}
+	doc, err := e.parser.Parse(e.file, e.Text)
+	if err != nil {
+		return err
+	}
+	current, _ := values.Lookup(doc.Values, path)
+	for _, leaf := range values.Leaves(current, nil) {
+		value, stays := values.Lookup(wanted, leaf.Path)
+		if _, becomesMap := value.(map[string]any); stays && (!becomesMap || values.Equal(value, leaf.Value)) {
+			continue
+		}
+		if err := e.unset(slices.Concat(path, leaf.Path)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// set applies the assignments, if there are any, and parses the result.
+func (e *editor) set(assignments []values.Assignment) (err error) {
+	if len(assignments) == 0 {
+		e.App.Custom, err = e.parser.Parse(e.file, e.Text)
+		return err
+	}
+	text := e.Text
+	if e.request.Helm.Is4() && len(text) > 0 && !bytes.HasSuffix(text, []byte("\n")) {
+		text = append(slices.Clip(text), '\n') // Helm 4 adds a final newline before parsing.
+	}
+	result, err := origin.Set(e.App, e.file, text, assignments)
+	if err != nil {
+		return e.explain(err, assignments)
+	}
+	e.App = result.App
+	if len(result.Paths) == 0 {
+		return nil
+	}
+	e.Text = result.Text
+	e.Set = append(e.Set, result.Paths...)
+	e.Shown = append(e.Shown, result.Paths...)
+	for _, path := range result.Paths {
+		e.Clauses.Add(string(Set), e.name(path))
+	}
+	e.afterSet(text, result.Paths, assignments)
+	return nil
+}

@@ -1,0 +1,297 @@
+package customedit
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// ruleCopied is the rule of the note that an edit copies a list or a text, which then does not follow.
+const ruleCopied = "override-copies"
+
+// current returns the app with the edits so far.
+func (e *editor) current() (state.App, error) {
+	custom, err := e.parser.Parse(e.file, e.Text)
+	return state.App{ID: e.App.ID, Managed: e.managed, Custom: custom, Choices: e.Choices, Past: e.request.Past}, err
+}
+
+// leaves returns the overrides at or below a path. It is an error if there are none.
+func (e *editor) leaves(a state.App, flag string, path values.Path) ([]values.Leaf, error) {
+	value, found := values.Lookup(a.Custom.Values, path)
+	if !found {
+		return nil, fmt.Errorf("%s %s: the custom file does not set this; kubectl apl get --overrides %s lists its keys", flag, path, a.ID)
+	}
+	return values.Leaves(value, path), nil
+}
+
+// editItems makes the edits of the list at one key.
+func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdit) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	if edits[0].Operation == Replace {
+		if err := e.requireCurrent(ctx, a, key); err != nil {
+			return err
+		}
+	}
+	start, conflicts, err := e.start(ctx, a, key)
+	if err != nil {
+		return err
+	}
+	tree := values.Merge(a.Managed.Values, a.Custom.Values)
+	if !merge.IsAbsent(start) {
+		tree = values.Merge(tree, state.Nested(key, start))
+	}
+	before := tree
+	var done []ItemEdit
+	for _, edit := range edits {
+		var changed values.Path
+		tree, changed, err = edit.apply(tree)
+		if err != nil {
+			return err
+		}
+		if changed != nil {
+			e.Shown = append(e.Shown, changed)
+		}
+		if changed != nil || len(conflicts) > 0 {
+			done = append(done, edit)
+		}
+	}
+	if len(done) == 0 {
+		e.Shown = append(e.Shown, key)
+		return nil
+	}
+	if err := e.requireAnswers(a, key, conflicts, edits, before, tree); err != nil {
+		return err
+	}
+	for _, edit := range done {
+		e.Clauses.Add(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))
+	}
+	return e.write(key, state.Lookup(tree, key))
+}
+
+// start returns the list that an edit of its items starts from: that which the app has, with the platform's changes.
+func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
+	override, managed := state.Lookup(a.Custom.Values, key), state.Lookup(a.Managed.Values, key)
+	_, isList := override.([]any)
+	switch {
+	case merge.IsAbsent(override) && merge.IsAbsent(managed):
+		return e.defaultList(key), nil, nil
+	case merge.IsAbsent(override):
+		return managed, nil, nil
+	case !isList, merge.IsAbsent(managed) && !a.Choices.Follows(key):
+		return override, nil, nil
+	}
+	return e.rebase(ctx, a, key)
+}
+
+func (e *editor) rebase(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
+	value, conflicts, err := a.Rebase(ctx, key)
+	if err != nil {
+		const format = "the override of %s cannot follow: %w; run git fetch --unshallow, or compare it with the managed value and use --keep first"
+		return nil, nil, fmt.Errorf(format, key, err)
+	}
+	if i := slices.IndexFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() }); i >= 0 {
+		const format = "the override cannot follow, because %s; merge the managed value into %s by hand, and then use --follow"
+		return nil, nil, fmt.Errorf(format, state.DescribeConflict(key, conflicts[i], e.detector.MaskPath), e.file)
+	}
+	for _, c := range conflicts {
+		e.note(finding.Warning, state.RuleConflict, key, "your edit wins where it can: "+state.DescribeConflict(key, c, e.detector.MaskPath), "")
+	}
+	return value, conflicts, nil
+}
+
+// requireAnswers returns an error for a conflict that the edits do not answer, since their author may not know of it. The
+// trees are the values before and after the edits.
+func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.Conflict, edits []ItemEdit, before, after map[string]any) error {
+	last := values.Merge(a.Managed.Values, a.Custom.Values)
+	for _, c := range conflicts {
+		path := slices.Concat(itempath.Of(key), c.Path)
+		place, now := valueAt(before, path)
+		_, result := valueAt(after, path)
+		_, lastGood := valueAt(last, path)
+		names := func(edit ItemEdit) bool {
+			at, _ := valueAt(before, edit.Path)
+			bothExist := place != nil && at != nil
+			return edit.Operation == Set && bothExist && place.HasPrefix(at)
+		}
+		isAnswered := slices.ContainsFunc(edits, names) || place != nil && merge.IsAbsent(result)
+		if items, isList := now.([]any); isList {
+			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
+		}
+		if !isAnswered {
+			const format = "the override has a conflict: %s; answer it first with --follow %s, or with --keep"
+			return fmt.Errorf(format, state.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(key.String()))
+		}
+	}
+	return nil
+}
+
+// valueAt returns the value at a path, or merge.Absent. The path with indexes is nil if an item is missing.
+func valueAt(tree map[string]any, path merge.Path) (values.Path, any) {
+	at, err := itempath.Resolve(tree, path)
+	if err != nil {
+		return nil, merge.Absent{}
+	}
+	return at, state.Lookup(tree, at)
+}
+
+// decidesNewItems reports whether a list has items that its last good version lacks, and the edits name each of them.
+func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
+	old, _ := lastGood.([]any)
+	decided := 0
+	for i, partner := range merge.Pair(old, items) {
+		if partner != merge.None {
+			continue
+		}
+		names := func(edit ItemEdit) bool {
+			selector := edit.Path[len(edit.Path)-1].Item
+			byPath := selector != nil && slices.Contains(selector.Find(items), i)
+			byValue := values.Equal(edit.Value, items[i]) || edit.names(items[i])
+			return byPath || byValue
+		}
+		if !slices.ContainsFunc(edits, names) {
+			return false
+		}
+		decided++
+	}
+	return decided > 0
+}
+
+// defaultList returns the list that the chart has at a key that the platform does not set, or merge.Absent if that is empty.
+func (e *editor) defaultList(key values.Path) any {
+	if e.request.Chart == nil || !merge.IsAbsent(state.Lookup(e.managed.Values, key)) {
+		return merge.Absent{}
+	}
+	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
+	user, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
+	others, _ := user.(map[string]any)
+	effective, _ := e.request.Chart.Effective(others) // The checks of the edit report this error.
+	value := state.Lookup(effective, key)
+	items, isList := value.([]any)
+	isUnset := value == nil || merge.IsAbsent(value)
+	isEmpty := isList && len(items) == 0
+	if isUnset || isEmpty {
+		return merge.Absent{}
+	}
+	return asInFile(value)
+}
+
+// asInFile returns a value of a chart with the types of a parsed file.
+func asInFile(value any) any {
+	decoded, err := values.DecodeObject("", []byte(phrase.JSON(map[string]any{"value": value})))
+	if err != nil {
+		return value
+	}
+	return decoded["value"]
+}
+
+// write sets an override, which follows the platform unless it is a copy of the chart's default.
+func (e *editor) write(key values.Path, value any) (err error) {
+	isDefault := !merge.IsAbsent(e.defaultList(key))
+	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
+	if err != nil {
+		return err
+	}
+	e.Set = append(e.Set, key)
+	if isDefault && !e.Choices.Follows(key) {
+		e.noteCopyOfDefault(key)
+		return nil
+	}
+	e.Choices = e.Choices.Following(key, state.Lookup(e.managed.Values, key), value)
+	return nil
+}
+
+func (e *editor) noteCopyOfDefault(key values.Path) {
+	e.note(finding.Info, ruleCopied, key, "the override is a copy of the chart's default, which is watched but not followed",
+		"copy the change when an upgrade reports one")
+}
+
+func (e *editor) follow(ctx context.Context, path values.Path) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	leaves, err := e.leaves(a, "--follow", path)
+	if err != nil {
+		return err
+	}
+	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !state.IsMergeable(leaf.Value) })
+	if len(leaves) == 0 {
+		return fmt.Errorf("--follow %s: only a list or a text of several lines can follow; use --keep, or --unset", path)
+	}
+	for _, leaf := range leaves {
+		_, isText := leaf.Value.(string)
+		isUnmanaged := merge.IsAbsent(state.Lookup(e.managed.Values, leaf.Path))
+		replacesDefault := isUnmanaged && (isText || !merge.IsAbsent(e.defaultList(leaf.Path)))
+		if replacesDefault && !e.Choices.Follows(leaf.Path) {
+			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
+		}
+		value, _, err := e.rebase(ctx, a, leaf.Path)
+		if err != nil {
+			return err
+		}
+		if err := e.write(leaf.Path, value); err != nil {
+			return err
+		}
+		e.Shown = append(e.Shown, leaf.Path)
+		e.Clauses.Add("follow", e.name(leaf.Path))
+	}
+	return nil
+}
+
+func (e *editor) keep(path values.Path) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	leaves, err := e.leaves(a, "--keep", path)
+	if err != nil {
+		return err
+	}
+	for _, leaf := range leaves {
+		e.Choices = e.Choices.Keeping(leaf.Path, state.Lookup(e.managed.Values, leaf.Path))
+	}
+	e.Shown = append(e.Shown, path)
+	e.Clauses.Add("keep", e.name(path))
+	return nil
+}
+
+// afterSet finds the edits again in the followed keys that --set has changed, and notes the lists that it has copied.
+func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
+	old := sync.OnceValue(func() map[string]any {
+		tree, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
+		return tree
+	})
+	for _, key := range keys {
+		value, managed := state.Lookup(e.App.Custom.Values, key), state.Lookup(e.managed.Values, key)
+		isFirst := state.IsMergeable(value) && merge.IsAbsent(state.Lookup(old(), key))
+		switch {
+		case !state.IsMergeable(value):
+		case e.Choices.Follows(key):
+			e.Choices = e.Choices.Following(key, managed, value)
+		case isFirst && state.IsMergeable(managed):
+			e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
+				"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
+		case isFirst && slices.ContainsFunc(assignments, mayHaveIndex) && !merge.IsAbsent(e.defaultList(key)):
+			e.noteCopyOfDefault(key)
+		}
+	}
+}
+
+func (e *editor) note(severity finding.Severity, rule string, key values.Path, message, next string) {
+	e.Findings = append(e.Findings, finding.Finding{
+		Rule: rule, Severity: severity, App: e.App.ID.String(), File: e.file, Path: e.name(key), Message: message, Next: next,
+	})
+}
+
+func (e *editor) name(path values.Path) string { return e.detector.MaskPath(path).String() }

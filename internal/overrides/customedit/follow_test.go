@@ -1,0 +1,75 @@
+package customedit_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// TestEditsOfAnOverride edits the list l, which was overridden when the managed value was seen, and follows since.
+func TestEditsOfAnOverride(t *testing.T) {
+	key := values.Path{}.Key("l")
+	item := func(operation customedit.Operation, path, typed string) customedit.Request {
+		parsed, err := itempath.Parse(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return customedit.Request{Items: []customedit.ItemEdit{{Operation: operation, Path: parsed, Value: typedValue(t, typed), Typed: typed}}}
+	}
+	follow := customedit.Request{Follow: []values.Path{key}}
+	for name, tc := range map[string]struct {
+		seen, override, managed string
+		request                 customedit.Request
+		want                    string // the override, or a part of the error
+	}{
+		"a new item is refused":          {"[a, b]", "[a]", "[a, b, c]", item(customedit.Remove, "l", "c"), `["a"]`},
+		"a new item is accepted":         {"[a, b]", "[a]", "[a, b, c]", follow, `["a","c"]`},
+		"an append does not accept it":   {"[a, b]", "[a]", "[a, b, c]", item(customedit.Append, "l", "d"), "has a conflict"},
+		"unless it names that item":      {"[a, b]", "[a]", "[a, b, c]", item(customedit.Append, "l", "c"), `["a","c"]`},
+		"another removal does not":       {"[a, b, d]", "[a, d]", "[a, b, d, c]", item(customedit.Remove, "l", "d"), "has a conflict"},
+		"nor does a field":               {"[{name: a}, b]", "[{name: a}]", "[{name: a}, b, c]", item(customedit.Set, "l[name=a].v", "x"), "has a conflict"},
+		"the edit of a field wins":       {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p, w: p}]", follow, `[{"name":"a","v":"u","w":"p"}]`},
+		"a removal answers for a field":  {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p}, b]", item(customedit.Remove, "l", "a"), `["b"]`},
+		"but not that of another item":   {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p}, b]", item(customedit.Remove, "l", "b"), "has a conflict"},
+		"a command line needs a person":  {"[-l, a]", "[-l, a, -v]", "[-l, b]", follow, "by hand"},
+		"an id keeps its digits":         {"[{name: a, v: x}]", "[{name: a, v: x}]", "[{name: a, v: x}]", item(customedit.Set, "l[name=a].v", "3108617"), `[{"name":"a","v":"3108617"}]`},
+		"a list of strings gets strings": {"[a]", "[a]", "[a]", item(customedit.Append, "l", "true"), `["a","true"]`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			parse := func(list string) *values.Document {
+				doc, err := values.Parse("file", []byte("l: "+list+"\n"))
+				if err != nil {
+					t.Fatal(err)
+				}
+				return doc
+			}
+			seen, custom := parse(tc.seen).Values, parse(tc.override)
+			tc.request.Choices = state.Choices{}.Following(key, seen["l"], custom.Values["l"])
+			tc.request.Past = state.Change{ManagedBefore: seen, CustomBefore: custom.Values}
+			edit, err := tc.request.Apply(t.Context(), inventory.App{Managed: parse(tc.managed)}, []byte(custom.Text()))
+			got := fmt.Sprint(err)
+			if err == nil {
+				got = phrase.JSON(edit.App.Custom.Values["l"])
+			}
+			if !strings.Contains(got, tc.want) {
+				t.Errorf("got %s, want %s", got, tc.want)
+			}
+		})
+	}
+}
+
+func typedValue(t *testing.T, text string) any {
+	t.Helper()
+	doc, err := values.Parse("value", []byte("value: "+text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return doc.Values["value"]
+}

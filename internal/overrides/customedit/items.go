@@ -1,0 +1,163 @@
+package customedit
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Operation is what an ItemEdit does. Its text is the verb of the commit message.
+type Operation string
+
+// The operations.
+const (
+	// Append adds Value to the list at Path.
+	Append Operation = "append to"
+	// Remove removes the items that Value names from the list at Path.
+	Remove Operation = "remove from"
+	// Delete removes the item at Path, or the field of an item.
+	Delete Operation = "remove"
+	// Set gives Value to the item at Path, or to the field of an item.
+	Set Operation = "set"
+	// Replace is like Set for a Value that was edited from the effective one. Path can also name a whole list or text.
+	Replace Operation = "edit"
+)
+
+// ItemEdit is an edit inside a list, which then follows the platform.
+type ItemEdit struct {
+	Operation Operation
+	Path      merge.Path
+	Value     any
+	// Typed is the text that Value was read from, unless that was JSON. A list of strings gets the text.
+	Typed string
+}
+
+// apply returns a tree with the edit, and the path of what has changed. That is nil if the tree has the result already.
+func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed values.Path, err error) {
+	at, err := itempath.Resolve(tree, e.Path)
+	if err != nil {
+		return nil, nil, err
+	}
+	old, found := values.Lookup(tree, at)
+	items, isList := old.([]any)
+	isOfList := e.Operation == Append || e.Operation == Remove
+	if isOfList && !isList && old != nil {
+		const format = "%s is %s and not a list; change it with --set or in the custom file, and use --follow for a text"
+		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old))
+	}
+	value := e.Value
+	changed = at
+	switch e.Operation {
+	case Append:
+		value, err = e.appendTo(items)
+		changed = at.Index(len(items))
+	case Remove:
+		value, err = e.removeFrom(items)
+	case Set:
+		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) { // As a number, it would lose its digits in a template.
+			value = e.Typed
+		}
+	case Replace:
+	case Delete:
+		value = merge.Absent{}
+		changed = at[:len(at)-1]
+		if !found {
+			err = fmt.Errorf("%s does not exist; kubectl apl values APP --search TEXT prints paths", itempath.String(e.Path))
+		}
+	}
+	if err != nil {
+		return tree, nil, err
+	}
+	if found && e.Operation != Delete && values.Equal(old, value) {
+		return tree, nil, nil
+	}
+	result, err := with(tree, at, 0, value)
+	edited, _ = result.(map[string]any)
+	return edited, changed, err
+}
+
+func (e ItemEdit) appendTo(items []any) ([]any, error) {
+	item := e.Value
+	hasOnlyStrings := len(items) > 0 && !slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) != phrase.Type("") })
+	if e.Typed != "" && hasOnlyStrings {
+		item = e.Typed
+	}
+	if e.Typed != "" && len(items) > 0 && !slices.ContainsFunc(items, func(item any) bool { return !isMap(item) }) {
+		return nil, fmt.Errorf("the items of %s are maps; use --append-json", itempath.String(e.Path))
+	}
+	if slices.ContainsFunc(items, func(other any) bool { return values.Equal(other, item) }) {
+		return items, nil
+	}
+	appended := append(slices.Clip(items), item)
+	own := merge.Steps([]any{item})[0]
+	if own.Item != nil && merge.Steps(appended)[len(items)].IsIndex {
+		name := itempath.String(slices.Concat(e.Path, merge.Path{own}))
+		return nil, fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
+	}
+	return appended, nil
+}
+
+func (e ItemEdit) removeFrom(items []any) ([]any, error) {
+	left := slices.DeleteFunc(slices.Clone(items), func(item any) bool { return values.Equal(item, e.Value) || item == any(e.Typed) })
+	if len(left) < len(items) {
+		return left, nil
+	}
+	left = slices.DeleteFunc(left, e.names)
+	switch len(items) - len(left) {
+	case 0:
+		return nil, fmt.Errorf("%s has no such item; kubectl apl values APP --path KEY lists the items", itempath.String(e.Path))
+	case 1:
+		return left, nil
+	}
+	return nil, fmt.Errorf("the value names %d items of %s; name one in full", len(items)-len(left), itempath.String(e.Path))
+}
+
+// names reports whether the value is the name of an item, or has some of its fields.
+func (e ItemEdit) names(item any) bool {
+	fields, _ := item.(map[string]any)
+	if wanted, _ := e.Value.(map[string]any); len(wanted) > 0 {
+		return fields != nil && values.Equal(values.Merge(fields, wanted), fields)
+	}
+	isIdentity := func(f merge.Field) bool { return f.Name != "kind" && f.Name != "namespace" && f.Value == e.Typed }
+	return e.Typed != "" && merge.FlagName(item) == e.Typed || slices.ContainsFunc(merge.Steps([]any{item})[0].Item, isIdentity)
+}
+
+func isMap(value any) bool {
+	_, ok := value.(map[string]any)
+	return ok
+}
+
+// with returns a copy of the parent with a value at a path, or without one if it is merge.Absent. The parent is at the
+// given depth of the path. Missing maps are created.
+func with(parent any, path values.Path, depth int, value any) (_ any, err error) {
+	if depth == len(path) {
+		return value, nil
+	}
+	step := path[depth]
+	items, _ := parent.([]any)
+	fields, _ := parent.(map[string]any)
+	switch {
+	case step.IsIndex && step.Index >= len(items):
+		return nil, errors.New(path[:depth+1].String() + " does not exist; add an item with --append")
+	case step.IsIndex:
+		items = slices.Clone(items)
+		items[step.Index], err = with(items[step.Index], path, depth+1, value)
+		return slices.DeleteFunc(items, merge.IsAbsent), err
+	case fields == nil && parent != nil:
+		return nil, fmt.Errorf("cannot set %s, because %s is %s and not a map", path, path[:depth], phrase.Type(parent))
+	}
+	copied := map[string]any{}
+	maps.Copy(copied, fields)
+	copied[step.Key], err = with(fields[step.Key], path, depth+1, value)
+	if merge.IsAbsent(copied[step.Key]) {
+		delete(copied, step.Key)
+	}
+	return copied, err
+}

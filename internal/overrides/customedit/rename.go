@@ -1,0 +1,94 @@
+package customedit
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Rename moves the overrides at or below one key to another.
+type Rename struct{ From, To values.Path }
+
+func (e *editor) rename(ctx context.Context, r Rename) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	leaves, err := e.leaves(a, "--rename", r.From)
+	if err != nil {
+		return err
+	}
+	text, err := e.move(a.Custom, r)
+	if err != nil {
+		return err
+	}
+	e.Text = text
+	for _, leaf := range leaves {
+		key := slices.Concat(r.To, leaf.Path[len(r.From):])
+		e.Set = append(e.Set, key)
+		e.Shown = append(e.Shown, key)
+		if err := e.moveEdits(ctx, a, leaf.Path, key); err != nil {
+			return err
+		}
+	}
+	e.Unset = append(e.Unset, r.From)
+	e.Clauses.Add("rename", e.name(r.From)+" to "+e.name(r.To))
+	return nil
+}
+
+// move returns the text with the overrides under their new key. If only the last key changes, its comments stay.
+func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
+	value := state.Lookup(doc.Values, r.From)
+	text, err := rawvalues.Remove(doc, e.Text, r.From)
+	if err != nil {
+		return nil, err
+	}
+	rest, err := e.parser.Parse(e.file, text)
+	if err != nil {
+		return nil, err
+	}
+	for _, leaf := range values.Leaves(value, r.To) {
+		if other, found := values.Lookup(rest.Values, leaf.Path); found && !values.Equal(other, leaf.Value) {
+			return nil, fmt.Errorf("--rename: the custom file sets %s already; remove one of the two with --unset", e.name(leaf.Path))
+		}
+	}
+	if _, err := with(rest.Values, r.To, 0, value); err != nil {
+		return nil, err
+	}
+	want := values.Merge(rest.Values, state.Nested(r.To, value))
+	line, column := doc.Position(r.From)
+	lines := strings.SplitAfter(string(e.Text), "\n")
+	if line > 0 && line <= len(lines) && column <= len(lines[line-1]) {
+		start, end := lines[line-1][:column-1], lines[line-1][column-1:]
+		lines[line-1] = start + strings.Replace(end, r.From[len(r.From)-1].Key, r.To[len(r.To)-1].Key, 1)
+	}
+	inPlace := []byte(strings.Join(lines, ""))
+	if renamed, err := e.parser.Parse(e.file, inPlace); err == nil && len(renamed.Warnings) <= len(doc.Warnings) && values.Equal(renamed.Values, want) {
+		return inPlace, nil
+	}
+	return values.Revise(e.file, text, want)
+}
+
+// moveEdits makes the edits of a followed key on the managed value of its new key, if the platform has renamed that too.
+func (e *editor) moveEdits(ctx context.Context, before state.App, from, to values.Path) error {
+	if !before.Choices.Follows(from) {
+		return nil
+	}
+	managed := state.Lookup(e.managed.Values, to)
+	isWaiting := merge.IsAbsent(managed) && !merge.IsAbsent(state.Lookup(e.managed.Values, from))
+	value, fits := before.Replay(ctx, from, managed)
+	if isWaiting || !fits {
+		e.note(finding.Warning, ruleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
+			"once the platform sets that key, check the override and use --follow "+phrase.ShellQuote(e.name(to)))
+		return nil
+	}
+	return e.write(to, value)
+}

@@ -1,0 +1,115 @@
+package customedit
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// replaceText takes the request's text for the custom file, as an edit by hand would.
+func (e *editor) replaceText() error {
+	if e.request.Text == nil {
+		return nil
+	}
+	oldText := e.Text
+	before, err := e.parser.Parse(e.file, oldText)
+	if err != nil {
+		return err
+	}
+	e.Text = e.request.Text
+	e.App.Custom, err = e.parser.Parse(e.file, e.Text)
+	if err != nil {
+		return err
+	}
+	for _, leaf := range values.Leaves(e.App.Custom.Values, nil) {
+		if old, had := values.Lookup(before.Values, leaf.Path); len(leaf.Path) > 0 && (!had || !values.Equal(old, leaf.Value)) {
+			e.Set = append(e.Set, leaf.Path)
+			e.Clauses.Add(string(Set), e.name(leaf.Path))
+		}
+	}
+	for _, leaf := range values.Leaves(before.Values, nil) {
+		if _, stays := values.Lookup(e.App.Custom.Values, leaf.Path); !stays && len(leaf.Path) > 0 {
+			e.Unset = append(e.Unset, leaf.Path)
+			e.Clauses.Add("unset", e.name(leaf.Path))
+		}
+	}
+	if e.Clauses == nil {
+		e.Clauses.Add(string(Replace), "the comments")
+	}
+	e.Shown = slices.Clone(e.Set)
+	e.afterSet(oldText, e.Set, nil)
+	return nil
+}
+
+// Layers holds the values that an app has with its overrides, and without them.
+type Layers struct{ Effective, Below map[string]any }
+
+// Replacing returns the request that gives a path another effective value, and changes only what differs. An edited list
+// or text follows the platform.
+func (l Layers) Replacing(path merge.Path, value any) Request {
+	var r Request
+	key := itempath.Key(path)
+	if len(key) < len(path) {
+		r.Items = []ItemEdit{{Operation: Replace, Path: path, Value: value}}
+		return r
+	}
+	l.addChanges(&r, key, value)
+	return r
+}
+
+// addChanges adds the edits of one key. The value is merge.Absent if the key is removed.
+func (l Layers) addChanges(r *Request, key values.Path, value any) {
+	old, below := state.Lookup(l.Effective, key), state.Lookup(l.Below, key)
+	oldFields, wasMap := old.(map[string]any)
+	fields, isMap := value.(map[string]any)
+	items, isList := value.([]any)
+	isEmptyList := isList && len(items) == 0
+	isSameType := merge.IsAbsent(old) || old == nil || phrase.Type(old) == phrase.Type(value)
+	switch {
+	case isSame(old, value), merge.IsAbsent(old) && value == nil:
+	case isSame(below, value):
+		r.Unset = append(r.Unset, key)
+	case isMap && (wasMap || len(fields) > 0 && isSameType && old != nil):
+		for _, name := range values.Keys(oldFields, fields) {
+			l.addChanges(r, key.Key(name), state.Lookup(fields, values.Path{}.Key(name)))
+		}
+	case merge.IsAbsent(value): // Only a null removes what the platform or the chart sets.
+		r.Set = append(r.Set, values.Assignment{Name: key.Name(), Value: "null", JSON: true})
+	case state.IsMergeable(value) && isSameType && !isEmptyList:
+		r.Items = append(r.Items, ItemEdit{Operation: Replace, Path: itempath.Of(key), Value: value})
+	default:
+		r.Set = append(r.Set, values.Assignment{Name: key.Name(), Value: phrase.JSON(value), JSON: true})
+	}
+}
+
+// isSame compares two values, each of which can be merge.Absent.
+func isSame(a, b any) bool {
+	if merge.IsAbsent(a) || merge.IsAbsent(b) {
+		return merge.IsAbsent(a) && merge.IsAbsent(b)
+	}
+	return values.Equal(a, b)
+}
+
+// requireCurrent returns an error if the override of a key hides a change of the platform. A value that was edited from
+// that override lacks the change too, and following would record that its author has removed it.
+func (e *editor) requireCurrent(ctx context.Context, a state.App, key values.Path) error {
+	override := state.Lookup(a.Custom.Values, key)
+	if !state.IsMergeable(override) || merge.IsAbsent(state.Lookup(a.Managed.Values, key)) {
+		return nil
+	}
+	current, conflicts, err := e.rebase(ctx, a, key)
+	if err != nil {
+		return err
+	}
+	if len(conflicts) > 0 || !values.Equal(current, override) {
+		const format = "the override of %s hides a change of the platform; first run kubectl apl values %s --follow %s, or --keep"
+		return fmt.Errorf(format, key, a.ID, phrase.ShellQuote(key.String()))
+	}
+	return nil
+}

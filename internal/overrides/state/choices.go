@@ -1,0 +1,268 @@
+// Package state tells the state of each override in a custom file, and makes followed edits again when the platform
+// changes their list or text. It reads and writes overrides.yaml, but no files. docs/design/overrides.md has the design.
+package state
+
+import (
+	"bytes"
+	"context"
+	_ "embed"
+	"errors"
+	"io/fs"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const header = `# Written by kubectl apl. Argo CD does not read this file.
+# follow: edits that are made again on each new managed value. keep: overrides that are meant whole.
+version: 1
+`
+
+//go:embed overrides.schema.json
+var schemaText []byte
+
+// Schema returns the JSON schema of overrides.yaml. docs/schema/overrides.schema.json is a copy.
+func Schema() []byte { return slices.Clone(schemaText) }
+
+// Choices is the content of an app's overrides.yaml. The zero value follows and keeps nothing. Its methods do not modify
+// it, so copies are independent.
+type Choices struct {
+	// follow has the edits by key, and keep the digests of the managed values. Keys are the texts of paths.
+	follow map[string][]merge.Edit
+	keep   map[string]string
+	// doc is the file that was parsed, or nil.
+	doc *values.Document
+}
+
+// Read parses an app's overrides.yaml, which may be missing.
+func Read(id app.ID, read func(file string) ([]byte, error)) (Choices, error) {
+	text, err := read(platform.OverridesFile(id))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return Choices{}, &values.Error{Name: platform.OverridesFile(id), Message: "cannot read the file: " + err.Error()}
+	}
+	return Parse(id, text)
+}
+
+// Parse parses the text of an app's overrides.yaml. An error is a *values.Error, and quotes no value.
+func Parse(id app.ID, text []byte) (Choices, error) {
+	if len(text) == 0 {
+		return Choices{}, nil
+	}
+	doc, err := values.Parse(platform.OverridesFile(id), text)
+	if err != nil {
+		return Choices{}, err
+	}
+	if err := validate(doc); err != nil {
+		return Choices{}, err
+	}
+	c := Choices{follow: map[string][]merge.Edit{}, keep: map[string]string{}, doc: doc}
+	for _, section := range []string{"follow", "keep"} {
+		entries, _ := doc.Values[section].(map[string]any)
+		for _, name := range values.Keys(entries, nil) {
+			if err := c.add(name, entries[name]); err != nil {
+				return Choices{}, errorAt(doc, values.Path{}.Key(section).Key(name), err.Error())
+			}
+		}
+	}
+	return c, nil
+}
+
+// Unreadable returns the finding for an error of Read or Parse.
+func Unreadable(id app.ID, err error) finding.Finding {
+	f := valuesinput.Unreadable(err, "restore the file from git; or delete it, and use kubectl apl values --follow again")
+	f.Rule = RuleParse
+	f.App = id.String()
+	return f
+}
+
+func validate(doc *values.Document) error {
+	if len(doc.Warnings) > 0 {
+		return &values.Error{Name: doc.Name, Line: doc.Warnings[0].Line, Column: doc.Warnings[0].Column, Message: doc.Warnings[0].Message}
+	}
+	if len(doc.Values) == 0 {
+		return nil
+	}
+	if version, found := doc.Values["version"]; found && !values.Equal(version, 1) {
+		return errorAt(doc, values.Path{}.Key("version"), "the version is not 1; a newer kubectl apl may have written the file")
+	}
+	compiled, err := schema.Compile("overrides.schema.json", schemaText)
+	if err != nil {
+		return err
+	}
+	report, err := compiled.Validate(context.Background(), doc.Values)
+	if err != nil {
+		return errorAt(doc, nil, err.Error())
+	}
+	if len(report.Violations) > 0 {
+		v := report.Violations[0]
+		return errorAt(doc, v.Path, phrase.Join("; ", v.Message, v.Next))
+	}
+	return nil
+}
+
+func errorAt(doc *values.Document, path values.Path, message string) error {
+	line, column := doc.Position(path)
+	return &values.Error{Name: doc.Name, Line: max(line, 1), Column: max(column, 1), Message: secret.New().Mask(message)}
+}
+
+// add adds an entry of a file that matches the schema: a digest, or an edit.
+func (c Choices) add(name string, entry any) error {
+	path, err := itempath.Parse(name)
+	key := itempath.Key(path)
+	if err != nil || len(key) == 0 || slices.ContainsFunc(path, func(s merge.Step) bool { return s.IsIndex }) {
+		return errors.New("expected a path without an index, such as env[name=LEVEL].value")
+	}
+	_, isFollowed := c.follow[key.String()]
+	if digest, isKept := entry.(string); isKept {
+		if isFollowed || len(key) < len(path) {
+			return errors.New("only a whole key that is not followed can be kept")
+		}
+		c.keep[key.String()] = digest
+		return nil
+	}
+	fields, _ := entry.(map[string]any)
+	edits := c.follow[key.String()]
+	if len(fields) > 0 {
+		edit, err := decodeEdit(fields)
+		if err != nil {
+			return err
+		}
+		edit.Path = path[len(key):]
+		edits = append(edits, edit)
+	}
+	c.follow[key.String()] = edits
+	return nil
+}
+
+// Text returns the content of the file, or nil if no file is needed.
+func (c Choices) Text() ([]byte, error) {
+	tree := c.tree()
+	if len(tree) == 0 {
+		return nil, nil
+	}
+	body, err := values.Marshal(tree)
+	return append([]byte(header), body...), err
+}
+
+// Update returns the text of the file for these choices, given the text that the old ones were read from. If they are
+// the same, so is the text. Otherwise it keeps only its line endings.
+func (c Choices) Update(old Choices, text []byte) ([]byte, error) {
+	if values.Equal(c.tree(), old.tree()) {
+		return text, nil
+	}
+	updated, err := c.Text()
+	if updated != nil && bytes.Contains(text, []byte("\r\n")) {
+		updated = bytes.ReplaceAll(updated, []byte("\n"), []byte("\r\n"))
+	}
+	return updated, err
+}
+
+func (c Choices) tree() map[string]any {
+	follow, keep := map[string]any{}, map[string]any{}
+	for key, edits := range c.follow {
+		if len(edits) == 0 {
+			follow[key] = map[string]any{}
+		}
+		for _, edit := range edits {
+			follow[itempath.String(pathBelow(keyOf(key), edit.Path))] = encodeEdit(edit)
+		}
+	}
+	for key, digest := range c.keep {
+		keep[key] = digest
+	}
+	tree := map[string]any{}
+	for name, section := range map[string]map[string]any{"follow": follow, "keep": keep} {
+		if len(section) > 0 {
+			tree[name] = section
+		}
+	}
+	return tree
+}
+
+func keyOf(text string) values.Path {
+	key, _ := values.ParsePath(text) // It was made from a path.
+	return key
+}
+
+func pathBelow(key values.Path, path merge.Path) merge.Path { return append(itempath.Of(key), path...) }
+
+// Followed returns the keys that follow the platform, sorted.
+func (c Choices) Followed() (keys []values.Path) {
+	for _, key := range slices.Sorted(maps.Keys(c.follow)) {
+		keys = append(keys, keyOf(key))
+	}
+	return keys
+}
+
+// Follows reports whether a key follows the platform.
+func (c Choices) Follows(key values.Path) bool {
+	_, found := c.follow[key.String()]
+	return found
+}
+
+// Answers reports whether a key follows the given managed values, or is kept for them.
+func (c Choices) Answers(key values.Path, managed map[string]any) bool {
+	return c.Follows(key) || c.keep[key.String()] == digestOf(Lookup(managed, key))
+}
+
+// Following returns the choices with a key that follows: its edits are those that lead from the managed value to the
+// override.
+func (c Choices) Following(key values.Path, managed, override any) Choices {
+	return c.withEdits(key, editsBetween(managed, override))
+}
+
+func (c Choices) withEdits(key values.Path, edits []merge.Edit) Choices {
+	c = c.Without(key)
+	c.follow[key.String()] = edits
+	return c
+}
+
+// Keeping returns the choices with a key whose override is meant to replace the given managed value whole.
+func (c Choices) Keeping(key values.Path, managed any) Choices {
+	c = c.Without(key)
+	c.keep[key.String()] = digestOf(managed)
+	return c
+}
+
+func digestOf(managed any) string {
+	if merge.IsAbsent(managed) {
+		return "sha256:" + strings.Repeat("0", len(merge.Digest(nil)))
+	}
+	return "sha256:" + merge.Digest(managed)
+}
+
+// Without returns the choices without that for a key.
+func (c Choices) Without(key values.Path) Choices {
+	out := Choices{follow: map[string][]merge.Edit{}, keep: map[string]string{}}
+	maps.Copy(out.follow, c.follow)
+	maps.Copy(out.keep, c.keep)
+	delete(out.follow, key.String())
+	delete(out.keep, key.String())
+	return out
+}
+
+// For returns the choices without those for overrides that the custom values lack, or that cannot follow.
+func (c Choices) For(custom map[string]any) Choices {
+	for key := range c.follow {
+		if !IsMergeable(Lookup(custom, keyOf(key))) {
+			c = c.Without(keyOf(key))
+		}
+	}
+	for key := range c.keep {
+		if merge.IsAbsent(Lookup(custom, keyOf(key))) {
+			c = c.Without(keyOf(key))
+		}
+	}
+	return c
+}

@@ -1,0 +1,110 @@
+package state
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// maxNamed limits the changes and conflicts that a message names.
+const maxNamed = 3
+
+// suggestion matches the key that a finding about an unknown key suggests.
+var suggestion = regexp.MustCompile(`did you mean "([^"]+)"`)
+
+// likelyName returns the path that a hint suggests for an unread key, or "".
+func likelyName(key values.Path, hint string) string {
+	match := suggestion.FindStringSubmatch(hint)
+	if match == nil {
+		return ""
+	}
+	return key[:len(key)-1].Key(match[1]).String()
+}
+
+// DescribeConflict says what the platform does to an edit of a key. The maskPath function hides the secrets in keys.
+func DescribeConflict(key values.Path, c merge.Conflict, maskPath func(values.Path) values.Path) string {
+	return "at " + itempath.String(itempath.Mask(pathBelow(key, c.Path), maskPath)) + ", the platform " + string(c.Cause)
+}
+
+func (j *judge) describeConflicts(key values.Path, conflicts []merge.Conflict) string {
+	var texts []string
+	for _, c := range conflicts {
+		texts = append(texts, DescribeConflict(key, c, j.masker().Path))
+	}
+	return joinFirst(slices.Compact(texts))
+}
+
+// describeChanges says what leads from one value of a key to another, as in `adds "grpc"; changes env[name=A].value`.
+func (j *judge) describeChanges(key values.Path, before, after any) string {
+	var trees []map[string]any
+	for _, value := range slices.DeleteFunc([]any{before, after}, merge.IsAbsent) {
+		trees = append(trees, Nested(key, value))
+	}
+	masker := j.masker().For(trees...)
+	hide := func(value any) any {
+		if merge.IsAbsent(value) {
+			return value
+		}
+		return masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
+	}
+	var texts []string
+	for _, c := range merge.Changes(hide(before), hide(after)) {
+		texts = append(texts, describeChange(key, c, masker))
+	}
+	if len(texts) == 0 {
+		return "changes a secret"
+	}
+	return joinFirst(texts)
+}
+
+func joinFirst(texts []string) string {
+	if len(texts) > maxNamed {
+		texts = append(texts[:maxNamed:maxNamed], "and more")
+	}
+	return phrase.Printable(strings.Join(texts, "; "))
+}
+
+// describeChange takes a change between values whose secrets are masked.
+func describeChange(key values.Path, c merge.Change, masker *mask.Masker) string {
+	place := itempath.String(itempath.Mask(pathBelow(key, c.Path), masker.Path))
+	name := func(value any) string {
+		if _, isMap := value.(map[string]any); isMap && len(c.Path) > 0 {
+			return place
+		}
+		if len(c.Path) <= 1 {
+			return phrase.Value(value)
+		}
+		return phrase.Value(value) + " at " + place
+	}
+	old, wasText := c.Before.(string)
+	now, isText := c.After.(string)
+	switch {
+	case merge.IsAbsent(c.Before):
+		return "adds " + name(c.After)
+	case merge.IsAbsent(c.After):
+		return "removes " + name(c.Before)
+	case wasText && isText && IsMergeable(old):
+		return "changes " + place + firstChangedLine(old, now)
+	}
+	_, shown := mask.Shorten(c.Before, c.After)
+	return "changes " + place + " to " + shown
+}
+
+func firstChangedLine(before, after string) string {
+	old := map[string]bool{}
+	for line := range strings.Lines(before) {
+		old[line] = true
+	}
+	for line := range strings.Lines(after) {
+		if !old[line] {
+			return ", first with the line " + phrase.Value(strings.TrimSpace(line))
+		}
+	}
+	return ""
+}

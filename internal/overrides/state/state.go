@@ -1,0 +1,258 @@
+package state
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// State is whether an override still does what its author meant.
+type State string
+
+// The states.
+const (
+	OK        State = "ok"
+	Following State = "following" // Its edits are made again whenever the platform changes the value.
+	Stale     State = "stale"     // The managed value has changed since the override was written or kept.
+	Conflict  State = "conflict"  // A followed edit no longer fits.
+	Dead      State = "dead"      // The chart does not read the key.
+	Redundant State = "redundant" // It equals what applies without it.
+	Unknown   State = "unknown"   // The history or the chart is missing.
+)
+
+// The rules of the findings.
+const (
+	RuleStale     = "custom-hides-update"
+	RuleConflict  = "override-conflict"
+	RuleDead      = "custom-without-effect"
+	RuleRedundant = "override-redundant"
+	RuleUnknown   = "override-unknown"
+	RuleParse     = "overrides-parse"
+	ruleSecret    = "values-secret"
+)
+
+// App is what the states of an app's overrides depend on.
+type App struct {
+	ID app.ID
+	// Managed and Custom must not be nil.
+	Managed, Custom *values.Document
+	Choices         Choices
+	Past            Past
+	// Chart is nil if the chart was not loaded. An override that would be dead or ok is then unknown.
+	Chart *Chart
+	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
+	WarningsOnly bool
+	// Flags is appended to the suggested commands.
+	Flags string
+}
+
+// Chart is what an app's chart says about its overrides.
+type Chart struct {
+	// Without returns the values that the templates see without the custom file, which must not be modified. It is
+	// slow, and an override of a managed value does not need it.
+	Without func() map[string]any
+	// Unread has a finding for each key that the chart does not read, with the likely name as its next step.
+	Unread []finding.Finding
+}
+
+// Override is a leaf of a custom file, with its state. Why and Next are free of secrets.
+type Override struct {
+	values.Leaf
+	State State
+	// Why explains the state, and Next is the command that answers it.
+	Why, Next string
+	// Severity is that of its finding, or "" if there is nothing to report.
+	Severity finding.Severity
+}
+
+// NeedsAttention reports whether someone should answer the override's state.
+func (o Override) NeedsAttention() bool { return o.Severity == finding.Warning }
+
+// judge finds the states of one app's overrides.
+type judge struct {
+	App
+	detector *secret.Detector
+	masker   func() *mask.Masker // It is slow, and most overrides do not need it.
+}
+
+func (a App) newJudge(detector *secret.Detector) *judge {
+	masker := sync.OnceValue(func() *mask.Masker { return mask.New(detector, a.Managed.Values, a.Custom.Values) })
+	return &judge{App: a, detector: detector, masker: masker}
+}
+
+// Overrides returns the app's overrides, sorted by key.
+func (a App) Overrides(ctx context.Context, detector *secret.Detector) (all []Override) {
+	j := a.newJudge(detector)
+	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
+		if len(leaf.Path) > 0 {
+			o := j.state(ctx, leaf)
+			o.Leaf = leaf
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
+	key := leaf.Path
+	if dead, isDead := j.dead(key); isDead {
+		return dead
+	}
+	if j.Choices.Follows(key) && IsMergeable(leaf.Value) {
+		return j.followed(ctx, leaf)
+	}
+	managed := Lookup(j.Managed.Values, key)
+	kept, isKept := j.Choices.keep[key.String()]
+	if kept == digestOf(managed) {
+		return j.unlessChartIsMissing(Override{State: OK, Why: "it is kept whole"})
+	}
+	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
+		return redundant
+	}
+	if j.WarningsOnly && !IsMergeable(leaf.Value) {
+		return Override{State: Unknown}
+	}
+	origin := j.Past.Origin(ctx, key, leaf.Value)
+	switch {
+	case !same(origin.Managed, managed) && !same(managed, leaf.Value):
+		return j.stale(leaf, "the platform", origin.Managed, managed)
+	case !origin.IsExact:
+		return j.withoutHistory(leaf)
+	}
+	return j.unlessChartIsMissing(Override{State: OK})
+}
+
+func (j *judge) unlessChartIsMissing(o Override) Override {
+	if j.Chart == nil {
+		return Override{State: Unknown, Why: "without the chart, it is not known whether the key is read", Next: "pass --charts DIR, or --fetch"}
+	}
+	return o
+}
+
+// withoutHistory reports only a list or a text that replaces one of the platform, because only that could be a warning.
+func (j *judge) withoutHistory(leaf values.Leaf) Override {
+	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
+	if IsMergeable(leaf.Value) && !merge.IsAbsent(Lookup(j.Managed.Values, leaf.Path)) {
+		o.Severity = finding.Info
+	}
+	return o
+}
+
+func (j *judge) dead(key values.Path) (Override, bool) {
+	if j.Chart == nil {
+		return Override{}, false
+	}
+	for _, f := range j.Chart.Unread {
+		if unread := keyOf(f.Path); len(unread) > 0 && key.HasPrefix(unread) {
+			shown := phrase.ShellQuote(f.Path + "=" + cmp.Or(likelyName(unread, f.Next), "NEW"))
+			return Override{
+				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + f.Path + "; " + f.Next,
+				Next: j.commandWith("--rename "+shown) + ", or --unset",
+			}, true
+		}
+	}
+	return Override{}, false
+}
+
+func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
+	o := Override{State: Redundant, Why: "it repeats the managed value", Next: j.command("--unset", j.detector.MaskPath(leaf.Path))}
+	below := Lookup(j.Managed.Values, leaf.Path)
+	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
+		below = Lookup(j.Chart.Without(), leaf.Path)
+		o.Why = "it repeats the chart's default"
+		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
+	}
+	return o, same(below, leaf.Value)
+}
+
+func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
+	edits, err := j.edits(ctx, leaf.Path)
+	result, conflicts := replay(edits, Lookup(j.Managed.Values, leaf.Path), leaf.Value)
+	shown := j.detector.MaskPath(leaf.Path)
+	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--follow", shown) + " to prefer your edits, or --keep to stop following"}
+	switch {
+	case len(conflicts) > 0:
+		o.Why = "the override keeps its last value, because " + j.describeConflicts(leaf.Path, conflicts)
+		if slices.ContainsFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() }) {
+			o.Next = "merge the managed value into the custom file by hand, or stop following: " + j.command("--keep", shown)
+		}
+	case err != nil:
+		o = j.withoutHistory(leaf)
+		o.Severity = finding.Warning
+		o.Why = "it does not follow: it differs from its recorded edits, and " + err.Error()
+	case !same(result, leaf.Value):
+		o.Why = "its edits are not made on today's managed value: a check has refused the result, or reconcile has not run"
+		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
+	default:
+		return Override{State: Following}
+	}
+	return o
+}
+
+func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
+	shown := j.detector.MaskPath(leaf.Path)
+	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
+	o.Why = "the override hides that " + who + " " + j.describeChanges(leaf.Path, before, after)
+	if IsMergeable(leaf.Value) {
+		o.Severity = finding.Warning
+		o.Next = j.command("--follow", shown) + ", or --keep if the whole value is meant"
+	}
+	return o
+}
+
+func (a App) command(flag string, key values.Path) string {
+	return a.commandWith(flag + " " + phrase.ShellQuote(key.String()))
+}
+
+func (a App) commandWith(flag string) string {
+	return "kubectl apl values " + a.ID.String() + a.Flags + " " + flag + " --write"
+}
+
+// Findings returns a finding for each override whose state has to be reported.
+func (a App) Findings(ctx context.Context, detector *secret.Detector) (findings []finding.Finding) {
+	for _, o := range a.Overrides(ctx, detector) {
+		if o.Severity != "" {
+			findings = append(findings, a.finding(o, detector))
+		}
+	}
+	return findings
+}
+
+func (a App) finding(o Override, detector *secret.Detector) finding.Finding {
+	rule := map[State]string{Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Redundant: RuleRedundant, Unknown: RuleUnknown}[o.State]
+	f := finding.Finding{
+		Rule: rule, Severity: o.Severity, App: a.ID.String(), File: a.Custom.Name, Path: detector.MaskPath(o.Path).String(),
+		Message: o.Why, Next: o.Next,
+	}
+	f.Line, f.Column = a.Custom.Position(o.Path)
+	return f
+}
+
+// HiddenDefaults returns a finding for each override that hides a default which a new chart changes. It needs neither
+// Past nor Chart.
+func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detector) (findings []finding.Finding) {
+	j := a.newJudge(detector)
+	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
+		old, now := Lookup(before, leaf.Path), Lookup(after, leaf.Path)
+		_, isMap := leaf.Value.(map[string]any)
+		isHidden := !isMap && merge.IsAbsent(Lookup(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
+		defaultChanges := !merge.IsAbsent(old) && !merge.IsAbsent(now) && !same(old, now)
+		if !isHidden || !defaultChanges {
+			continue
+		}
+		o := j.stale(leaf, "the chart's default", old, now)
+		o.Leaf = leaf
+		o.Next = "copy the change into the override if you want it"
+		findings = append(findings, a.finding(o, detector))
+	}
+	return findings
+}
