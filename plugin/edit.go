@@ -10,11 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -92,7 +92,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 }
 
 // readDraft reads the app, and returns the text to edit.
-func (o *editOptions) readDraft(ctx context.Context) (*workflow.AppValues, []byte, error) {
+func (o *editOptions) readDraft(ctx context.Context) (*overrides.AppValues, []byte, error) {
 	apps, err := o.readAll(ctx, o.tree, []string{o.app})
 	if err != nil {
 		return nil, nil, err
@@ -101,7 +101,7 @@ func (o *editOptions) readDraft(ctx context.Context) (*workflow.AppValues, []byt
 	return apps[0], text, err
 }
 
-func (o *editOptions) instructions(subject *workflow.AppValues, text []byte) string {
+func (o *editOptions) instructions(subject *overrides.AppValues, text []byte) string {
 	const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
 	if len(o.key) == 0 {
 		return fmt.Sprintf("The overrides of %s.\n%s", subject.App.ID, howToEnd)
@@ -160,7 +160,7 @@ const linesStartBelow = "\nLine numbers count from the next line."
 var errOutdatedDraft = errors.New("the values have changed while you edited them, and nothing was written; run the command again")
 
 // checkDraft validates and previews the saved text. It reads the app again, because a check uses it up.
-func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*workflow.Edits, error) {
+func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
 	subject, current, err := o.readDraft(ctx)
 	if err != nil {
 		return nil, err
@@ -173,5 +173,5 @@ func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*workflow.Edits
 		return nil, err
 	}
 	request.Helm = o.helm
-	return o.check(ctx, []*workflow.AppValues{subject}, request)
+	return o.check(ctx, []*overrides.AppValues{subject}, request)
 }

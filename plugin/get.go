@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -102,7 +102,7 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	return o.finish(r, data, len(findings) > 0, outcome{})
 }
 
-func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *workflow.OverrideList, error) {
+func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *overrides.OverrideList, error) {
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return nil, nil, err

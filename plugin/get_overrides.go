@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -14,8 +15,8 @@ import (
 )
 
 // readOverrides finds the states of the apps' overrides. Without --overrides, it only counts those that need attention.
-func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List) (*workflow.OverrideList, error) {
-	request := workflow.OverridesRequest{Repo: repo, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
+func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List) (*overrides.OverrideList, error) {
+	request := overrides.OverridesRequest{Repo: repo, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
 	for _, a := range apps.Items {
 		if len(a.Overrides) > 0 || a.Files.Overrides != "" {
 			request.Apps = append(request.Apps, a.ID())
@@ -32,7 +33,7 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 		request.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
 	}
 	silenceHelm()
-	list, err := workflow.ListOverrides(ctx, request)
+	list, err := overrides.ListOverrides(ctx, request)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +52,7 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 }
 
 // printOverrides prints the list of --overrides. The template can be nil.
-func (o *getOptions) printOverrides(list *workflow.OverrideList, template printers.ResourcePrinter) error {
+func (o *getOptions) printOverrides(list *overrides.OverrideList, template printers.ResourcePrinter) error {
 	var data any = list
 	r := o.view().Overrides(list)
 	switch {

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -105,7 +106,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	options := source.Options{Charts: o.charts.dir, Cache: o.charts.cacheDir(), Fetch: !o.charts.offline, Helm: o.helm}
-	result, err := workflow.PreviewRollback(ctx, o.deps(), in, plan, options)
+	result, err := rollbackeffect.Preview(ctx, o.deps(), in, plan, options)
 	if err != nil {
 		return err
 	}
@@ -149,7 +150,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 }
 
 // confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.
-func (o *rollbackOptions) confirm(ctx context.Context, plan workflow.RollbackResult) error {
+func (o *rollbackOptions) confirm(ctx context.Context, plan rollbackeffect.Result) error {
 	if !o.humanReadable() {
 		return fmt.Errorf("-o %s cannot ask; confirm with --yes", o.format)
 	}

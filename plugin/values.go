@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -186,7 +187,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 }
 
 // readAll reads the named apps, each once.
-func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names []string) (apps []*workflow.AppValues, err error) {
+func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names []string) (apps []*overrides.AppValues, err error) {
 	editing := o.apply || o.edits()
 	if editing {
 		tuneGCForSmallHeap(o.env)
@@ -199,7 +200,7 @@ func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names 
 		if editing && subject.CustomSize() > 3<<20 {
 			tuneGC(o.env, 20, 360) // An edit parses the file several times, and each time takes up to 60 times its size.
 		}
-		if !slices.ContainsFunc(apps, func(other *workflow.AppValues) bool { return other.App.ID == subject.App.ID }) {
+		if !slices.ContainsFunc(apps, func(other *overrides.AppValues) bool { return other.App.ID == subject.App.ID }) {
 			apps = append(apps, subject)
 		}
 	}
@@ -207,8 +208,8 @@ func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names 
 }
 
 // read reads the named app, with its chart.
-func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *workflow.AppValues, err error) {
-	request := workflow.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Writes: o.apply}
+func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *overrides.AppValues, err error) {
+	request := overrides.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Writes: o.apply}
 	request.History = func() *filelog.Log { return o.fileLog(tree) }
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
@@ -229,11 +230,11 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 		request.Charts = o.loaded
 		request.LocalCharts = o.loaded.cache
 	}
-	return workflow.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}, request)
+	return overrides.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}, request)
 }
 
 // show lists the values at or below a path.
-func (o *valuesOptions) show(ctx context.Context, dir string, subject *workflow.AppValues, named merge.Path) error {
+func (o *valuesOptions) show(ctx context.Context, dir string, subject *overrides.AppValues, named merge.Path) error {
 	path, err := resolve(subject, named)
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
@@ -272,7 +273,7 @@ func (o *valuesOptions) show(ctx context.Context, dir string, subject *workflow.
 }
 
 // resolve replaces the identities in a path by indexes.
-func resolve(subject *workflow.AppValues, path merge.Path) (_ values.Path, err error) {
+func resolve(subject *overrides.AppValues, path merge.Path) (_ values.Path, err error) {
 	var tree map[string]any
 	if itempath.HasSelector(path) {
 		tree, err = subject.Effective()
@@ -283,7 +284,7 @@ func resolve(subject *workflow.AppValues, path merge.Path) (_ values.Path, err e
 	return itempath.Resolve(tree, path)
 }
 
-func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *workflow.AppValues, listed *origin.Report) error {
+func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *overrides.AppValues, listed *origin.Report) error {
 	clone, err := history.Open(ctx, dir)
 	if err != nil {
 		return fmt.Errorf("--blame: %w", err)

@@ -5,16 +5,16 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // override shows an edit of custom files and its effect, and writes it with --write.
-func (o *valuesOptions) override(ctx context.Context, apps []*workflow.AppValues, edit customedit.Request) error {
+func (o *valuesOptions) override(ctx context.Context, apps []*overrides.AppValues, edit customedit.Request) error {
 	edits, err := o.check(ctx, apps, edit)
 	if err != nil {
 		return err
@@ -23,17 +23,17 @@ func (o *valuesOptions) override(ctx context.Context, apps []*workflow.AppValues
 }
 
 // check validates and previews an edit.
-func (o *valuesOptions) check(ctx context.Context, apps []*workflow.AppValues, edit customedit.Request) (*workflow.Edits, error) {
+func (o *valuesOptions) check(ctx context.Context, apps []*overrides.AppValues, edit customedit.Request) (*overrides.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
-	request := workflow.EditRequest{
+	request := overrides.EditRequest{
 		Request: edit, Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide,
 	}
 	request.Write.DryRun = !o.apply
-	return workflow.EditApps(ctx, apps, request)
+	return overrides.EditApps(ctx, apps, request)
 }
 
 // finishEdit reports a checked edit, and writes it with --write.
-func (o *valuesOptions) finishEdit(ctx context.Context, edits *workflow.Edits) error {
+func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) error {
 	if keys := edits.NewSecrets(); len(keys) > 0 {
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
@@ -51,7 +51,7 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *workflow.Edits) e
 }
 
 // editData returns what -o json prints.
-func editData(edits *workflow.Edits) any {
+func editData(edits *overrides.Edits) any {
 	if single := edits.Single(); single != nil {
 		return single
 	}
@@ -59,7 +59,7 @@ func editData(edits *workflow.Edits) any {
 }
 
 // unchanged returns the outcome of an edit that leaves the files as they are.
-func (o *valuesOptions) unchanged(edits *workflow.Edits) outcome {
+func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
 		for _, a := range edits.Apps {
 			o.deps().WarnIfUncommitted(repo, a.Change.File)
@@ -77,7 +77,7 @@ func (o *valuesOptions) unchanged(edits *workflow.Edits) outcome {
 }
 
 // writeEdit writes an edit whose report is r. Before a loss of data or a push, it prints that report first.
-func (o *valuesOptions) writeEdit(ctx context.Context, edits *workflow.Edits, r *report.Report) error {
+func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r *report.Report) error {
 	first := edits.Apps[0] // Of several apps, none has an unread key.
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
 	isUnread := len(first.Unknown) > 0 && first.Changes && o.streams.interactive() && !o.yes
@@ -101,7 +101,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *workflow.Edits, r 
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	edits.Override.RootApp = o.rootApp
-	written, err := workflow.Override(ctx, o.deps(), edits.Override)
+	written, err := overrides.Override(ctx, o.deps(), edits.Override)
 	for _, a := range edits.Apps {
 		a.Change.Commit = written.Commit
 		a.Change.Written = written.Commit != "" || err == nil && written.Files > 0
@@ -123,7 +123,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *workflow.Edits, r 
 }
 
 // confirmRisks asks about a new secret, a loss of data, and an unknown effect.
-func (o *valuesOptions) confirmRisks(ctx context.Context, edits *workflow.Edits) error {
+func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits) error {
 	if len(edits.NewSecrets()) > 0 && o.streams.interactive() && !o.yes {
 		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
 			return fmt.Errorf("the value goes to a Secret: %w", err)
@@ -139,7 +139,7 @@ func (o *valuesOptions) confirmRisks(ctx context.Context, edits *workflow.Edits)
 }
 
 // confirmLoss asks on a terminal. A script may commit without --yes, but not push, because Argo CD would act on that.
-func (o *valuesOptions) confirmLoss(ctx context.Context, edits *workflow.Edits) error {
+func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits) error {
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
 	mayCommit := !o.push && !o.streams.interactive()
 	if !losesData || o.yes || mayCommit {

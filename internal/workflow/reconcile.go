@@ -169,7 +169,7 @@ func (r *run) checkSettingsCommitted(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return WorkTree{r.repo}.checkCommitted(files)
+	return WorkTree{r.repo}.CheckCommitted(files)
 }
 
 // changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all

@@ -103,7 +103,7 @@ func (r *run) filesWithFormerRepo(ctx context.Context, in planInput, changes []g
 	if len(formerRepos) == 0 {
 		return nil, nil
 	}
-	files, err := WorkTree{r.repo}.yamlFiles(ctx, "env")
+	files, err := WorkTree{r.repo}.YAMLFiles(ctx, "env")
 	if err != nil {
 		return nil, err
 	}

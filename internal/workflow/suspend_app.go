@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
@@ -25,10 +26,15 @@ import (
 // maxReason limits the characters of a suspension's reason.
 const maxReason = 200
 
+// HasSecret reports whether a user's sentence, such as the reason for a change, has a secret.
+func HasSecret(detector *secret.Detector, text string) bool {
+	return slices.ContainsFunc(detector.ScanText(text), func(hit secret.Hit) bool { return hit.Finding().Severity == finding.Error })
+}
+
 // SuspendApp makes Argo CD leave an app alone until ResumeApp. It returns once Argo CD has had time to finish the work
 // that it had queued. The name is any of the app's names.
 func SuspendApp(ctx context.Context, deps Deps, name string, suspension pause.Suspension) (app.ID, error) {
-	if finding.HasError(secretsInText(secret.New(), suspension.Reason)) {
+	if HasSecret(secret.New(), suspension.Reason) {
 		return app.ID{}, errors.New("-m seems to hold a secret, which status would print; leave that out of the reason")
 	}
 	suspension.Reason = phrase.Cut(finding.OneLine(suspension.Reason), maxReason)

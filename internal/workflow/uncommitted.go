@@ -23,8 +23,8 @@ func (w WorkTree) Uncommitted(path string) bool {
 	return err == nil && !charset.SameText(now, head)
 }
 
-// yamlFiles returns the YAML files below a folder that HEAD or the work tree has, sorted.
-func (w WorkTree) yamlFiles(ctx context.Context, folder string) ([]string, error) {
+// YAMLFiles returns the YAML files below a folder that HEAD or the work tree has, sorted.
+func (w WorkTree) YAMLFiles(ctx context.Context, folder string) ([]string, error) {
 	committed, err := w.HeadFiles(ctx, folder)
 	if err != nil {
 		return nil, err
@@ -40,14 +40,14 @@ func (w WorkTree) yamlFiles(ctx context.Context, folder string) ([]string, error
 
 // settingsFiles returns the files of the platform's settings that HEAD or the work tree has.
 func (w WorkTree) settingsFiles(ctx context.Context) ([]string, error) {
-	files, err := w.yamlFiles(ctx, "env")
+	files, err := w.YAMLFiles(ctx, "env")
 	return slices.DeleteFunc(files, func(file string) bool {
 		return strings.HasPrefix(file, layout.ValuesDir+"/") || strings.HasPrefix(file, layout.ManifestsDir+"/")
 	}), err
 }
 
-// checkCommitted returns an error if a result that is to be pushed depends on files that the push would leave out.
-func (w WorkTree) checkCommitted(files []string) error {
+// CheckCommitted returns an error if a result that is to be pushed depends on files that the push would leave out.
+func (w WorkTree) CheckCommitted(files []string) error {
 	files = slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !w.Uncommitted(file) })
 	if len(files) == 0 {
 		return nil

@@ -91,6 +91,25 @@ func (r *run) commit(ctx context.Context, plan git.Plan) (Written, error) {
 	return written, err
 }
 
+// CommitAndWait opens the values repo, and writes the plan that a function makes for it. With Write.Wait, it then waits
+// until Argo CD has synced the named Applications.
+func (d Deps) CommitAndWait(ctx context.Context, write Write, rootApp string, names []string, planFor func(*gitrepo.Repo) (git.Plan, error)) (Written, error) {
+	r, err := d.open(ctx, write)
+	if err != nil {
+		return Written{Status: Failed}, err
+	}
+	plan, err := planFor(r.repo)
+	if err != nil {
+		return Written{Status: Failed}, err
+	}
+	written, err := r.commit(ctx, plan)
+	if err != nil {
+		return written, err
+	}
+	err = r.await(ctx, &written, rootApp, names)
+	return written, err
+}
+
 // Classify converts the results of git.Apply to a Written with a Status. It returns err only if the run has failed.
 func (w Write) Classify(files int, result git.Result, err error) (Written, error) {
 	out := Written{Result: result, Files: files}

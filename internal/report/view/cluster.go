@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -141,7 +141,7 @@ func (v View) Rollback(plan *rollback.Plan) *report.Report {
 }
 
 // RollbackWithEffect is like Rollback, but first shows the risks of the preview.
-func (v View) RollbackWithEffect(result workflow.RollbackResult) *report.Report {
+func (v View) RollbackWithEffect(result rollbackeffect.Result) *report.Report {
 	r := v.Rollback(result.Plan)
 	if result.Effect == nil {
 		return r

@@ -6,21 +6,21 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Overrides lists overrides with their states, and then the answer to each state that has one.
-func (v View) Overrides(list *workflow.OverrideList) *report.Report {
+func (v View) Overrides(list *overrides.OverrideList) *report.Report {
 	if len(list.Items) == 0 && len(list.Findings) == 0 {
 		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
 	}
-	urgent := slices.DeleteFunc(slices.Clone(list.Items), func(o workflow.ListedOverride) bool { return !o.NeedsAttention })
-	notes := slices.DeleteFunc(slices.Clone(list.Items), func(o workflow.ListedOverride) bool { return o.NeedsAttention || o.Next == "" })
-	verdict := phrase.Join(" ", tally(list.Items, "override", func(o workflow.ListedOverride) string { return string(o.State) }), attention(len(urgent)))
+	urgent := slices.DeleteFunc(slices.Clone(list.Items), func(o overrides.ListedOverride) bool { return !o.NeedsAttention })
+	notes := slices.DeleteFunc(slices.Clone(list.Items), func(o overrides.ListedOverride) bool { return o.NeedsAttention || o.Next == "" })
+	verdict := phrase.Join(" ", tally(list.Items, "override", func(o overrides.ListedOverride) string { return string(o.State) }), attention(len(urgent)))
 	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
 }
 
@@ -36,7 +36,7 @@ func attention(count int) string {
 }
 
 // OverrideTable returns a row for each override.
-func (v View) OverrideTable(list *workflow.OverrideList) report.Group {
+func (v View) OverrideTable(list *overrides.OverrideList) report.Group {
 	table := report.Table("", "APP", "KEY", "VALUE", "STATE", "BY", "REASON").With(report.Key, report.Key, report.Prose, report.Key, report.Key, report.Prose)
 	for _, o := range list.Items {
 		author, reason := "-", "-"
@@ -62,10 +62,10 @@ func reasonOf(c history.Commit, app string) string {
 }
 
 // answers has one entry for the overrides that share a cause, such as a missing chart.
-func (v View) answers(title string, items []workflow.ListedOverride) report.Group {
+func (v View) answers(title string, items []overrides.ListedOverride) report.Group {
 	g := report.Group{Title: title}
-	for _, same := range report.GroupBy(items, func(o workflow.ListedOverride) string { return o.Why + o.Next }) {
-		names := report.Distinct(same, func(o workflow.ListedOverride) string { return o.App + " " + o.Path })
+	for _, same := range report.GroupBy(items, func(o overrides.ListedOverride) string { return o.Why + o.Next }) {
+		names := report.Distinct(same, func(o overrides.ListedOverride) string { return o.App + " " + o.Path })
 		g.Line("%s: %s", v.list(names), same[0].Why)
 		g.Line("  fix: %s", same[0].Next)
 	}

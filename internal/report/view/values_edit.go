@@ -6,17 +6,17 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Edits reports an edit of custom files: its risks first, then its lines and values, and the objects that change.
-func (v View) Edits(edits *workflow.Edits) *report.Report {
+func (v View) Edits(edits *overrides.Edits) *report.Report {
 	single := edits.Single()
 	if single == nil {
 		return v.withEffect(v.editOfSeveral(edits), edits)
@@ -29,7 +29,7 @@ func (v View) Edits(edits *workflow.Edits) *report.Report {
 	return v.withEffect(r, edits)
 }
 
-func (v View) choices(a *workflow.EditResult) report.Group {
+func (v View) choices(a *overrides.EditResult) report.Group {
 	if a.Choices == nil || a.Change.Refused {
 		return report.Group{}
 	}
@@ -37,7 +37,7 @@ func (v View) choices(a *workflow.EditResult) report.Group {
 }
 
 // editOfSeveral lists the lines of each app, and the apps that are left alone.
-func (v View) editOfSeveral(edits *workflow.Edits) *report.Report {
+func (v View) editOfSeveral(edits *overrides.Edits) *report.Report {
 	var findings []finding.Finding
 	var refusing []string
 	var files []report.Group
@@ -66,7 +66,7 @@ func (v View) editOfSeveral(edits *workflow.Edits) *report.Report {
 }
 
 // withEffect adds the risks and the objects to the report of an edit.
-func (v View) withEffect(r *report.Report, edits *workflow.Edits) *report.Report {
+func (v View) withEffect(r *report.Report, edits *overrides.Edits) *report.Report {
 	effect := edits.Effect
 	if effect == nil {
 		return r
@@ -127,7 +127,7 @@ func (v View) withEffect(r *report.Report, edits *workflow.Edits) *report.Report
 const ruleInput = "preview-input"
 
 // isHarmless reports whether an edit sets one plain value, has at most a restart as its risk, and gets no remark.
-func isHarmless(a *workflow.EditResult, changes []report.Group) bool {
+func isHarmless(a *overrides.EditResult, changes []report.Group) bool {
 	isOneValue := len(a.Values) == 1 && len(a.Removed) == 0 && !state.IsMergeable(a.Values[0].Value)
 	hasRemark := len(a.Unknown)+len(a.Removable)+len(a.NewSecrets)+len(a.Effect.Notes) > 0 || a.Choices != nil
 	if !a.Sets || !isOneValue || hasRemark || len(a.Effect.Apps) != 1 || len(changes) > 1 {
@@ -144,7 +144,7 @@ func isHarmless(a *workflow.EditResult, changes []report.Group) bool {
 }
 
 // shortEdit reduces the report of a harmless edit to the value and the objects. -o wide has the rest.
-func (v View) shortEdit(r *report.Report, a *workflow.EditResult, changes []report.Group) *report.Report {
+func (v View) shortEdit(r *report.Report, a *overrides.EditResult, changes []report.Group) *report.Report {
 	leaf, app := a.Values[0], a.Effect.Apps[0]
 	origin := strings.ReplaceAll(v.history(leaf), "\n", " ")
 	g := report.Group{Title: fmt.Sprintf("%s: %s (%s)", leaf.Path, v.value(leaf.Value), origin)}

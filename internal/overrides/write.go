@@ -1,4 +1,4 @@
-package workflow
+package overrides
 
 import (
 	"bytes"
@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -21,7 +22,7 @@ import (
 
 // OverrideRequest is the input of Override.
 type OverrideRequest struct {
-	Write
+	workflow.Write
 	// Apps holds the edited files. If none changes, an earlier commit is still pushed.
 	Apps    []AppFiles
 	Message string
@@ -45,32 +46,29 @@ func (t Texts) has(text []byte) bool {
 
 // Override writes the edited files of apps, commits, pushes and waits. It fails if, since the edit was checked, such a
 // file has changed in the work tree, or one of those apps' files has changed on the remote.
-func Override(ctx context.Context, deps Deps, request OverrideRequest) (Written, error) {
-	r, err := deps.open(ctx, request.Write)
-	if err != nil {
-		return Written{Status: Failed}, err
-	}
-	plan := git.Plan{Message: request.Message, Edit: true}
+func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) (workflow.Written, error) {
 	var names []string
 	for _, a := range request.Apps {
-		custom, choices := layout.CustomFile(a.App), platform.OverridesFile(a.App)
-		plan.Inputs = append(plan.Inputs, custom, choices, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
-		if err := errors.Join(r.planEdit(&plan, custom, a.Custom), r.planEdit(&plan, choices, a.Choices)); err != nil {
-			return Written{Status: Failed}, err
-		}
 		names = append(names, a.App.Name())
 	}
-	written, err := r.commit(ctx, plan)
-	if err != nil {
-		return written, err
+	return deps.CommitAndWait(ctx, request.Write, request.RootApp, names, request.plan)
+}
+
+func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
+	plan := git.Plan{Message: r.Message, Edit: true}
+	for _, a := range r.Apps {
+		custom, choices := layout.CustomFile(a.App), platform.OverridesFile(a.App)
+		plan.Inputs = append(plan.Inputs, custom, choices, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
+		if err := errors.Join(planEdit(repo, &plan, custom, a.Custom), planEdit(repo, &plan, choices, a.Choices)); err != nil {
+			return git.Plan{}, err
+		}
 	}
-	err = r.await(ctx, &written, request.RootApp, names)
-	return written, err
+	return plan, nil
 }
 
 // planEdit adds the change of a file to a plan, or a refusal.
-func (r *run) planEdit(plan *git.Plan, file string, texts Texts) error {
-	now, found, err := r.repo.ReadFile(file) // From this read on, the repo detects changes to the file.
+func planEdit(repo *gitrepo.Repo, plan *git.Plan, file string, texts Texts) error {
+	now, found, err := repo.ReadFile(file) // From this read on, the repo detects changes to the file.
 	switch {
 	case err != nil:
 		return fmt.Errorf("read %s: %w", file, err)
@@ -78,7 +76,7 @@ func (r *run) planEdit(plan *git.Plan, file string, texts Texts) error {
 		plan.Refusal = fmt.Errorf("%s has just changed, and nothing was written; try again", file)
 	case texts.differ():
 		plan.Changes = append(plan.Changes, gitrepo.Change{Path: file, Data: texts.After, Delete: texts.After == nil})
-	case (WorkTree{r.repo}).Uncommitted(file):
+	case (workflow.WorkTree{Repo: repo}).Uncommitted(file):
 		plan.Refusal = fmt.Errorf("%s has uncommitted changes, which a push would leave out; commit them first", file)
 	}
 	return nil
@@ -87,7 +85,7 @@ func (r *run) planEdit(plan *git.Plan, file string, texts Texts) error {
 // overrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
 // if there is room for it. The body has what the subject lacks.
 func overrideMessage(apps []string, did []customedit.Clause, reason string) string {
-	const width = 72
+	const width, maxKeys = 72, 10
 	target, list := apps[0], ""
 	if len(apps) > 1 {
 		target = finding.Count(len(apps), "app")

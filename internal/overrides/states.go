@@ -1,4 +1,4 @@
-package workflow
+package overrides
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -60,7 +61,7 @@ func (s *AppValues) useChartAt(ctx context.Context, version string) error {
 	source.Revision = version
 	loaded, err := s.request.Charts.Chart(ctx, source)
 	if err != nil {
-		return fmt.Errorf("%s waits for the chart at %s: %w: %s", s.App.ID, version, err, NextForChart(err))
+		return fmt.Errorf("%s waits for the chart at %s: %w: %s", s.App.ID, version, err, workflow.NextForChart(err))
 	}
 	s.chart = loaded
 	s.deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect is that on %s, until reconcile or apl-controller upgrades the app",

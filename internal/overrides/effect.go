@@ -1,4 +1,4 @@
-package workflow
+package overrides
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -21,7 +22,7 @@ const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
 // Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
-func (e *Edits) previewBase(ctx context.Context, write Write) (string, error) {
+func (e *Edits) previewBase(ctx context.Context, write workflow.Write) (string, error) {
 	if !write.Push {
 		return "", nil
 	}
@@ -30,11 +31,11 @@ func (e *Edits) previewBase(ctx context.Context, write Write) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	branch, err := ReadBranch(ctx, repo)
+	branch, err := workflow.ReadBranch(ctx, repo)
 	if err != nil {
 		return "", err
 	}
-	if err := e.checkCommitted(ctx, WorkTree{repo}, branch.Ahead > 0); err != nil || branch.Ahead == 0 {
+	if err := e.checkCommitted(ctx, workflow.WorkTree{Repo: repo}, branch.Ahead > 0); err != nil || branch.Ahead == 0 {
 		return "", err
 	}
 	deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
@@ -43,27 +44,27 @@ func (e *Edits) previewBase(ctx context.Context, write Write) (string, error) {
 
 // checkCommitted checks the files that an edit is judged by: those of its apps, or of all apps, and the exceptions for
 // secrets. Override checks the files that it writes.
-func (e *Edits) checkCommitted(ctx context.Context, tree WorkTree, allApps bool) error {
+func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allApps bool) error {
 	var files, written []string
 	for _, a := range e.Override.Apps {
 		files = append(files, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
 		written = append(written, layout.CustomFile(a.App), platform.OverridesFile(a.App))
 	}
 	if allApps {
-		all, err := tree.yamlFiles(ctx, "env")
+		all, err := tree.YAMLFiles(ctx, "env")
 		if err != nil {
 			return err
 		}
 		files = slices.DeleteFunc(all, func(file string) bool { return slices.Contains(written, file) })
 	}
-	now, err := ReadConfig(tree.Repo)
+	now, err := workflow.ReadConfig(tree.Repo)
 	if err != nil {
 		return err
 	}
 	if len(now.Secrets) > 0 {
 		files = append(files, layout.ConfigFile)
 	}
-	return tree.checkCommitted(files)
+	return tree.CheckCommitted(files)
 }
 
 // effect previews the work tree with the new texts of the custom files. If it cannot, an app counts as not compared.
@@ -105,7 +106,7 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
 		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
-		KubeVersion: cmp.Or(s.request.Target.KubeVersion, BuiltInKubernetes), ClusterVersion: s.request.Target.KubeVersion, APIVersions: s.request.Target.APIVersions,
+		KubeVersion: cmp.Or(s.request.Target.KubeVersion, workflow.BuiltInKubernetes), ClusterVersion: s.request.Target.KubeVersion, APIVersions: s.request.Target.APIVersions,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker, KeysChecked: true,
 		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.names(a) },
 	})

@@ -1,4 +1,6 @@
-package workflow
+// Package rollbackeffect previews what a rollback does to the objects of its apps. It is apart from package workflow, so
+// that apl-controller does not link the preview.
+package rollbackeffect
 
 import (
 	"cmp"
@@ -14,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -25,17 +28,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// RollbackResult is the plan of a rollback, with what it does to the objects.
-type RollbackResult struct {
+// Result is the plan of a rollback, with what it does to the objects.
+type Result struct {
 	*rollback.Plan
 	// Effect is nil if no app gets other values or another chart.
 	Effect *result.Report `json:"effect,omitempty"`
 }
 
-// PreviewRollback compares the apps that a plan changes with their inline form. The options say where charts are found.
+// Preview compares the apps that a plan changes with their inline form. The options say where charts are found.
 // What cannot be compared is part of the result, so only the end of ctx is an error.
-func PreviewRollback(ctx context.Context, deps Deps, in rollback.Input, plan *rollback.Plan, options source.Options) (RollbackResult, error) {
-	planned := RollbackResult{Plan: plan}
+func Preview(ctx context.Context, deps workflow.Deps, in rollback.Input, plan *rollback.Plan, options source.Options) (Result, error) {
+	planned := Result{Plan: plan}
 	repo, isClone := in.Repo.(*gitrepo.Repo)
 	if !isClone || plan.Refused() {
 		return planned, nil
@@ -60,7 +63,7 @@ func PreviewRollback(ctx context.Context, deps Deps, in rollback.Input, plan *ro
 	}
 	if len(names) > 0 {
 		options.Dir = repo.Root()
-		effect, err := deps.previewFiles(ctx, options, names, before, after)
+		effect, err := previewFiles(ctx, deps, options, names, before, after)
 		if err != nil {
 			effect = result.Unknown(result.App{Name: finding.Count(len(names), "app")}, result.CauseOther, err.Error())
 		}
@@ -70,7 +73,7 @@ func PreviewRollback(ctx context.Context, deps Deps, in rollback.Input, plan *ro
 }
 
 // add puts a report in the place of the result's effect, with the apps that the effect had.
-func (r *RollbackResult) add(effect *result.Report) {
+func (r *Result) add(effect *result.Report) {
 	if r.Effect != nil {
 		effect.Apps = append(effect.Apps, r.Effect.Apps...)
 	}
@@ -125,7 +128,7 @@ func inlineForm(in rollback.Input, name string) *argocd.Application {
 }
 
 // previewFiles compares the named apps in two versions of the work tree, as the cluster's Argo CD renders them.
-func (d Deps) previewFiles(ctx context.Context, options source.Options, names []string, before, after map[string][]byte) (*result.Report, error) {
+func previewFiles(ctx context.Context, d workflow.Deps, options source.Options, names []string, before, after map[string][]byte) (*result.Report, error) {
 	client, err := d.Cluster()
 	if err != nil {
 		return nil, err
@@ -143,7 +146,7 @@ func (d Deps) previewFiles(ctx context.Context, options source.Options, names []
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
 		Apps: names, Helm: major, Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}, Worker: d.Worker,
-		KubeVersion: cmp.Or(served.KubeVersion, BuiltInKubernetes), ClusterVersion: served.KubeVersion, APIVersions: served.APIVersions,
+		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), ClusterVersion: served.KubeVersion, APIVersions: served.APIVersions,
 		Progress: func(done, total int) { d.Progress("comparing", done, total) },
 	})
 }

@@ -1,4 +1,7 @@
-package workflow
+// Package overrides has the work of the commands values, edit and get --overrides: it reads the values of an app, checks
+// and previews an edit of its custom file, and writes that. It is apart from package workflow, so that apl-controller
+// does not link the preview.
+package overrides
 
 import (
 	"context"
@@ -14,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -37,7 +41,7 @@ type ValuesRequest struct {
 	Helm    helm.Major
 	Schemas *schema.Cache
 	// Target is the cluster that an edit is checked for. It is zero if that is not known.
-	Target Target
+	Target workflow.Target
 	// Charts loads the app's chart. If it is nil, the values are those of the value files.
 	Charts check.Charts
 	// LocalCharts loads the charts of other apps. They only have CRDs to add, which is not worth a question.
@@ -54,7 +58,7 @@ type ValuesRequest struct {
 type AppValues struct {
 	App inventory.App
 
-	deps     Deps
+	deps     workflow.Deps
 	request  ValuesRequest
 	custom   []byte // the text of the app's custom file
 	choices  []byte // the text of its overrides.yaml, once it is edited
@@ -68,7 +72,7 @@ type AppValues struct {
 }
 
 // ReadValues reads an app's files from the work tree, and loads its chart.
-func ReadValues(ctx context.Context, deps Deps, request ValuesRequest) (*AppValues, error) {
+func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) (*AppValues, error) {
 	tree := request.Tree
 	files, err := tree.Files(ctx)
 	if err != nil {
@@ -157,7 +161,7 @@ func (s *AppValues) loadChart(ctx context.Context) (err error) {
 	}
 	s.chart, err = s.request.Charts.Chart(ctx, live.ChartSource(s.source))
 	if err != nil {
-		return fmt.Errorf("the chart of %s: %w: %s; %s", s.App.ID, err, NextForChart(err), without)
+		return fmt.Errorf("the chart of %s: %w: %s; %s", s.App.ID, err, workflow.NextForChart(err), without)
 	}
 	if err := s.chart.Incomplete(); err != nil {
 		s.deps.Warn("the defaults of subcharts are not shown: %v", err)

@@ -1,4 +1,4 @@
-package workflow
+package overrides
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"

@@ -1,4 +1,4 @@
-package workflow
+package overrides
 
 import (
 	"context"
@@ -17,11 +17,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -29,7 +29,7 @@ import (
 type EditRequest struct {
 	customedit.Request
 	// Write says how the edit is going to be written. Its DryRun is set if it is not.
-	Write Write
+	Write workflow.Write
 	// Reason is the user's part of the commit message.
 	Reason string
 	// ChartsDir and ChartsCache are the folders in which the preview looks for charts.
@@ -144,7 +144,7 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err erro
 
 // checkReason refuses a commit message that has a secret.
 func (s *AppValues) checkReason(reason string) error {
-	if finding.HasError(secretsInText(s.detector, reason)) || s.hidden.In(reason) {
+	if workflow.HasSecret(s.detector, reason) || s.hidden.In(reason) {
 		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
 	}
 	return nil
@@ -155,13 +155,6 @@ func (s *AppValues) keyNames(paths []values.Path) (names []string) {
 		names = append(names, s.detector.MaskPath(path).String())
 	}
 	return names
-}
-
-func secretsInText(detector *secret.Detector, text string) (findings []finding.Finding) {
-	for _, hit := range detector.ScanText(text) {
-		findings = append(findings, hit.Finding())
-	}
-	return findings
 }
 
 // check validates an edit, and reports its lines and the values that it leads to. It frees the parsed custom file.
