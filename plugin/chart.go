@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"path/filepath"
@@ -126,16 +125,16 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 
 // renderer returns a Renderer configured like the cluster's Argo CD. Without a cluster, it uses the flags.
 func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store, schemas *schema.Cache) environments.Renderer {
-	served, _ := target.Capabilities(ctx, nil, "") // cannot fail without a cluster
+	served := target.Facts()
 	o.withCluster(func(client *cluster.Client) (err error) {
-		if served, err = target.Capabilities(ctx, client, o.connection.namespace()); err != nil {
+		if served, err = target.OrCluster(ctx, client, o.connection.namespace()); err != nil {
 			return err
 		}
 		return o.resolveHelm(ctx, client)
 	})
 	return environments.Renderer{
 		Charts: &workflow.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
-		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), APIVersions: served.APIVersions, Schemas: schemas,
+		KubeVersion: served.RenderVersion(), APIVersions: served.APIVersions, Schemas: schemas,
 		Checker: objectcheck.Checker{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
 	}
 }

@@ -3,8 +3,8 @@ package plugin
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )

@@ -8,10 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -147,7 +147,7 @@ func (o *diffOptions) readSettings(ctx context.Context, client *cluster.Client, 
 	if m.Kinds, err = client.Kinds(ctx); err != nil {
 		return err
 	}
-	passed, err := workflow.Target{}.Capabilities(ctx, client, o.connection.namespace())
+	passed, err := facts.Flags{}.OrCluster(ctx, client, o.connection.namespace())
 	if err != nil {
 		return err
 	}

@@ -22,12 +22,12 @@ import (
 
 // baseFlags are the flags of "diff --base".
 type baseFlags struct {
-	revision, schemaDir  string
-	helmfile             string
-	buildOptions, argoCD string
-	repos, failOn        []string
-	mergeBase            bool
-	target               objectFlags
+	revision, schemaDir string
+	helmfile            string
+	buildOptions        string
+	repos, failOn       []string
+	mergeBase           bool
+	target              objectFlags
 }
 
 const buildOptionsFlag = "build-options"
@@ -39,7 +39,7 @@ func (b *baseFlags) add(f flags) {
 	f.complete("fail-on", cobra.FixedCompletions(result.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
-	f.StringVar(&b.argoCD, "argocd-version", "", "with --base, the version of Argo CD (default: "+argoversion.Reference+")")
+	f.StringVar(&b.target.ArgoCD, "argocd-version", "", "with --base, the version of Argo CD (default: "+argoversion.Reference+")")
 	f.mark(rare, buildOptionsFlag, "argocd-version")
 	b.addHelmfile(f)
 	f.schemaDir(&b.schemaDir)
@@ -70,7 +70,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	if age := p.known.age(o.env.Now()); age != "" {
+	if age := p.request.Cluster.Age(o.env.Now()); age != "" {
 		result.Notes = append(result.Notes, age)
 	}
 	return o.finishPreview(result, p.repo.Root, failOn)
@@ -79,7 +79,6 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 // openedPreview is a repo with all that is known to render its apps. The caller closes the repo.
 type openedPreview struct {
 	repo    *source.Repo
-	known   *outsideGit
 	request preview.Request
 }
 
@@ -88,11 +87,7 @@ type opener func(context.Context, source.Options) (*source.Repo, error)
 
 func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPreview, error) {
 	b := &o.base
-	if err := cmp.Or(b.target.validate(), o.resolveHelm(ctx, nil)); err != nil {
-		return nil, err
-	}
-	argoCD, err := b.argoVersion()
-	if err != nil {
+	if err := b.target.validate(); err != nil {
 		return nil, err
 	}
 	schemas, err := schemaCache(b.schemaDir)
@@ -104,37 +99,16 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	if err != nil {
 		return nil, err
 	}
-	known, err := o.readOutsideGit(ctx, o.filenames, o.recordingInBase(repo))
-	if err == nil && known.BuildOptions != nil {
-		err = repo.UseBuildOptions("the recording", *known.BuildOptions)
-	}
+	b.target.ArgoNamespace = o.connection.namedNamespace()
+	known, err := o.readFacts(ctx, b.target.Facts(), o.filenames, o.recordingInBase(repo))
 	if err != nil {
 		repo.Close()
 		return nil, err
 	}
-	if !argoCD.IsKnown() {
-		argoCD, _ = argoversion.Parse(known.ArgoCD) // A recording may lack the version, which then stays unknown.
-	}
-	target := known.target(b.target.Target)
-	return &openedPreview{repo: repo, known: known, request: preview.Request{
-		Outside: known.apps, Clusters: known.Clusters, Cluster: known.Cluster, ArgoCD: argoCD,
-		Helm: o.helm, Schemas: schemas, Detector: secret.New(),
-		KubeVersion: cmp.Or(target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: target.APIVersions,
-		Server: &apicheck.Server{}, ClusterVersion: target.KubeVersion,
-		Ignored: o.ignoredInBase(repo), ArgoNamespace: cmp.Or(o.connection.namedNamespace(), known.Namespace), Worker: o.env.Executable,
+	return &openedPreview{repo: repo, request: preview.Request{
+		Cluster: known, Helm: o.helm, Schemas: schemas, Detector: secret.New(), Server: &apicheck.Server{},
+		Ignored: o.ignoredInBase(repo), Worker: o.env.Executable,
 	}}, nil
-}
-
-// argoVersion returns the version of --argocd-version, which is unknown without the flag.
-func (b *baseFlags) argoVersion() (argoversion.Version, error) {
-	if b.argoCD == "" {
-		return argoversion.Version{}, nil
-	}
-	version, err := argoversion.Parse(b.argoCD)
-	if err != nil {
-		return version, fmt.Errorf("--argocd-version: %w", err)
-	}
-	return version, nil
 }
 
 // parseFailOn returns nil if --fail-on is not set.
@@ -152,7 +126,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	}
 	options := source.Options{
 		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, MergeBase: o.base.mergeBase, Map: map[string]string{},
-		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.charts.fetch, Helm: o.helm,
+		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.charts.fetch,
 	}
 	for _, entry := range o.base.repos {
 		url, dir, _ := strings.Cut(entry, "=")

@@ -74,6 +74,9 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 		return err
 	}
 	defer o.tree.Close()
+	if err := o.loadFacts(ctx, o.tree); err != nil {
+		return err
+	}
 	subject, original, err := o.readDraft(ctx)
 	if err != nil {
 		return err

@@ -5,31 +5,19 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
-	"path"
-	"path/filepath"
 	"slices"
-	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
-
-// outsideGit is what a command without a cluster knows apart from its repo.
-type outsideGit struct {
-	facts.Cluster
-	// apps holds Applications by the file or recording that has them.
-	apps map[string][]*argocd.Application
-}
 
 // namedRecording is a recording in the repo, with a function that reads a file of the repo.
 type namedRecording struct {
@@ -37,51 +25,46 @@ type namedRecording struct {
 	read recording.Files
 }
 
-// readOutsideGit reads the inputs of -f: a recording, Applications, cluster Secrets, CRDs and AppProjects. If they have no
-// recording, it reads the one that .apl.yaml names, unless the folder of that is empty.
-func (c *command) readOutsideGit(ctx context.Context, filenames []string, named namedRecording) (*outsideGit, error) {
-	out := &outsideGit{apps: map[string][]*argocd.Application{}}
-	isPlain := func(name string) bool {
-		_, err := os.Stat(filepath.Join(name, facts.FactsFile))
-		return err != nil
+// readRepoFacts is like readFacts, with the recording that the work tree names.
+func (c *command) readRepoFacts(ctx context.Context, given facts.Cluster, filenames []string, tree *repotree.Tree) (facts.Cluster, error) {
+	file, err := tree.Config()
+	if err != nil {
+		return given, err
 	}
-	var err error
-	switch recordings := slices.DeleteFunc(slices.Clone(filenames), isPlain); {
-	case len(recordings) > 1:
-		err = fmt.Errorf("-f names the recordings %s and %s; pass only one", recordings[0], recordings[1])
-	case len(recordings) == 1:
-		err = out.addRecording(recordings[0], recording.FilesIn(recordings[0]))
-	case named.dir != "":
-		err = out.addRecording(named.dir, func(name string) ([]byte, error) { return named.read(path.Join(named.dir, name)) })
-	}
-	for _, file := range filenames {
-		if err == nil && isPlain(file) {
-			err = c.addPlainFacts(ctx, out, file)
-		}
-	}
-	return out, err
+	return c.readFacts(ctx, given, filenames, namedRecording{file.Recording, tree.Read})
 }
 
-func (o *outsideGit) addRecording(name string, files recording.Files) error {
-	recorded, text, err := recording.ReadWith(name, files)
+// readFacts completes the facts of flags or of the cluster by the inputs of -f: a recording, Applications, cluster Secrets,
+// CRDs and AppProjects. If they have no recording, it reads the named one. It resolves --helm=auto by the result.
+func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames []string, named namedRecording) (facts.Cluster, error) {
+	plain := slices.DeleteFunc(slices.Clone(filenames), recording.Is)
+	recordings := slices.DeleteFunc(slices.Clone(filenames), func(name string) bool { return slices.Contains(plain, name) })
+	if len(recordings) > 1 {
+		return given, fmt.Errorf("-f names the recordings %s and %s; pass only one", recordings[0], recordings[1])
+	}
+	recorded, err := recording.Read(recordings...)
+	if len(recordings) == 0 {
+		recorded, err = recording.ReadNamed(named.dir, named.read)
+	}
 	if err != nil {
-		return err
+		return given, err
 	}
-	o.Cluster = recorded.Known(name, files)
-	var apps []*argocd.Application
-	keep := func(a *argocd.Application) error {
-		apps = append(apps, a)
-		return nil
+	known, err := recorded.KnownWithRoots()
+	if err != nil {
+		return given, err
 	}
-	if _, err := argocd.Read(filepath.Join(name, recording.ApplicationsFile), bytes.NewReader(text), keep); err != nil {
-		return err
+	for _, file := range plain {
+		if err := c.addPlainFacts(ctx, &known, file); err != nil {
+			return given, err
+		}
 	}
-	o.apps[name] = recording.OutsideGit(apps)
-	return nil
+	known = given.Or(known)
+	c.helm = workflow.HelmOf(c.helm, known.ArgoCD)
+	return known, nil
 }
 
 // addPlainFacts reads one input of -f that is no recording. It need not have an Application.
-func (c *command) addPlainFacts(ctx context.Context, out *outsideGit, file string) (err error) {
+func (c *command) addPlainFacts(ctx context.Context, out *facts.Cluster, file string) (err error) {
 	hasFacts := false
 	read := func(name string, r io.Reader, each func(*argocd.Application) error) (argocd.Summary, error) {
 		var text bytes.Buffer
@@ -90,7 +73,7 @@ func (c *command) addPlainFacts(ctx context.Context, out *outsideGit, file strin
 			return summary, err
 		}
 		for i, other := range summary.Others {
-			used, err := out.addKind(other.Kind, name, text.Bytes())
+			used, err := addKind(out, other.Kind, name, text.Bytes())
 			if err != nil {
 				return summary, err
 			}
@@ -100,12 +83,12 @@ func (c *command) addPlainFacts(ctx context.Context, out *outsideGit, file strin
 		summary.Others = slices.DeleteFunc(summary.Others, func(o argocd.OtherKind) bool { return o.Count <= 0 })
 		return summary, nil
 	}
-	out.apps[file], err = c.readApplicationsWith(ctx, []string{file}, read, func() bool { return hasFacts })
+	out.Applications[file], err = c.readApplicationsWith(ctx, []string{file}, read, func() bool { return hasFacts })
 	return err
 }
 
 // addKind takes the objects of one kind from a file, and returns how many of them are facts.
-func (o *outsideGit) addKind(kind, name string, text []byte) (int, error) {
+func addKind(o *facts.Cluster, kind, name string, text []byte) (int, error) {
 	switch kind {
 	case "Secret":
 		found := appset.ReadClusters(text)
@@ -121,28 +104,4 @@ func (o *outsideGit) addKind(kind, name string, text []byte) (int, error) {
 		return len(objects), err
 	}
 	return 0, nil
-}
-
-// target returns the version and the APIs of the flags, or else those of the recording.
-func (o *outsideGit) target(flags workflow.Target) workflow.Target {
-	if flags.KubeVersion == "" && o.KubeVersion != "" {
-		flags.KubeVersion = argo.KubeVersion(o.ArgoCD, o.KubeVersion)
-	}
-	if len(flags.APIVersions) == 0 {
-		flags.APIVersions = o.APIVersions
-	}
-	return flags
-}
-
-// age returns a sentence about the recording, or "" without one.
-func (o *outsideGit) age(now time.Time) string {
-	if o.Recording == "" {
-		return ""
-	}
-	age := "of unknown age, and without CRDs, projects and namespaces"
-	if !o.Time.IsZero() {
-		const day = 24 * time.Hour
-		age = fmt.Sprintf("made on %s, %s ago", o.Time.Format(time.DateOnly), finding.Count(int(max(now.Sub(o.Time), 0)/day), "day"))
-	}
-	return fmt.Sprintf("Facts about the cluster are from the recording %s, %s.", o.Recording, age)
 }

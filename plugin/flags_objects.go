@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 )
@@ -47,6 +48,9 @@ func (o *objectFlags) addCharts(f flags) {
 func (o *objectFlags) validate() error {
 	if _, err := version.ParseGeneric(cmp.Or(o.KubeVersion, workflow.BuiltInKubernetes)); err != nil {
 		return fmt.Errorf("--kube-version %q is not a version like 1.34.0", o.KubeVersion)
+	}
+	if _, err := argoversion.Parse(cmp.Or(o.ArgoCD, argoversion.Reference)); err != nil {
+		return fmt.Errorf("--argocd-version: %w", err)
 	}
 	return nil
 }

@@ -44,7 +44,7 @@ Exits 1 if an app fails to render, and 2 if one is left out for another reason.`
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording, or Applications that are not in git")
 	f.StringArrayVar(&o.base.repos, "repo-map", nil, "read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&o.base.buildOptions, buildOptionsFlag, "", "kustomize.buildOptions of argocd-cm (default: from the repo)")
-	f.StringVar(&o.base.argoCD, "argocd-version", "", "the version of Argo CD (default: "+argoversion.Reference+")")
+	f.StringVar(&o.base.target.ArgoCD, "argocd-version", "", "the version of Argo CD (default: "+argoversion.Reference+")")
 	o.charts.add(f, false)
 	f.schemaDir(&o.base.schemaDir)
 	o.base.target.addTarget(f)

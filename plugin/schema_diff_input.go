@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
@@ -135,7 +136,11 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 	if err != nil {
 		return nil, err
 	}
-	definitions := &objectcheck.Repo{Files: repo, KubeVersion: in.KubeVersion}
-	in.Gate = gate.Gate(definitions.Checker(&apicheck.Server{}))
+	known, err := o.readRepoFacts(ctx, facts.Flags{KubeVersion: in.KubeVersion}.Facts(), nil, tree)
+	if err != nil {
+		return nil, err
+	}
+	definitions := &objectcheck.Repo{Files: repo, KubeVersion: known.KubeVersion}
+	in.Gate = gate.Gate(definitions.Checker(known.Server(&apicheck.Server{}, true)))
 	return drift.Compare(ctx, in)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
@@ -43,7 +44,7 @@ type validateOptions struct {
 
 	stagedChanges []string
 	filenames     []string
-	known         *outsideGit
+	known         facts.Cluster
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -97,11 +98,12 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	defer tree.Close()
-	if err := o.readFacts(ctx, tree); err != nil {
+	o.known, err = o.readRepoFacts(ctx, o.target.Facts(), o.filenames, tree)
+	if err != nil {
 		return err
 	}
 	if !o.skipRender {
-		o.options.Render = &chart.Rendering{KubeVersion: o.target.KubeVersion, APIVersions: o.target.APIVersions}
+		o.options.Render = &chart.Rendering{KubeVersion: o.known.KubeVersion, APIVersions: o.known.APIVersions}
 	}
 	if o.staged && !o.inputs.Empty() {
 		o.warn("--staged: environments are checked as they are on disk")
@@ -140,23 +142,9 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	run.Summary.Rendered = result.Rendered
 	run.Summary.Objects = result.Objects.Report()
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
-	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), o.known.age(o.env.Now()))
+	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), o.known.Age(o.env.Now()))
 	data := printFunc(func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) })
 	return o.finish(r, data, r.Failed, outcome{})
-}
-
-// readFacts reads what -f or .apl.yaml tells of the cluster.
-func (o *validateOptions) readFacts(ctx context.Context, t *repotree.Tree) error {
-	file, err := t.Config()
-	if err != nil {
-		return err
-	}
-	o.known, err = o.readOutsideGit(ctx, o.filenames, namedRecording{file.Recording, t.Read})
-	if err != nil {
-		return err
-	}
-	o.target.Target = o.known.target(o.target.Target)
-	return nil
 }
 
 func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *repotree.Tree, paths []string) (_ *check.Result, err error) {

@@ -49,8 +49,8 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	}
 	r := environments.Renderer{
 		Repos: store, Detector: in.Detector, Helm: o.helm, SkipRender: o.skipRender,
-		KubeVersion: cmp.Or(o.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: o.target.APIVersions,
-		Checker: objectcheck.Checker{Server: in.Server, KubeVersion: o.target.KubeVersion},
+		KubeVersion: o.known.RenderVersion(), APIVersions: o.known.APIVersions,
+		Checker: objectcheck.Checker{Server: in.Server, KubeVersion: o.known.KubeVersion},
 	}
 	if !o.skipCharts {
 		r.Charts, r.Checkout = &workflow.ChartCache{Store: store, Helm: o.helm}, in.Charts

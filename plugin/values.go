@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
@@ -33,6 +34,7 @@ type valuesOptions struct {
 	skipCharts bool
 	schemaDir  string
 	loaded     *offeredCharts // It is shared by the apps of a run.
+	known      facts.Cluster
 
 	path, search string
 	layer        origin.Layer
@@ -173,6 +175,9 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer tree.Close()
+	if err := o.loadFacts(ctx, tree); err != nil && o.edits() { // To show values, the recording only chooses the Helm.
+		return err
+	}
 	if o.search != "" {
 		return o.searchKeys(ctx, tree, args, path)
 	}
@@ -184,6 +189,17 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 		return o.override(ctx, apps, request)
 	}
 	return o.show(ctx, tree.Dir, apps[0], path)
+}
+
+// loadFacts reads the recording that the repo names, and the cluster with --wait. Only then is the current context known to
+// be the app's cluster. Call it before the first use of the Helm version.
+func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err error) {
+	var live facts.Cluster
+	if o.has("wait") {
+		live = o.deps().ClusterFacts(ctx, facts.Flags{})
+	}
+	o.known, err = o.readRepoFacts(ctx, live, nil, tree)
+	return err
 }
 
 // readAll reads the named apps, each once.
@@ -209,13 +225,10 @@ func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names 
 
 // read reads the named app, with its chart.
 func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *overrides.AppValues, err error) {
-	request := overrides.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Writes: o.apply}
+	request := overrides.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Cluster: o.known, Writes: o.apply}
 	request.History = func() *filelog.Log { return o.fileLog(tree) }
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
-	if o.has("wait") { // Only then is the current context known to be the app's cluster.
-		request.Target = o.deps().ClusterTarget(ctx)
-	}
 	request.Schemas, err = schemaCache(o.schemaDir)
 	if err != nil {
 		return nil, err

@@ -1,7 +1,6 @@
 package overrides
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -98,15 +97,14 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 	}
 	s := e.Apps[0].of
 	// The charts of the apps are in the cache by now, so nothing is fetched.
-	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache, Helm: request.Helm}
+	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache}
 	repo, err := source.OpenEdit(ctx, options, before, after)
 	if err != nil {
 		return nil, err
 	}
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
-		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
-		KubeVersion: cmp.Or(s.request.Target.KubeVersion, workflow.BuiltInKubernetes), ClusterVersion: s.request.Target.KubeVersion, APIVersions: s.request.Target.APIVersions,
+		Cluster: s.request.Cluster, Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker, KeysChecked: true,
 		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.names(a) },
 	})

@@ -31,7 +31,7 @@ func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, chan
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
 	if edited.Custom != nil && !finding.HasError(found) {
-		checker := s.repo.Checker(&apicheck.Server{})
+		checker := s.repo.Checker(s.request.Cluster.Server(&apicheck.Server{}, true))
 		checker.OnlyChanged = true
 		more, objects := s.rules.Edit(ctx, gate.Gate(checker), s.chart, edited, before)
 		found = append(found, more...)

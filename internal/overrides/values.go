@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
@@ -40,8 +41,8 @@ type ValuesRequest struct {
 	App     string
 	Helm    helm.Major
 	Schemas *schema.Cache
-	// Target is the cluster that an edit is checked for. It is zero if that is not known.
-	Target workflow.Target
+	// Cluster is what is known of the cluster that an edit is checked for.
+	Cluster facts.Cluster
 	// Charts loads the app's chart. If it is nil, the values are those of the value files.
 	Charts check.Charts
 	// LocalCharts loads the charts of other apps. They only have CRDs to add, which is not worth a question.
@@ -94,7 +95,7 @@ func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) 
 		return nil, err
 	}
 	s := &AppValues{deps: deps, request: request, detector: secret.New()}
-	s.repo = &objectcheck.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Target.KubeVersion, APIVersions: request.Target.APIVersions}
+	s.repo = &objectcheck.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
 	s.rules = check.NewCustom(config, s.detector, request.Schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)

@@ -9,16 +9,15 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
@@ -37,18 +36,13 @@ type object = map[string]any
 type Request struct {
 	// Apps holds names of Applications, ApplicationSets or releases. If it is empty, all apps are compared.
 	Apps []string
-	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
-	Outside map[string][]*argocd.Application
-	// Clusters holds the cluster Secrets of -f. With them, the clusters of a generator are no assumption.
-	Clusters []appset.Cluster
-	// ArgoCD is the version of Argo CD. If it is not known, the report says where an older one gives another result.
-	ArgoCD      argoversion.Version
-	Helm        helm.Major
-	KubeVersion string
-	APIVersions []string
-	Schemas     *schema.Cache
-	Detector    *secret.Detector
-	Progress    func(done, total int) // may be nil; calls never overlap
+	// Cluster holds what is known of the cluster apart from git. If that lacks the version of Argo CD, the report says
+	// where an older one gives another result.
+	Cluster  facts.Cluster
+	Helm     helm.Major
+	Schemas  *schema.Cache
+	Detector *secret.Detector
+	Progress func(done, total int) // may be nil; calls never overlap
 	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
 	Manifests bool
 	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.
@@ -58,22 +52,22 @@ type Request struct {
 	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
 	// top of the work tree. It may be nil.
 	Ignored func(path string) bool
-	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.
-	ArgoNamespace string
 	// Worker is the executable that runs Kustomize and Jsonnet; see tools.New.
 	Worker string
 	// Core is the clone of --helmfile, or nil.
 	Core operator.Core
-	// Server judges the added and changed objects. ClusterVersion is KubeVersion if the user gave that, or else "".
-	Server         dryrun.Server
-	ClusterVersion string
-	// Cluster holds what is known of the cluster apart from git.
-	Cluster facts.Cluster
+	// Server judges the added and changed objects.
+	Server dryrun.Server
+
+	argoCD argoversion.Version // the version of one comparison
 }
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The
 // numbers are those of the steps in docs/design/architecture.md.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
+	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
+		return nil, err
+	}
 	workers := tools.New(request.Worker)
 	defer workers.Close()
 
@@ -90,11 +84,11 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 	}
 
 	compare := func(version argoversion.Version) (*result.Report, error) {
-		request.ArgoCD = version
+		request.argoCD = version
 		return compareSides(ctx, repo, changed, operated, workers, request)
 	}
-	if request.ArgoCD.IsKnown() {
-		return compare(request.ArgoCD)
+	if version := request.Cluster.ArgoVersion(); version.IsKnown() {
+		return compare(version)
 	}
 	return withAssumedVersion(compare)
 }

@@ -17,10 +17,13 @@ import (
 // Render renders the apps of the work tree, which it finds as Run does, and sorts them by name. It assumes no APIs. What
 // cannot be rendered is part of the result, not an error.
 func Render(ctx context.Context, repo *source.Repo, request Request, form export.Form) ([]export.App, error) {
+	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
+		return nil, err
+	}
+	request.argoCD = request.Cluster.ArgoVersion()
 	workers := tools.New(request.Worker)
 	defer workers.Close()
-	options := graph.Options{Outside: request.Outside, Clusters: request.Clusters, Ignored: request.Ignored, ArgoNamespace: request.ArgoNamespace}
-	apps := graph.New(repo, changeset.New(repo), request.loader(workers), options)
+	apps := graph.New(repo, changeset.New(repo), request.loader(workers), request.options())
 	base, work := apps.FindForests(ctx)
 	assume.Roots(ctx, apps, base, work)
 	pairs := slices.DeleteFunc(apps.PairOwners(ctx, base, work).Current(), func(p *graph.Pair) bool {

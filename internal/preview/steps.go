@@ -20,7 +20,7 @@ import (
 
 func (r Request) loader(workers *tools.Tools) *render.Loader {
 	return &render.Loader{
-		ArgoCD: r.ArgoCD, Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace,
+		ArgoCD: r.argoCD, Helm: r.Helm, KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
 		Kustomize: workers, Jsonnet: workers, Assume: true, MayDeclare: r.MayDeclare,
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
@@ -28,11 +28,15 @@ func (r Request) loader(workers *tools.Tools) *render.Loader {
 	}
 }
 
+func (r Request) options() graph.Options {
+	return graph.Options{Outside: r.Cluster.Applications, Clusters: r.Cluster.Clusters, Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace}
+}
+
 func (r Request) optionsWith(operated *platform) graph.Options {
-	return graph.Options{
-		Outside: operated.withoutInline(r.Outside), Clusters: r.Clusters, Ignored: r.Ignored, ArgoNamespace: r.ArgoNamespace,
-		Operator: operated.actions(),
-	}
+	options := r.options()
+	options.Outside = operated.withoutInline(options.Outside)
+	options.Operator = operated.actions()
+	return options
 }
 
 // pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it
@@ -78,7 +82,7 @@ func splitHit(pairs []*graph.Pair, problems []relations.Problem) (hit, others []
 func (r Request) judge(definitions dryrun.Definitions, compared []*rendered.Comparison) effect.Judge {
 	return effect.Judge{
 		Server: r.Cluster.Server(r.Server, true), Remote: r.Cluster.Server(r.Server, false),
-		KubeVersion: r.ClusterVersion, ArgoCD: r.ArgoCD, ServerSideDiff: r.Cluster.ServerSideDiff,
+		KubeVersion: r.Cluster.KubeVersion, ArgoCD: r.argoCD, ServerSideDiff: r.Cluster.ServerSideDiff,
 		Definitions: definitions, EarlierDefinitions: effect.EarlierDefinitions(compared, definitions),
 	}
 }
@@ -110,9 +114,9 @@ func (r Request) startReport(apps *graph.Graph, others []*graph.Pair) *result.Re
 	report.Base = apps.Repo.Commit
 	report.Behind = apps.Repo.Behind
 	report.Helm = r.Helm.Version()
-	report.KubeVersion = r.KubeVersion
+	report.KubeVersion = r.Cluster.RenderVersion()
 	report.Recorded = r.Cluster.Time
-	report.ArgoCD = r.ArgoCD.String()
+	report.ArgoCD = r.argoCD.String()
 	for _, p := range others {
 		if p.Interest != graph.Selected || p.Orphan {
 			continue

@@ -1,10 +1,10 @@
 package workflow
 
 import (
-	"cmp"
 	"context"
 	"os"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
@@ -20,7 +20,7 @@ import (
 
 // Objects configures how the objects of -artifacts releases are rendered, and how their files are planned.
 type Objects struct {
-	Target
+	facts.Flags
 	Options publish.Options
 	// Rendered is a folder of rendered releases. Without it, releases are rendered from the charts in Checkout.
 	Rendered string
@@ -133,13 +133,13 @@ func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, nam
 	if err := repotree.CheckFolder("charts", p.Checkout); err != nil {
 		return err
 	}
-	target, err := p.Capabilities(ctx, p.client, p.Namespace)
+	known, err := p.OrCluster(ctx, p.client, p.Namespace)
 	if err != nil {
 		return err
 	}
 	r := publish.Renderer{
 		Charts: chart.NewFolder(p.AtVersion(ctx, p.Checkout)), Managed: managed, Progress: p.Progress, Helm: in.Config.Helm,
-		KubeVersion: cmp.Or(target.KubeVersion, BuiltInKubernetes), APIVersions: target.APIVersions,
+		KubeVersion: known.RenderVersion(), APIVersions: known.APIVersions,
 	}
 	in.Sources, err = r.Sources(ctx, selected)
 	if err != nil {

@@ -2,12 +2,12 @@ package workflow
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
@@ -16,8 +16,8 @@ import (
 // AutoHelm selects the Helm that the cluster's Argo CD runs. Until it is resolved, it acts as Helm 3.
 const AutoHelm helm.Major = "auto"
 
-// helmOf resolves AutoHelm from the version of Argo CD, which is "" if unknown.
-func helmOf(major helm.Major, argoCD string) helm.Major {
+// HelmOf resolves AutoHelm from the version of Argo CD, which is "" if unknown.
+func HelmOf(major helm.Major, argoCD string) helm.Major {
 	if major != AutoHelm {
 		return major
 	}
@@ -33,28 +33,19 @@ func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recor
 	version := ""
 	switch {
 	case major != AutoHelm || recorded == nil && client == nil:
-		return helmOf(major, version), nil
+		return HelmOf(major, version), nil
 	case recorded != nil:
 		version = recorded.Facts.ArgoCD.Version
 	default:
-		version, err = argoCDVersion(ctx, client, d.Namespace)
+		version, err = facts.ReadArgoVersion(ctx, client, d.Namespace)
 		if err != nil {
-			return helmOf(major, ""), err
+			return HelmOf(major, ""), err
 		}
 	}
 	if _, known := argocd.AtLeast(version, 0, 0); !known {
 		d.Warn("cannot read the version of Argo CD, so Helm 3 is assumed; set --helm")
 	}
-	return helmOf(major, version), nil
-}
-
-// argoCDVersion returns the version of Argo CD, or "" if its Deployments do not show it or may not be listed.
-func argoCDVersion(ctx context.Context, client *cluster.Client, namespace string) (string, error) {
-	version, err := client.ArgoCDVersion(ctx, namespace)
-	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrNotFound) {
-		return "", nil
-	}
-	return version, err
+	return HelmOf(major, version), nil
 }
 
 // Reading reports progress: the number of Applications listed so far.
@@ -86,26 +77,26 @@ func (d Deps) ReadAll(ctx context.Context, client *cluster.Client) ([]*argocd.Ap
 	if !AnyIn(d.Namespace, apps) {
 		return nil, nil, d.noApplications()
 	}
-	facts, err := d.ReadFacts(ctx, client)
+	read, err := d.ReadFacts(ctx, client)
 	if denied != nil {
 		unknown := fmt.Sprintf("Applications outside namespace %s: %v", d.Namespace, denied)
-		facts.ArgoCD.Unknown = append(facts.ArgoCD.Unknown, unknown)
+		read.ArgoCD.Unknown = append(read.ArgoCD.Unknown, unknown)
 	}
-	return apps, &facts, err
+	return apps, &read, err
 }
 
 // ReadFacts reads the input of the preflight checks. A missing permission is noted in the facts, and is not an error.
-func (d Deps) ReadFacts(ctx context.Context, client *cluster.Client) (facts preflight.Facts, err error) {
-	facts.ArgoCD, err = client.ArgoCD(ctx, d.Namespace)
+func (d Deps) ReadFacts(ctx context.Context, client *cluster.Client) (read preflight.Facts, err error) {
+	read.ArgoCD, err = client.ArgoCD(ctx, d.Namespace)
 	if err != nil {
-		return facts, err
+		return read, err
 	}
-	facts.Operator, err = client.Operator(ctx)
+	read.Operator, err = client.Operator(ctx)
 	if err != nil {
-		return facts, err
+		return read, err
 	}
-	facts.Projects, err = client.Projects(ctx, d.Namespace)
-	return facts, err
+	read.Projects, err = client.Projects(ctx, d.Namespace)
+	return read, err
 }
 
 // AnyIn reports whether any of the Applications is in a namespace.

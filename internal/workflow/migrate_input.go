@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
@@ -40,7 +40,7 @@ func (m *migration) read(ctx context.Context) (migrate.Input, error) {
 			return migrate.Input{}, err
 		}
 	}
-	m.helm = helmOf(m.request.Helm, in.ArgoCD)
+	m.helm = HelmOf(m.request.Helm, in.ArgoCD)
 	in.Config.Helm = m.helm
 	return in, nil
 }
@@ -63,7 +63,14 @@ func (m *migration) readLive(ctx context.Context, in *migrate.Input) error {
 	if m.request.Options.Verify != migrate.VerifyManifests {
 		return nil
 	}
-	in.Capabilities, err = m.Capabilities(ctx, client, m.Namespace)
+	known, err := m.OrCluster(ctx, client, m.Namespace)
+	in.Capabilities = &migrate.Capabilities{KubeVersion: known.KubeVersion, APIVersions: known.APIVersions, Source: "flags and the cluster"}
+	switch hasVersion, hasAPIs := m.KubeVersion != "", len(m.APIVersions) > 0; {
+	case hasVersion && hasAPIs:
+		in.Capabilities.Source = "flags"
+	case !hasVersion && !hasAPIs:
+		in.Capabilities.Source = "the cluster"
+	}
 	return err
 }
 
@@ -96,7 +103,8 @@ func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
 func (m *migration) useRecording(ctx context.Context, in *migrate.Input, recorded *recording.Cluster) error {
 	in.ArgoCD = recorded.Facts.ArgoCD.Version
 	m.kinds = recorded.Kinds
-	m.Target = m.orRecorded(recorded)
+	known := m.Facts().Or(recorded.Known())
+	m.KubeVersion, m.APIVersions = known.KubeVersion, known.APIVersions
 	if !m.write.Push {
 		in.Cluster = &recorded.Facts
 		return nil

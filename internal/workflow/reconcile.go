@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
@@ -13,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -79,7 +79,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if fromOperator {
 		platform.Observed = deps.Observed
 	}
-	review := &reviewer{run: r, helm: request.Helm, target: request.Objects.Target, controller: request.History != nil,
+	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
 		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout, newCluster: request.Restore}
 	if deps.Charts != nil {
 		in.Repo = reviewedRepo{r.repo, review}

@@ -10,10 +10,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -27,8 +28,8 @@ import (
 // and that the custom values cause is an error. Holding a change back for any other would repair nothing.
 type reviewer struct {
 	*run
-	helm   helm.Major
-	target Target
+	helm  helm.Major
+	flags facts.Flags
 	// submitted is true if the changes are to custom files, and false if they come from the platform.
 	submitted bool
 	// newCluster is true if the changes are for a restore.
@@ -46,6 +47,7 @@ type reviewer struct {
 
 	store *chart.Store // It is nil until a chart is needed.
 	// These are set once a chart has been found.
+	known   facts.Cluster
 	cache   *ChartCache
 	rules   *check.Custom
 	checker objectcheck.Checker

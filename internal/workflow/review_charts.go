@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -73,55 +73,57 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	if err != nil {
 		return err
 	}
-	if err := r.readTarget(ctx); err != nil {
+	if err := r.readFacts(ctx); err != nil {
 		return err
 	}
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
-	definitions := &objectcheck.Repo{Files: r.inventory(ctx), KubeVersion: r.target.KubeVersion, APIVersions: r.target.APIVersions}
+	definitions := &objectcheck.Repo{Files: r.inventory(ctx), KubeVersion: r.known.KubeVersion, APIVersions: r.known.APIVersions}
 	if r.submitted { // An update of the platform can change the CRDs of other apps too, and should not wait for all charts.
 		definitions.Charts = r
 	}
-	r.checker = definitions.Checker(&apicheck.Server{})
+	r.checker = definitions.Checker(r.known.Server(&apicheck.Server{}, true))
 	return nil
 }
 
-// readTarget completes helm and target from the recording or the cluster. With other files as its input, a run reads
-// no cluster: the current context may be another one.
-func (r *reviewer) readTarget(ctx context.Context) (err error) {
-	if r.recorded != nil {
-		r.helm = helmOf(r.helm, r.recorded.Facts.ArgoCD.Version)
-		r.target = r.target.orRecorded(r.recorded)
-		return nil
-	}
-	var client *cluster.Client
-	if r.Snapshot == nil && r.Helmfile == nil {
-		client, err = r.Cluster()
-		if err != nil {
-			return err
+// readFacts completes the flags from the run's recording, or else from the cluster and the recording that .apl.yaml names.
+// With other files as its input, a run reads no cluster: the current context may be another one.
+func (r *reviewer) readFacts(ctx context.Context) (err error) {
+	r.known = r.flags.Facts()
+	recorded := r.recorded
+	if recorded == nil {
+		recorded, err = recording.ReadNamed(r.config.Recording, existing(r.base()))
+		if err != nil { // The platform's updates must go on.
+			r.Warn("apps are checked without the recording: %v", err)
 		}
 	}
-	r.helm, err = r.ResolveHelm(ctx, r.helm, nil, client)
+	if r.recorded != nil || r.Snapshot != nil || r.Helmfile != nil {
+		r.known = r.known.Or(recorded.Known())
+		r.helm = HelmOf(r.helm, r.known.ArgoCD)
+		return nil
+	}
+	client, err := r.Cluster()
 	if err != nil {
 		return err
 	}
-	served, err := r.target.Capabilities(ctx, client, r.Namespace)
-	if err != nil && ctx.Err() == nil {
-		r.Warn("apps are checked without the cluster's version and APIs: %v", err)
-	}
-	r.target = Target{KubeVersion: served.KubeVersion, APIVersions: served.APIVersions}
-	return nil
+	r.known = r.ClusterFacts(ctx, r.flags).Or(recorded.Known())
+	r.helm, err = r.ResolveHelm(ctx, r.helm, nil, client)
+	return err
 }
 
 // inventory returns the files of HEAD.
 func (r *reviewer) inventory(ctx context.Context) inventory.Repo {
 	files, _ := r.repo.HeadFiles(ctx, "env") // Without them, objects whose CRD is elsewhere count as not checked.
-	read := func(path string) ([]byte, error) {
-		text, found, err := r.repo.HeadFile(path)
+	return inventory.Repo{Files: files, Read: existing(r.repo.HeadFile), Helm: r.helm}
+}
+
+// existing returns a function for which a missing file is an error.
+func existing(read readFile) func(path string) ([]byte, error) {
+	return func(path string) ([]byte, error) {
+		text, found, err := read(path)
 		if err == nil && !found {
 			return nil, fs.ErrNotExist
 		}
 		return text, err
 	}
-	return inventory.Repo{Files: files, Read: read, Helm: r.helm}
 }

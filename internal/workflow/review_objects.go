@@ -74,7 +74,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 
 func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) objectcheck.App {
 	a := inventory.App{ID: c.id, Application: files.application, Managed: files.managed, Custom: files.custom}
-	return objectcheck.NewApp(a, loaded, r.target.KubeVersion, r.target.APIVersions)
+	return objectcheck.NewApp(a, loaded, r.known.KubeVersion, r.known.APIVersions)
 }
 
 // problems returns the findings for what a change brings.

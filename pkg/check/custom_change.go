@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -20,9 +21,10 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 		return nil, gate.Counts{}
 	}
 	check := c.newCheck(a.ID, a.Application)
-	edited := objectcheck.NewApp(a, loaded, g.KubeVersion, nil)
+	served := facts.Behind(g.Server).APIVersions
+	edited := objectcheck.NewApp(a, loaded, g.KubeVersion, served)
 	a.Custom = before
-	old := objectcheck.NewApp(a, loaded, g.KubeVersion, nil)
+	old := objectcheck.NewApp(a, loaded, g.KubeVersion, served)
 	result, err := objectcheck.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {
 		if _, errBefore := old.Try(ctx); errBefore == nil || ctx.Err() != nil {

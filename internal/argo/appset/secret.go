@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"regexp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
@@ -18,15 +19,8 @@ const (
 	ClusterType     = "cluster"
 )
 
-// Cluster is what a cluster generator takes from the Secret of a cluster. It holds no credentials.
-type Cluster struct {
-	// Secret and Namespace are the name and the namespace of the Secret.
-	Secret, Namespace     string
-	Name, Server, Project string
-	Labels, Annotations   map[string]string
-	// BadConfig is true if the config is not JSON, which makes every cluster generator fail.
-	BadConfig bool
-}
+// Cluster is a cluster that Argo CD knows.
+type Cluster = argo.Cluster
 
 var (
 	// filledLater matches what sops, a vault plugin or a template engine replaces before a Secret is applied.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
@@ -39,13 +40,14 @@ func (r *Reader) BuildOptions() kustomize.Flags {
 	})
 }
 
-// UseBuildOptions sets the options with which Argo CD runs Kustomize, unless the user has given some. Call it before any
-// source is loaded.
-func (r *Repo) UseBuildOptions(from, text string) error {
-	if r.options.Kustomize.From != "" {
+// Configure sets the Helm that loads charts. It also sets the recorded options of Kustomize, which may be nil, unless the
+// user has given some. Call it before any source is loaded.
+func (r *Repo) Configure(major helm.Major, buildOptions *string) error {
+	r.options.Helm = major
+	if buildOptions == nil || r.options.Kustomize.From != "" {
 		return nil
 	}
-	return r.options.Kustomize.Add(from, text)
+	return r.options.Kustomize.Add("the recording", *buildOptions)
 }
 
 // Download returns a file that a kustomization names by its URL. Both sides get the same text. Like Kustomize, it sends

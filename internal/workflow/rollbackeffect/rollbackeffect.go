@@ -3,13 +3,13 @@
 package rollbackeffect
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -137,8 +137,6 @@ func previewFiles(ctx context.Context, d workflow.Deps, options source.Options, 
 	if err != nil {
 		return nil, err
 	}
-	served := d.ClusterTarget(ctx)
-	options.Helm = major
 	repo, err := source.OpenEdit(ctx, options, before, after)
 	if err != nil {
 		return nil, err
@@ -146,7 +144,7 @@ func previewFiles(ctx context.Context, d workflow.Deps, options source.Options, 
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
 		Apps: names, Helm: major, Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}, Worker: d.Worker,
-		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), ClusterVersion: served.KubeVersion, APIVersions: served.APIVersions,
+		Cluster:  d.ClusterFacts(ctx, facts.Flags{}),
 		Progress: func(done, total int) { d.Progress("comparing", done, total) },
 	})
 }

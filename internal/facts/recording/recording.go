@@ -10,10 +10,11 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -39,6 +40,11 @@ type Cluster struct {
 	Installation *Installation `json:",omitempty"`
 	// Digest is the digest of ApplicationsFile. That file is written last, so a mismatch reveals an incomplete recording.
 	Digest string
+
+	// These are set in a recording that was read.
+	name         string
+	files        Files
+	applications []byte
 }
 
 // Write saves a recording that only its owner can read. It returns the names of the Applications with masked secrets.
@@ -117,36 +123,43 @@ func digest(text []byte) string {
 // Read returns the Cluster of the first path that is a recording, or nil if no path is one.
 func Read(paths ...string) (*Cluster, error) {
 	for _, dir := range paths {
-		if _, err := os.Stat(filepath.Join(dir, factsFile)); err != nil {
-			continue
+		if Is(dir) {
+			return readWith(dir, func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(dir, filepath.FromSlash(name))) })
 		}
-		c, _, err := ReadWith(dir, FilesIn(dir))
-		return c, err
 	}
 	return nil, nil
 }
 
-// Files returns a file of a recording by its slash-separated name.
-type Files func(name string) ([]byte, error)
-
-// FilesIn returns the files of a folder.
-func FilesIn(dir string) Files {
-	return func(name string) ([]byte, error) { return os.ReadFile(filepath.Join(dir, filepath.FromSlash(name))) }
+// Is reports whether a path is the folder of a recording.
+func Is(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, factsFile))
+	return err == nil
 }
 
-// ReadWith reads a recording, and also returns the text of its Applications. The name is for errors.
-func ReadWith(name string, read Files) (*Cluster, []byte, error) {
+// ReadNamed returns the recording that .apl.yaml names, from the files of its repo. It returns nil if the name is empty.
+func ReadNamed(dir string, repo Files) (*Cluster, error) {
+	if dir == "" {
+		return nil, nil
+	}
+	return readWith(dir, func(name string) ([]byte, error) { return repo(path.Join(dir, name)) })
+}
+
+// Files returns a file by its slash-separated name.
+type Files func(name string) ([]byte, error)
+
+// readWith reads a recording. The name is that of its folder.
+func readWith(name string, read Files) (*Cluster, error) {
 	encoded, errFacts := read(factsFile)
 	text, errText := read(ApplicationsFile)
 	if errors.Is(errFacts, fs.ErrNotExist) {
-		return nil, nil, fmt.Errorf("%s is no recording; run kubectl apl record", name)
+		return nil, fmt.Errorf("%s is no recording; run kubectl apl record", name)
 	}
 	if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, nil, fmt.Errorf("read the recording: %w", err)
+		return nil, fmt.Errorf("read the recording: %w", err)
 	}
-	var c Cluster
+	c := Cluster{name: name, files: read, applications: text}
 	if json.Unmarshal(encoded, &c) != nil || errText != nil || c.Digest != digest(text) {
-		return nil, nil, fmt.Errorf("the recording %s is incomplete or was edited; run kubectl apl record again", name)
+		return nil, fmt.Errorf("the recording %s is incomplete or was edited; run kubectl apl record again", name)
 	}
-	return &c, text, nil
+	return &c, nil
 }

@@ -11,9 +11,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -147,9 +147,13 @@ func (in *Installation) readSettings(ctx context.Context, client *cluster.Client
 
 var environmentOption = regexp.MustCompile(`(^|\s)(--env|-e)[\s=]+\S+`)
 
-// Known returns the facts of a recording. The name is that of its folder.
-func (c *Cluster) Known(name string, read Files) facts.Cluster {
-	known := facts.Cluster{Recording: name, KubeVersion: c.Capabilities.KubeVersion, APIVersions: c.Capabilities.APIVersions, ArgoCD: c.Facts.ArgoCD.Version}
+// Known returns the facts of a recording, without its Applications. The recording may be nil.
+func (c *Cluster) Known() facts.Cluster {
+	if c == nil {
+		return facts.Cluster{}
+	}
+	known := facts.FromCapabilities(c.Capabilities, c.Facts.ArgoCD.Version)
+	known.Recording = c.name
 	in := c.Installation
 	if in == nil {
 		return known
@@ -163,6 +167,6 @@ func (c *Cluster) Known(name string, read Files) facts.Cluster {
 	known.GlobalProjects = c.Facts.Projects.Inherited
 	known.ServerSideDiff = in.ServerSideDiff
 	known.BuildOptions = in.BuildOptions
-	known.Definitions = []dryrun.Source{definitionsOf(read)}
+	known.Definitions = []dryrun.Source{definitionsOf(c.files)}
 	return known
 }

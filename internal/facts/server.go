@@ -13,24 +13,30 @@ import (
 // Server returns a server that also knows the CRDs of the cluster. Those of a request win, since a sync applies them. If
 // isLocal is true, the objects are for this cluster, and it refuses a kind that the cluster does not serve.
 func (c Cluster) Server(inner dryrun.Server, isLocal bool) dryrun.Server {
-	s := server{Server: inner, known: dryrun.Chain(c.Definitions...)}
-	if isLocal {
-		s.served = c.APIVersions
+	return &server{Server: inner, cluster: c, isLocal: isLocal, known: dryrun.Chain(c.Definitions...)}
+}
+
+// Behind returns the facts of a server that Cluster.Server has made, and none for any other. That is how they pass through
+// released signatures, which take only a server.
+func Behind(s dryrun.Server) Cluster {
+	if own, isOwn := s.(*server); isOwn {
+		return own.cluster
 	}
-	if c.Definitions == nil && s.served == nil {
-		return inner
-	}
-	return s
+	return Cluster{}
 }
 
 type server struct {
 	dryrun.Server
-	known  dryrun.Definitions
-	served []string
+	cluster Cluster
+	isLocal bool
+	known   dryrun.Definitions
 }
 
 // DryRun implements dryrun.Server.
-func (s server) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+func (s *server) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+	if s.cluster.Definitions == nil && s.cluster.Served == nil {
+		return s.Server.DryRun(ctx, request)
+	}
 	definitions := s.known
 	if request.Definitions != nil {
 		definitions = dryrun.Chain(request.Definitions.Find, s.known.Find)
@@ -39,7 +45,8 @@ func (s server) DryRun(ctx context.Context, request dryrun.Request) dryrun.Resul
 	result := s.Server.DryRun(ctx, request)
 	version, kind := kube.NestedString(request.Object, "apiVersion"), kube.NestedString(request.Object, "kind")
 	group, _, _ := strings.Cut(version, "/")
-	if s.served == nil || slices.Contains(s.served, version+"/"+kind) || result.Refused() || len(definitions.Find(ctx, group, kind)) > 0 {
+	mayBeServed := !s.isLocal || s.cluster.Served == nil || slices.Contains(s.cluster.Served, version+"/"+kind)
+	if mayBeServed || result.Refused() || len(definitions.Find(ctx, group, kind)) > 0 {
 		return result
 	}
 	problem := dryrun.Problem{

@@ -1,9 +1,12 @@
 package recording
 
 import (
+	"bytes"
 	"cmp"
+	"path/filepath"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -41,4 +44,20 @@ func gitRepos(a *argocd.Application) (urls []string) {
 		}
 	}
 	return urls
+}
+
+// KnownWithRoots is like Known, and adds the Applications that a preview cannot find by itself.
+func (c *Cluster) KnownWithRoots() (facts.Cluster, error) {
+	known := c.Known()
+	known.Applications = map[string][]*argocd.Application{}
+	if c == nil {
+		return known, nil
+	}
+	var all []*argocd.Application
+	_, err := argocd.Read(filepath.Join(c.name, ApplicationsFile), bytes.NewReader(c.applications), func(a *argocd.Application) error {
+		all = append(all, a)
+		return nil
+	})
+	known.Applications[c.name] = OutsideGit(all)
+	return known, err
 }
