@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -135,7 +135,7 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 	return environments.Renderer{
 		Charts: &workflow.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
 		KubeVersion: served.RenderVersion(), APIVersions: served.APIVersions, Schemas: schemas,
-		Checker: objectcheck.Checker{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
+		Checker: blame.Checker{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
 	}
 }
 

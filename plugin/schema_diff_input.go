@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -140,7 +140,7 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 	if err != nil {
 		return nil, err
 	}
-	definitions := &objectcheck.Repo{Files: repo, KubeVersion: known.KubeVersion}
+	definitions := &blame.Repo{Files: repo, KubeVersion: known.KubeVersion}
 	in.Gate = gate.Gate(definitions.Checker(known.Server(&apicheck.Server{}, true)))
 	return drift.Compare(ctx, in)
 }

@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -50,7 +50,7 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	r := environments.Renderer{
 		Repos: store, Detector: in.Detector, Helm: o.helm, SkipRender: o.skipRender,
 		KubeVersion: o.known.RenderVersion(), APIVersions: o.known.APIVersions,
-		Checker: objectcheck.Checker{Server: in.Server, KubeVersion: o.known.KubeVersion},
+		Checker: blame.Checker{Server: in.Server, KubeVersion: o.known.KubeVersion},
 	}
 	if !o.skipCharts {
 		r.Charts, r.Checkout = &workflow.ChartCache{Store: store, Helm: o.helm}, in.Charts

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
@@ -72,7 +72,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 // proven is an environment that was rendered on two charts.
 type proven struct {
 	proof.Result
-	before, after objectcheck.App
+	before, after blame.App
 	layers        []*values.Document
 }
 

@@ -3,7 +3,7 @@ package environments
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -12,8 +12,8 @@ import (
 
 // release returns an environment on a chart. All its value files together count as its custom values. The schema is
 // skipped, because the callers have applied it.
-func (f *Fleet) release(r Renderer, e *Environment, loaded *chart.Chart, rendering chart.Rendering) objectcheck.App {
-	var out objectcheck.App
+func (f *Fleet) release(r Renderer, e *Environment, loaded *chart.Chart, rendering chart.Rendering) blame.App {
+	var out blame.App
 	out.Chart = loaded
 	out.Rendering = rendering
 	out.SkipSchema = true
@@ -24,13 +24,13 @@ func (f *Fleet) release(r Renderer, e *Environment, loaded *chart.Chart, renderi
 
 // judgement holds the dry runs of an environment's objects.
 type judgement struct {
-	objectcheck.Result
+	blame.Result
 	layers []*values.Document
 }
 
 // findings describes the problems that keep accepts. Those without a key point at the chart reference.
-func (j judgement) findings(r Renderer, e *Environment, reference Origin, keep func(objectcheck.Problem) bool) []finding.Finding {
-	problems := slices.DeleteFunc(slices.Clone(j.Problems), func(p objectcheck.Problem) bool { return !keep(p) })
+func (j judgement) findings(r Renderer, e *Environment, reference Origin, keep func(blame.Problem) bool) []finding.Finding {
+	problems := slices.DeleteFunc(slices.Clone(j.Problems), func(p blame.Problem) bool { return !keep(p) })
 	found := j.Findings(problems, r.Detector)
 	for i := range found {
 		f := &found[i]
@@ -54,6 +54,6 @@ func (j judgement) refusedObjects(r Renderer, e *Environment) []finding.Finding 
 	return found
 }
 
-func isNewRefusal(p objectcheck.Problem) bool { return p.New && p.Type == dryrun.Invalid }
+func isNewRefusal(p blame.Problem) bool { return p.New && p.Type == dryrun.Invalid }
 
-func isNewDrop(p objectcheck.Problem) bool { return p.New && !p.Refuses() }
+func isNewDrop(p blame.Problem) bool { return p.New && !p.Refuses() }

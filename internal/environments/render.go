@@ -12,9 +12,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -31,7 +31,7 @@ type Renderer struct {
 	Checkout    check.Charts // a local copy of the default chart's repo and revision; may be nil
 	Repos       *chart.Store // fetches the gitops repos of Flight environments
 	Detector    *secret.Detector
-	Checker     objectcheck.Checker // judges the rendered objects; it needs a Server if Charts is set
+	Checker     blame.Checker // judges the rendered objects; it needs a Server if Charts is set
 	KubeVersion string
 	APIVersions []string
 	Schemas     *schema.Cache // resolves the remote references of schemas

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -182,7 +182,7 @@ func (c checker) checkChart(ctx context.Context, e *Environment, ref Resolved, l
 }
 
 // render reports why a release does not render, or else what the API server would refuse of it.
-func (c checker) render(ctx context.Context, e *Environment, ref Resolved, release objectcheck.App, layers []*values.Document) []finding.Finding {
+func (c checker) render(ctx context.Context, e *Environment, ref Resolved, release blame.App, layers []*values.Document) []finding.Finding {
 	c.rendered.Store(e, true)
 	result, err := c.Checker.Check(ctx, release)
 	if err == nil {
@@ -190,7 +190,7 @@ func (c checker) render(ctx context.Context, e *Environment, ref Resolved, relea
 	}
 	if err == nil {
 		c.objects.Add(result.Counts)
-		return judgement{result, layers}.findings(c.Renderer, e, ref.place(), func(objectcheck.Problem) bool { return true })
+		return judgement{result, layers}.findings(c.Renderer, e, ref.place(), func(blame.Problem) bool { return true })
 	}
 	f := failure(ruleRender, e, ref, err, "correct the values or the chart")
 	if errors.Is(err, chart.ErrRender) {
@@ -203,7 +203,7 @@ func (c checker) render(ctx context.Context, e *Environment, ref Resolved, relea
 }
 
 // unusableOutput returns an error for a render without objects, or with a document that is no object.
-func unusableOutput(result objectcheck.Result) error {
+func unusableOutput(result blame.Result) error {
 	for _, p := range result.Problems {
 		if p.Object.Kind == "" {
 			return fmt.Errorf("%s: %s", p.Source, p.Message)

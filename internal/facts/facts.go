@@ -76,6 +76,15 @@ func (c Cluster) ArgoVersion() argoversion.Version {
 	return version
 }
 
+// Project returns the AppProject of a name, and reports whether it is known.
+func (c Cluster) Project(name string) (project.Project, bool) {
+	i := slices.IndexFunc(c.Projects, func(p project.Project) bool { return p.Name == name })
+	if i < 0 {
+		return project.Project{}, false
+	}
+	return c.Projects[i], true
+}
+
 // Age returns a sentence about the recording, or "" without one.
 func (c Cluster) Age(now time.Time) string {
 	if c.Recording == "" {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -24,7 +24,7 @@ func unreadKeys(ctx context.Context, a inventory.App, loaded *chart.Chart, undef
 	if len(undefined) == 0 {
 		return nil
 	}
-	release := objectcheck.App{Input: helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, a.User(), "", nil)}}
+	release := blame.App{Input: helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, a.User(), "", nil)}}
 	release.SkipSchema = true
 	return release.Unread(ctx, undefined)
 }

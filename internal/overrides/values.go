@@ -10,10 +10,10 @@ import (
 	"io/fs"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
@@ -66,7 +66,7 @@ type AppValues struct {
 	source   argocd.Source
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
-	repo     *objectcheck.Repo // finds CRDs
+	repo     *blame.Repo // finds CRDs
 	detector *secret.Detector
 	hidden   secret.Texts    // secrets to hide in addition to those in the parsed files
 	written  map[string]bool // the values that look generated, and that the app had before an edit
@@ -95,7 +95,7 @@ func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) 
 		return nil, err
 	}
 	s := &AppValues{deps: deps, request: request, detector: secret.New()}
-	s.repo = &objectcheck.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
+	s.repo = &blame.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
 	s.rules = check.NewCustom(config, s.detector, request.Schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -31,7 +32,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 
 // clusterObjects returns the objects that are cluster Secrets, or that seem to have the template of one.
 func clusterObjects(texts []manifest.Text) []manifest.Object {
-	return slices.DeleteFunc(graph.ObjectsWith(texts, appset.SecretTypeLabel), func(o manifest.Object) bool {
+	return slices.DeleteFunc(assess.ObjectsWith(texts, appset.SecretTypeLabel), func(o manifest.Object) bool {
 		return o.ID.Group == graph.ArgoGroup || !changeset.ClusterSecret.MatchString(phrase.JSON(o.Tree))
 	})
 }

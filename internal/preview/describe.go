@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -47,7 +48,7 @@ type description struct {
 }
 
 // describe returns the entry of a compared app. The assumptions are those about its cluster's APIs.
-func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assumptions []result.Assumption, synced effect.Sync, m *secrets.Masker) *description {
+func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assumptions []result.Assumption, synced assess.Assessment, m *secrets.Masker) *description {
 	c := &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
 	c.Assumptions = assumptions
 	c.Random = app.RandomFields
@@ -76,7 +77,7 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	return c
 }
 
-func (c *description) describeObjects(synced effect.Sync) {
+func (c *description) describeObjects(synced assess.Assessment) {
 	for _, o := range synced.Objects {
 		c.Objects = append(c.Objects, c.mask.Object(o))
 	}
@@ -91,8 +92,8 @@ func (c *description) describeObjects(synced effect.Sync) {
 }
 
 // trial returns a release for the searches that remove keys from its values.
-func (c *description) trial(loaded *rendered.Release) objectcheck.App {
-	app := objectcheck.App{Input: loaded.Input}
+func (c *description) trial(loaded *rendered.Release) blame.App {
+	app := blame.App{Input: loaded.Input}
 	app.Schemas = c.schemas
 	return app
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
@@ -96,7 +97,7 @@ func unknownRelease(d operator.Deletion) result.App {
 	return result.App{
 		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed,
 		Cause: result.CauseOperator, Reason: "its objects are not in git; pass --helmfile with a clone of apl-core",
-		Risks: []result.Risk{{Kind: result.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
+		Risks: []assess.Risk{{Kind: assess.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
 	}
 }
 
@@ -161,7 +162,7 @@ func (p *platform) qualifyRisks(entry *result.App) {
 	}
 	for _, o := range entry.Objects {
 		for i, risk := range o.Risks {
-			if risk.Kind == result.DataLoss || risk.Kind == result.Refused || risk.Kind == result.Immutable {
+			if risk.Kind == assess.DataLoss || risk.Kind == assess.Refused || risk.Kind == assess.Immutable {
 				o.Risks[i].Condition = phrase.Join(", ", risk.Condition, "unless apl-operator's migration prevents it")
 			}
 		}

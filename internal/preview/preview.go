@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
@@ -128,12 +129,12 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	effects := effect.Predict(ctx, judge, comparisons, answers)
 
 	// 8. Find what the change breaks between objects and apps, and add the unchanged apps that this hits.
-	problems := relations.Find(ctx, relations.Change{Apps: apps, Pairs: pairs, Compared: comparisons, Effects: effects, Judge: judge, Cluster: request.Cluster})
+	problems := relations.Find(ctx, relations.Change{Apps: apps, Pairs: pairs, Compared: comparisons, Effects: effects, Judge: judge})
 	hit, others := splitHit(others, problems)
 	for _, p := range hit {
 		comparisons = append(comparisons, rendered.Compare(ctx, p))
 		assumptions = append(assumptions, nil)
-		effects = append(effects, effect.Sync{})
+		effects = append(effects, assess.Assessment{})
 	}
 	relations.Apply(problems, comparisons, effects)
 

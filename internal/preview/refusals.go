@@ -3,8 +3,8 @@ package preview
 import (
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
@@ -22,7 +22,7 @@ func (c *description) describeDeclaration() {
 	if p.After == nil || c.Result == result.Failed || isListedByOwner {
 		return
 	}
-	for _, r := range effect.RefusalRisks(answer) {
+	for _, r := range assess.RefusalRisks(answer) {
 		r.Condition = p.Doubt
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(p.After.Tree)))
 	}
@@ -30,7 +30,7 @@ func (c *description) describeDeclaration() {
 }
 
 // describeRelations adds the risks of the Application itself, and the notes about its objects.
-func (c *description) describeRelations(synced effect.Sync) {
+func (c *description) describeRelations(synced assess.Assessment) {
 	for _, r := range synced.Risks {
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(c.After.Tree)))
 		c.Untouched = false
@@ -51,7 +51,7 @@ func (c *description) describeRelations(synced effect.Sync) {
 
 // noteAnswer adds the parts of an answer that are no risk. The trees are the versions of the object.
 func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...object) {
-	if answer.Unchecked {
+	if answer.Unchecked != "" {
 		c.Unchecked++
 	}
 	if len(answer.Dropped)+len(answer.Suspect)+len(answer.Inherited) == 0 {
@@ -64,10 +64,10 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 		f.Message = found.Hide(subject + ": " + f.Message)
 		c.Findings = append(c.Findings, f)
 	}
-	for _, p := range answer.Dropped[:min(len(answer.Dropped), effect.MaxReasons)] {
+	for _, p := range answer.Dropped[:min(len(answer.Dropped), assess.MaxReasons)] {
 		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
 	}
-	for _, p := range answer.Suspect[:min(len(answer.Suspect), effect.MaxReasons)] {
+	for _, p := range answer.Suspect[:min(len(answer.Suspect), assess.MaxReasons)] {
 		note(finding.Finding{Rule: dryrun.RuleSuspect, Severity: finding.Warning, Message: p.Message, Next: p.Next}, p)
 	}
 	if len(answer.Inherited) > 0 {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -79,12 +80,12 @@ func splitHit(pairs []*graph.Pair, problems []relations.Problem) (hit, others []
 	return hit, others
 }
 
-func (r Request) judge(definitions dryrun.Definitions, compared []*rendered.Comparison) effect.Judge {
-	return effect.Judge{
-		Server: r.Cluster.Server(r.Server, true), Remote: r.Cluster.Server(r.Server, false),
-		KubeVersion: r.Cluster.KubeVersion, ArgoCD: r.argoCD, ServerSideDiff: r.Cluster.ServerSideDiff,
-		Definitions: definitions, EarlierDefinitions: effect.EarlierDefinitions(compared, definitions),
-	}
+func (r Request) judge(definitions dryrun.Definitions, compared []*rendered.Comparison) assess.Judge {
+	j := assess.NewJudge(r.Cluster, r.Server)
+	j.ArgoCD = r.argoCD
+	j.Definitions = definitions
+	j.EarlierDefinitions = effect.EarlierDefinitions(compared, definitions)
+	return j
 }
 
 // renderAll renders each pair with its assumed APIs, and returns the assumptions that its result rests on.

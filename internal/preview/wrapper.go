@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
@@ -79,7 +79,7 @@ func (c *description) droppedByDependencies(ctx context.Context, before, after *
 
 // withDefaultsAsValues returns an app from which a trial can remove the keys of some findings, although they are
 // defaults. Removing such a key leaves a null, which is how a value file removes a default.
-func withDefaultsAsValues(app objectcheck.App, defaults object, findings []finding.Finding) objectcheck.App {
+func withDefaultsAsValues(app blame.App, defaults object, findings []finding.Finding) blame.App {
 	app.Values = values.Merge(defaults, app.Values)
 	app.SkipSchema = true
 	app.Below = object{}

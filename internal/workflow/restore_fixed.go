@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -91,7 +91,7 @@ func (r *reviewer) lateOverrides(ctx context.Context, c change) (found []finding
 }
 
 // resizedVolume returns an object whose volume has another size without a key, and reports whether there is one.
-func resizedVolume(ctx context.Context, a objectcheck.App, key values.Path) (manifest.ID, bool) {
+func resizedVolume(ctx context.Context, a blame.App, key values.Path) (manifest.ID, bool) {
 	render := func(without ...values.Path) []manifest.Object {
 		documents, _ := a.Without(without...).Documents(ctx) // An app that does not render has no volume.
 		texts, _ := helmtemplate.Applied(documents, a.Namespace)

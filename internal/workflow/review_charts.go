@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -36,7 +36,7 @@ func (r *reviewer) within(ctx context.Context, budget time.Duration, spent *time
 	}
 }
 
-// Chart implements objectcheck.Charts, but not for concurrent use.
+// Chart implements blame.Charts, but not for concurrent use.
 func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
 	ctx, stop := r.within(ctx, fetchBudget, &r.fetching)
 	defer stop()
@@ -78,7 +78,7 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	}
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
-	definitions := &objectcheck.Repo{Files: r.inventory(ctx), KubeVersion: r.known.KubeVersion, APIVersions: r.known.APIVersions}
+	definitions := &blame.Repo{Files: r.inventory(ctx), KubeVersion: r.known.KubeVersion, APIVersions: r.known.APIVersions}
 	if r.submitted { // An update of the platform can change the CRDs of other apps too, and should not wait for all charts.
 		definitions.Charts = r
 	}

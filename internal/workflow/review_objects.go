@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -40,8 +42,8 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	}
 	ctx, stop := r.within(ctx, judgeBudget, &r.judging)
 	defer stop()
-	var before *objectcheck.App
-	var result objectcheck.Result
+	var before *blame.App
+	var result blame.Result
 	var err error
 	if old == nil {
 		result, err = r.checker.Check(ctx, r.state(c, c.after, loaded))
@@ -72,14 +74,14 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	return r.configured(c, found), nil
 }
 
-func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) objectcheck.App {
+func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) blame.App {
 	a := inventory.App{ID: c.id, Application: files.application, Managed: files.managed, Custom: files.custom}
-	return objectcheck.NewApp(a, loaded, r.known.KubeVersion, r.known.APIVersions)
+	return blame.NewApp(a, loaded, r.known.KubeVersion, r.known.APIVersions)
 }
 
 // problems returns the findings for what a change brings.
-func (r *reviewer) problems(c change, result objectcheck.Result) []finding.Finding {
-	var certain, doubtful []objectcheck.Problem
+func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
+	var certain, doubtful []blame.Problem
 	for _, p := range result.Problems {
 		switch {
 		case !p.New, !p.Custom && !p.Refuses():
@@ -94,9 +96,9 @@ func (r *reviewer) problems(c change, result objectcheck.Result) []finding.Findi
 	for i := range found {
 		f := &found[i]
 		switch {
-		case f.Rule != objectcheck.RuleChart:
+		case f.Rule != blame.RuleChart:
 		case r.submitted:
-			f.Rule = objectcheck.RuleRefused
+			f.Rule = blame.RuleRefused
 			f.Severity = finding.Error
 			f.File = c.after.custom.Name
 			f.Next = "override the value with a valid one: the chart and the managed values do not sync by themselves"
@@ -113,9 +115,9 @@ func (r *reviewer) problems(c change, result objectcheck.Result) []finding.Findi
 }
 
 // gaps returns the notes on what a dry run has left out.
-func gaps(c change, result objectcheck.Result, old *chart.Chart) (notes []finding.Finding) {
+func gaps(c change, result blame.Result, old *chart.Chart) (notes []finding.Finding) {
 	reasons := slices.Sorted(maps.Keys(result.Unchecked))
-	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == objectcheck.IsDefinition })
+	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == assess.IsDefinition })
 	if len(reasons) > 0 {
 		note := unchecked(strings.Join(reasons, ", "))
 		note.Message = "some " + note.Message
@@ -130,21 +132,15 @@ func gaps(c change, result objectcheck.Result, old *chart.Chart) (notes []findin
 }
 
 // renderFailure returns the finding for an app that does not render. before is nil if the earlier state is unknown.
-func (r *reviewer) renderFailure(ctx context.Context, before *objectcheck.App, after objectcheck.App, cause error) finding.Finding {
-	f := finding.Finding{Rule: ruleRender, Severity: finding.Warning, Message: cause.Error(),
-		Next: "fix the values or the chart: Argo CD cannot sync the app"}
-	renders := func(a objectcheck.App) bool {
+func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after blame.App, cause error) finding.Finding {
+	f, key := after.Failure(ctx, cause, func(key values.Path) string { return secret.New().MaskPath(key).String() })
+	f.Rule = ruleRender
+	f.Severity = finding.Warning
+	renders := func(a blame.App) bool {
 		_, err := a.Try(ctx)
 		return err == nil
 	}
-	key := after.Blame(ctx, after.Custom.Values)
-	if key != nil {
-		f.File = after.Custom.Name
-		f.Path = secret.New().MaskPath(key).String()
-		f.Line, f.Column = after.Custom.Position(key)
-		f.Next = "correct this value: the app renders without it"
-	}
-	if before != nil && !renders(*before) && (key == nil || sameAt(key, before.Custom, after.Custom)) {
+	if before != nil && !renders(*before) && (key == nil || !tree.Differs(before.Custom.Values, after.Custom.Values, key)) {
 		return f
 	}
 	withoutCustom := after
@@ -154,12 +150,6 @@ func (r *reviewer) renderFailure(ctx context.Context, before *objectcheck.App, a
 		f.File = after.Custom.Name
 	}
 	return f
-}
-
-func sameAt(key values.Path, a, b *values.Document) bool {
-	x, inA := values.Lookup(a.Values, key)
-	y, inB := values.Lookup(b.Values, key)
-	return inA == inB && values.Equal(x, y)
 }
 
 // configured applies the rules of .apl.yaml. They can let a change through, but cannot hold back any other.

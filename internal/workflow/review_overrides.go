@@ -1,13 +1,12 @@
 package workflow
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
@@ -27,7 +26,7 @@ const (
 
 // deadOverrides returns a warning for each override that an app's new chart stops reading. If the upgrade also
 // deletes data, the key that is to blame gets an error instead. before is nil if the old chart is not available.
-func (r *reviewer) deadOverrides(ctx context.Context, c change, before *objectcheck.App, result objectcheck.Result) ([]finding.Finding, error) {
+func (r *reviewer) deadOverrides(ctx context.Context, c change, before *blame.App, result blame.Result) ([]finding.Finding, error) {
 	isUpgrade := c.before.application != nil && live.ChartSource(c.before.source) != live.ChartSource(c.after.source)
 	if r.submitted || !isUpgrade {
 		return nil, nil
@@ -45,9 +44,7 @@ func (r *reviewer) deadOverrides(ctx context.Context, c change, before *objectch
 			return nil, err
 		}
 	}
-	lost := slices.DeleteFunc(slices.Clone(result.Removed), func(o manifest.Object) bool {
-		return !effect.PruningLosesData(c.after.application, o)
-	})
+	lost := result.Lost
 	if len(lost) == 0 {
 		return dead, nil
 	}
@@ -82,7 +79,7 @@ func pathOf(f finding.Finding) values.Path {
 }
 
 // droppedKeys returns what "schema diff" and the preview report about keys that only the old chart defines or reads.
-func droppedKeys(ctx context.Context, c change, before, after objectcheck.App) ([]finding.Finding, error) {
+func droppedKeys(ctx context.Context, c change, before, after blame.App) ([]finding.Finding, error) {
 	file := func(doc *values.Document) drift.File { return drift.File{Path: doc.Name, Data: []byte(doc.Text())} }
 	report, err := drift.Compare(ctx, drift.Input{
 		Old:     drift.Source{Chart: before.Chart, Origin: before.Chart.Name()},
@@ -98,7 +95,7 @@ func droppedKeys(ctx context.Context, c change, before, after objectcheck.App) (
 
 // keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or
 // nil. It asks only the templates, so it also finds a key that the new chart still lists among its defaults.
-func keyBehind(ctx context.Context, objects []manifest.Object, before, after objectcheck.App) values.Path {
+func keyBehind(ctx context.Context, objects []manifest.ID, before, after blame.App) values.Path {
 	var keys []values.Path
 	for _, leaf := range values.Leaves(after.Custom.Values, nil) {
 		keys = append(keys, leaf.Path)
@@ -115,21 +112,20 @@ func keyBehind(ctx context.Context, objects []manifest.Object, before, after obj
 		}
 		ids := map[manifest.ID]bool{}
 		for _, o := range rendered {
-			o.ID.Namespace = cmp.Or(o.ID.Namespace, before.Namespace)
-			ids[o.ID] = true
+			ids[assess.State{Namespace: before.Application.DestinationNamespace()}.Place(o.ID)] = true
 		}
-		if slices.ContainsFunc(objects, func(o manifest.Object) bool { return !ids[o.ID] }) {
+		if slices.ContainsFunc(objects, func(id manifest.ID) bool { return !ids[id] }) {
 			return key
 		}
 	}
 	return nil
 }
 
-func lossOfData(lost []manifest.Object, custom *values.Document, key values.Path) finding.Finding {
+func lossOfData(lost []manifest.ID, custom *values.Document, key values.Path) finding.Finding {
 	detector := secret.New()
 	var names []string
-	for _, o := range lost {
-		names = append(names, detector.Mask(o.ID.Kind+" "+o.ID.Name))
+	for _, id := range lost {
+		names = append(names, detector.Mask(id.Kind+" "+id.Name))
 	}
 	f := finding.Finding{Rule: ruleLosesData, Severity: finding.Error, File: custom.Name, Path: detector.MaskPath(key).String(),
 		Message: "it does not read this key, and a sync would delete " + phrase.List(names, maxLostObjects),

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -22,17 +22,17 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 	}
 	check := c.newCheck(a.ID, a.Application)
 	served := facts.Behind(g.Server).APIVersions
-	edited := objectcheck.NewApp(a, loaded, g.KubeVersion, served)
+	edited := blame.NewApp(a, loaded, g.KubeVersion, served)
 	a.Custom = before
-	old := objectcheck.NewApp(a, loaded, g.KubeVersion, served)
-	result, err := objectcheck.Checker(g).CheckChange(ctx, old, edited)
+	old := blame.NewApp(a, loaded, g.KubeVersion, served)
+	result, err := blame.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {
 		if _, errBefore := old.Try(ctx); errBefore == nil || ctx.Err() != nil {
 			check.renderFailed(ctx, source, result.App, err)
 		}
 		return c.findings(check), gate.Counts{}
 	}
-	problems := slices.DeleteFunc(slices.Clone(result.Problems), func(p objectcheck.Problem) bool { return !p.New })
+	problems := slices.DeleteFunc(slices.Clone(result.Problems), func(p blame.Problem) bool { return !p.New })
 	for i := range problems {
 		problems[i].Custom = true // The edit is the cause, also if it only uncovers a problem of the chart.
 	}

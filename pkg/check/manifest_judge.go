@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -26,7 +26,7 @@ func (l *documentReader) judge(ctx context.Context, item stream.Item) {
 		l.types(item)
 	case item.Object["kind"] == dryrun.DefinitionKind:
 		l.types(item)
-		counts.Count(objectcheck.IsDefinition)
+		counts.Count(assess.IsDefinition)
 	case syncrules.Partial(item.Object):
 		l.types(item)
 		counts.Count("Validate=false")

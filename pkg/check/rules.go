@@ -1,8 +1,8 @@
 package check
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -99,7 +99,7 @@ func Rules() []finding.Rule {
 		{ID: RuleArtifactSecret, Severity: e, Summary: "a manifest contains a plaintext secret"},
 		{ID: RuleChart, Severity: e, Summary: "the chart is not available, so values are not validated"},
 		{ID: ruleDependencies, Severity: e, Summary: "Argo CD cannot build the chart's dependencies, or picks them at random"},
-		{ID: objectcheck.RuleChart, Severity: i, Summary: "a rendered object has a problem also without the custom values"},
+		{ID: blame.RuleChart, Severity: i, Summary: "a rendered object has a problem also without the custom values"},
 		{ID: state.RuleStale, Severity: w, Summary: "an override hides a change of the platform"},
 		{ID: state.RuleDead, Severity: w, Summary: "the chart does not read an override"},
 		{ID: RuleDuplicate, Severity: e, Summary: "a resource is defined twice"},
@@ -131,9 +131,9 @@ func Rules() []finding.Rule {
 		{ID: RuleUnknownKey, Severity: w, Summary: "a key is unknown to the chart"},
 		{ID: RuleFileMissing, Severity: e, Summary: "an Application lists a value file that does not exist"},
 		{ID: RuleOrder, Severity: e, Summary: "valueFiles is not exactly the managed file, then the custom file"},
-		{ID: objectcheck.RuleDropped, Severity: w, Summary: "a custom value renders a field that the API server does not know"},
+		{ID: blame.RuleDropped, Severity: w, Summary: "a custom value renders a field that the API server does not know"},
 		{ID: RuleParse, Severity: e, Summary: "Helm cannot parse a value file, or misreads it"},
-		{ID: objectcheck.RuleRefused, Severity: e, Summary: "a custom value makes the API server refuse an object"},
+		{ID: blame.RuleRefused, Severity: e, Summary: "a custom value makes the API server refuse an object"},
 		{ID: ruleRender, Severity: e, Summary: "the chart does not render with the values"},
 		{ID: RuleSchema, Severity: e, Summary: "the values do not match the chart's schema"},
 		{ID: RuleSecret, Severity: e, Summary: "a value file contains a plaintext secret"},

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -57,7 +57,7 @@ type run struct {
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
 	rendered atomic.Int64
 
-	checker     objectcheck.Checker // its Server may be nil
+	checker     blame.Checker // its Server may be nil
 	counts      gate.Counts
 	countsMutex sync.Mutex
 

@@ -2,11 +2,10 @@ package check
 
 import (
 	"context"
-	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -15,8 +14,8 @@ import (
 )
 
 // newChecker returns a checker that knows the CRDs of the whole repo, whatever is selected.
-func (r *run) newChecker() objectcheck.Checker {
-	repo := &objectcheck.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
+func (r *run) newChecker() blame.Checker {
+	repo := &blame.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
 	for _, file := range r.in.Files {
 		if !file.Irregular {
 			repo.Files.Files = append(repo.Files.Files, file.Path)
@@ -37,9 +36,9 @@ func (r *run) count(objects gate.Counts) {
 }
 
 // app returns the app as Argo CD renders it.
-func (c *valueCheck) app(managed, custom *values.Document) objectcheck.App {
+func (c *valueCheck) app(managed, custom *values.Document) blame.App {
 	a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
-	return objectcheck.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
+	return blame.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
 }
 
 // renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values
@@ -58,7 +57,7 @@ func renderable(source argocd.Source, loaded *chart.Chart) bool {
 // render reports a chart that fails with the app's values, and the objects that the API server would refuse.
 func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, custom *values.Document) {
 	c.run.rendered.Add(1)
-	result := objectcheck.Result{App: c.app(managed, custom)}
+	result := blame.Result{App: c.app(managed, custom)}
 	var err error
 	if c.run.checker.Server == nil {
 		result.App.Input, err = result.App.Try(ctx)
@@ -73,21 +72,19 @@ func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, 
 	c.objects(source, result, result.Problems)
 }
 
-func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a objectcheck.App, err error) {
-	f := c.atChart(source)
-	f.Message, f.Next = err.Error(), "fix the values or the chart: Argo CD cannot sync the app"
-	if errors.Is(err, chart.ErrRender) { // after a timeout, each further render would take as long
-		if key := a.Blame(ctx, a.Custom.Values); key != nil {
-			f.File, f.Path, f.Next = a.Custom.Name, c.run.safePath(key), "correct this value: the app renders without it"
-			f.Line, f.Column = a.Custom.Position(key)
-			c.refuse(key)
-		}
+func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a blame.App, err error) {
+	f, key := a.Failure(ctx, err, c.run.safePath)
+	if key == nil {
+		at := c.atChart(source)
+		f.File, f.Path = at.File, at.Path
+		f.Line, f.Column = at.Line, at.Column
 	}
+	c.refuse(key)
 	c.add(ruleRender, finding.Error, f)
 }
 
 // objects reports problems of rendered objects. Those that the custom file does not cause stand at the chart's source.
-func (c *valueCheck) objects(source argocd.Source, result objectcheck.Result, problems []objectcheck.Problem) {
+func (c *valueCheck) objects(source argocd.Source, result blame.Result, problems []blame.Problem) {
 	for _, f := range result.Findings(problems, c.run.in.Detector) {
 		if f.File == "" {
 			at := c.atChart(source)

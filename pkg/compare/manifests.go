@@ -120,7 +120,7 @@ func (o *objectComparer) app(ctx context.Context, out *App, r *appReader, render
 		if outcome.differs != nil {
 			out.Objects = append(out.Objects, *outcome.differs)
 			o.reportAnswer(r, outcome.differs)
-			if outcome.differs.answer.Unchecked {
+			if outcome.differs.answer.Unchecked != "" {
 				out.Unchecked++
 			}
 		}

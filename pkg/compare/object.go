@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -65,7 +65,7 @@ func (c *Comparer) object(id manifest.ID, live, repo map[string]any, ofApp func(
 // most objects do after an upgrade. Pod template labels do not qualify, because changing them restarts the pods.
 func (o *Object) Relabelled() bool {
 	return o.Change == Changed && !slices.ContainsFunc(o.Differences, func(d Difference) bool {
-		return !proof.VersionLabel(d.At)
+		return !helm.VersionLabel(d.At)
 	})
 }
 

@@ -8,9 +8,9 @@
 package drift
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -47,7 +47,7 @@ type App struct {
 	// ignored. A key is then reported as unused only if removing it changes no rendered object.
 	Rendering *chart.Rendering
 
-	sync syncrules.Options
+	application *argocd.Application
 }
 
 // File is a value file. Data is nil if the file does not exist.

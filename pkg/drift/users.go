@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -55,7 +54,7 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 			open = slices.DeleteFunc(open, func(o app.ID) bool { return o == id })
 			one, more := valueFiles(repo, id)
 			one.Rendering = new(live.Rendering(a, id, nil, "", nil))
-			one.sync = syncrules.OptionsOf(a)
+			one.application = a
 			out, unread = append(out, one), append(unread, more...)
 		}
 	}

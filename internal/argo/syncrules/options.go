@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // Options holds the settings of an Application that decide how its objects are sent.
@@ -24,17 +25,14 @@ type Options struct {
 	ReconcilesReplace bool
 }
 
-// Application is the part of an Argo CD Application that has its options.
-type Application interface {
-	HasSyncOption(option string) bool
-	Object() map[string]any
-}
-
-// OptionsOf returns the options of an Application.
-func OptionsOf(app Application) Options { return OptionsWith(app, false) }
+// OptionsOf returns the options of an Application, which may be nil.
+func OptionsOf(app *argocd.Application) Options { return OptionsWith(app, false) }
 
 // OptionsWith is like OptionsOf for an Argo CD whose own setting for server-side diff is known.
-func OptionsWith(app Application, serverSideDiff bool) Options {
+func OptionsWith(app *argocd.Application, serverSideDiff bool) Options {
+	if app == nil {
+		return Options{}
+	}
 	compares := func(option string) bool {
 		return resource.HasAnnotationOption(&unstructured.Unstructured{Object: app.Object()}, "argocd.argoproj.io/compare-options", option)
 	}
@@ -66,7 +64,7 @@ func (o Options) MayBePartial(object map[string]any) bool {
 
 // MayLackKind reports whether a sync starts although the cluster does not serve the object's kind yet.
 func (o Options) MayLackKind(object map[string]any) bool {
-	return o.SkipsMissingKinds || hasOption(object, common.SyncOptionSkipDryRunOnMissingResource)
+	return o.SkipsMissingKinds || HasOption(object, common.SyncOptionSkipDryRunOnMissingResource)
 }
 
 // Rebinds reports whether a sync runs kubectl auth reconcile for the object, which gives a binding another role by
@@ -83,15 +81,15 @@ func IsHook(object map[string]any) bool {
 
 // ServerSide reports whether a sync uses server-side apply for the object.
 func (o Options) ServerSide(object map[string]any) bool {
-	if o.Replaces(object) || hasOption(object, common.SyncOptionDisableServerSideApply) {
+	if o.Replaces(object) || HasOption(object, common.SyncOptionDisableServerSideApply) {
 		return false
 	}
-	return o.ServerSideApply || hasOption(object, common.SyncOptionServerSideApply)
+	return o.ServerSideApply || HasOption(object, common.SyncOptionServerSideApply)
 }
 
 // Replaces reports whether a sync uses kubectl replace or create for the object, and no apply.
 func (o Options) Replaces(object map[string]any) bool {
-	return o.Replace || hasOption(object, common.SyncOptionReplace)
+	return o.Replace || HasOption(object, common.SyncOptionReplace)
 }
 
 // AlwaysRecreates reports whether each sync of the object deletes it first. Argo CD only updates a CRD or a Namespace.
@@ -99,12 +97,12 @@ func (o Options) AlwaysRecreates(object map[string]any) bool {
 	if object["kind"] == "CustomResourceDefinition" || object["kind"] == "Namespace" {
 		return false
 	}
-	return hasOption(object, common.SyncOptionForce) && o.Replaces(object)
+	return HasOption(object, common.SyncOptionForce) && o.Replaces(object)
 }
 
 // Forces reports whether a sync deletes the object if its update is refused. Server-side apply cannot be forced.
 func (o Options) Forces(object map[string]any) bool {
-	return hasOption(object, common.SyncOptionForce) && !o.ServerSide(object)
+	return HasOption(object, common.SyncOptionForce) && !o.ServerSide(object)
 }
 
 // TriesUpdate reports whether a sync sends the object as an update of the old one, at least at first.

@@ -7,7 +7,6 @@ import (
 	"github.com/argoproj/gitops-engine/pkg/sync/common"
 	"github.com/argoproj/gitops-engine/pkg/sync/hook"
 	"github.com/argoproj/gitops-engine/pkg/sync/ignore"
-	"github.com/argoproj/gitops-engine/pkg/sync/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
@@ -25,7 +24,7 @@ func Updated(before, after map[string]any) bool {
 	case after["kind"] == "CustomResourceDefinition", after["kind"] == "PersistentVolumeClaim":
 		return true // Forcing these would delete data, so the change stays a risk.
 	}
-	return !hasOption(after, common.SyncOptionForce) // Replace=true alone is an update.
+	return !HasOption(after, common.SyncOptionForce) // Replace=true alone is an update.
 }
 
 // survives reports whether a sync applies the object, and no policy for hooks has deleted the old one by then.
@@ -43,9 +42,5 @@ func deletes(o *unstructured.Unstructured, policy common.HookDeletePolicy) bool 
 // Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of
 // an existing object.
 func Partial(object map[string]any) bool {
-	return hasOption(object, common.SyncOptionsDisableValidation)
-}
-
-func hasOption(object map[string]any, option string) bool {
-	return resource.HasAnnotationOption(&unstructured.Unstructured{Object: object}, common.AnnotationSyncOptions, option)
+	return HasOption(object, common.SyncOptionsDisableValidation)
 }

@@ -1,9 +1,9 @@
-// Package gate holds the two types of package objectcheck that released signatures name, so they cannot move.
+// Package gate holds the two types of package blame that released signatures name, so they cannot move.
 package gate
 
 import "github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 
-// Gate holds the settings of an objectcheck.Checker.
+// Gate holds the settings of an blame.Checker.
 type Gate struct {
 	Server dryrun.Server
 	// Definitions finds the CRDs that an app does not render itself. It may be nil.

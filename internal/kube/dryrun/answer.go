@@ -19,7 +19,8 @@ const DropsField = "the API server drops an unknown field"
 // Answer holds the problems of one object, sorted by whether its change brings them. The zero value is an object that
 // was checked, and has none.
 type Answer struct {
-	Unchecked bool
+	// Unchecked is as in a Result.
+	Unchecked string
 	// Forced, Rebound and DiffFails are as in a Result, but the diff of the earlier object does not fail.
 	Forced, Rebound, DiffFails bool
 	// Invalid, Immutable and Dropped hold the problems that the change brings. With server-side apply, an unknown field is
@@ -40,7 +41,7 @@ func (a Answer) Refused() bool { return len(a.Invalid)+len(a.Immutable) > 0 }
 // Ask judges a change, and sets apart the problems of the earlier object, which is nil for a new one.
 func Ask(ctx context.Context, server Server, change Change, earlier map[string]any) Answer {
 	result := Judge(ctx, server, change)
-	answer := Answer{Unchecked: result.Unchecked != "", Forced: result.Forced, Rebound: result.Rebound}
+	answer := Answer{Unchecked: result.Unchecked, Forced: result.Forced, Rebound: result.Rebound}
 	if len(result.Problems) == 0 {
 		return answer
 	}

@@ -56,7 +56,7 @@ func FindIn(texts []manifest.Text, group, kind string) []*Definition {
 		if !MayDefine(text.Content, group, kind) {
 			continue
 		}
-		for _, document := range split(text.Content) {
+		for _, document := range Split(text.Content) {
 			if seen[document] || !MayDefine(document, group, kind) {
 				continue
 			}
@@ -77,8 +77,8 @@ func Defines(object map[string]any, group, kind string) bool {
 
 var separator = regexp.MustCompile(`^---[ \t]*(#.*)?\r?\n?$`)
 
-// split returns the documents of a text. It goes by lines, because a regular expression takes long to search megabytes.
-func split(text string) []string {
+// Split returns the documents of a text. It goes by lines, because a regular expression takes long to search megabytes.
+func Split(text string) []string {
 	var parts []string
 	var start, end int
 	for line := range strings.Lines(text) {

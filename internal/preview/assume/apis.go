@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
@@ -135,7 +136,7 @@ func (a APIs) differsWith(ctx context.Context, c *rendered.Comparison, versions 
 		return false
 	}
 	differences, err := rendered.Differences(before, after)
-	return err != nil || !slices.EqualFunc(differences, c.Differences, graph.SameField)
+	return err != nil || !slices.EqualFunc(differences, c.Differences, assess.SameField)
 }
 
 func (a APIs) render(ctx context.Context, n *graph.Node, versions []string, parsed *engine.Parsed) (texts []manifest.Text, err error) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -28,7 +28,7 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.Masker)
 		return nil, err
 	}
 	for _, text := range c.After.Texts {
-		if graph.OnlyCRDs(text.Content) && (m == nil || !hasSecret(m, outline(text.Content))) { // They can be megabytes.
+		if assess.OnlyCRDs(text.Content) && (m == nil || !hasSecret(m, outline(text.Content))) { // They can be megabytes.
 			documents = append(documents, Document{Source: text.Source, Text: asDocument(text.Content)})
 			continue
 		}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -56,7 +57,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 	if err != nil {
 		return nil, err
 	}
-	additions := make([]effect.Sync, len(compared))
+	additions := make([]assess.Assessment, len(compared))
 	if o.Form == MaskedObjects {
 		for i, c := range compared {
 			additions[i] = effect.Additions(c)

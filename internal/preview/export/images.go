@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -46,7 +46,7 @@ func imagesOf(c *rendered.Comparison, m *secrets.Masker) (images []Image) {
 	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has parsed them.
 	users := map[string][]string{}
 	for _, o := range objects {
-		for _, image := range effect.Images(o.Tree) {
+		for _, image := range assess.Images(o.Tree) {
 			image = m.Hide(image)
 			users[image] = append(users[image], o.ID.Kind+" "+m.ID(o.ID).Name)
 		}

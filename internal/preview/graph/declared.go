@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -164,3 +165,6 @@ func (g *Graph) Generate(tree object, owner *Declaration) *Declaration {
 	}
 	return g.generated.Get(phrase.JSON([]any{d.File, d.Line, owner.Name, tree}), func() *Declaration { return d })
 }
+
+// IsSecretID reports whether an object is a Secret.
+func IsSecretID(id manifest.ID) bool { return id.Group == "" && id.Kind == "Secret" }

@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"context"
 	"path"
-	"slices"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // Fate is what happens to an object that its owner no longer has. The zero fate is a certain deletion.
@@ -30,24 +29,25 @@ func (f Fate) IsFinal() bool { return f.Kept != "" && f.condition == "" }
 
 // fateOfRoot returns the fate of a root that its folder no longer has.
 func fateOfRoot(n *Node) Fate {
-	if HasOption(n.Tree, NeverPrune) {
-		return Fate{Kept: "it has " + NeverPrune}
+	if syncrules.HasOption(n.Tree, syncrules.NeverPrune) {
+		return Fate{Kept: "it has " + syncrules.NeverPrune}
 	}
 	return Fate{condition: "if the unknown owner of " + path.Dir(n.File) + "/ deletes " + n.Name}
 }
 
-// FateOf returns the fate of an object that the pair has only in the base. It follows shouldBeDeleted and autoSync of
-// the application controller, pruneObject of gitops-engine, and the ApplicationSet controller.
+// FateOf returns the fate of an object that the pair has only in the base. It follows shouldBeDeleted of the
+// application controller, and the ApplicationSet controller.
 func (p *Pair) FateOf(ctx context.Context, tree object) Fate {
 	switch {
 	case p.IsSet():
 		return p.fateInSet()
 	case tree["kind"] == dryrun.DefinitionKind:
-		return Fate{Kept: "Argo CD does not delete CRDs"}
+		return Fate{Kept: assess.KeptDefinition}
 	case p.After == nil:
 		return p.fateInDeletion(ctx, tree)
 	}
-	return p.fateInSync(ctx, tree)
+	f := p.pruning(ctx).FateOf(tree)
+	return Fate{Kept: f.Kept, condition: f.Condition}
 }
 
 func (p *Pair) fateInSet() Fate {
@@ -70,12 +70,12 @@ func (p *Pair) fateInDeletion(ctx context.Context, tree object) Fate {
 	case f.IsFinal():
 	case !cascades(p.Before) && !p.Fate.finalized && !p.Before.Side.Graph.operatorDeletes(p.Before):
 		return Fate{Kept: "the Application has no resources finalizer"}
-	case p.Before.hasDeletionOption(tree, neverDelete), KeptByHelm(tree):
+	case syncrules.PolicyOf(p.Before.App).HasDeletionOption(tree, syncrules.NeverDelete, p.argoCD()), syncrules.KeptByHelm(tree):
 		return Fate{Kept: "it is protected from deletion"}
 	case p.losesCluster():
 		return p.fateWithoutCluster(f)
-	case f.Kept == "" && p.HoldsBack(ctx).Confirm:
-		return Fate{Kept: p.HoldsBack(ctx).reason, condition: "once the deletion is confirmed"}
+	case f.Kept == "" && p.confirmation(ctx) != "":
+		return Fate{Kept: p.confirmation(ctx), condition: "once the deletion is confirmed"}
 	}
 	return f
 }
@@ -92,14 +92,14 @@ func (p *Pair) fateInPlace(child *Pair) (Fate, bool) {
 	f := Fate{}
 	waits := !app.Automated() || child.SameSpec()
 	switch {
-	case isHook(child.After.Tree):
+	case syncrules.IsRecreatedHook(child.After.Tree):
 		f.detail = child.After.Name + " is a hook"
-		waits = waits || !Prunes(app) || isHook(child.Before.Tree)
+		waits = waits || !syncrules.PolicyOf(app).Prunes || syncrules.IsRecreatedHook(child.Before.Tree)
 	case syncrules.OptionsOf(app).AlwaysRecreates(child.After.Tree):
-		f.detail = child.After.Name + " has " + ForceOption + " and " + ReplaceOption
+		f.detail = child.After.Name + " has " + syncrules.ForceOption + " and " + syncrules.ReplaceOption
 	}
 	if waits {
-		f.condition = NextSync + " of " + p.After.Name
+		f.condition = assess.NextSync + " of " + p.After.Name
 	}
 	return f, f.detail != ""
 }
@@ -114,35 +114,49 @@ func (p *Pair) inherited() Fate {
 	return f
 }
 
-func (p *Pair) fateInSync(ctx context.Context, tree object) Fate {
-	const byHand = "at the next sync with pruning"
-	moves, unsure := p.MovesCluster()
-	switch app := p.After.App; {
-	case moves:
-		return Fate{Kept: "the Application leaves its cluster"}
-	case HasOption(tree, NeverPrune):
-		return Fate{Kept: "it has " + NeverPrune}
-	case p.After.hasDeletionOption(tree, NeverPrune) && p.Before.prunesAtOnce(tree):
-		return Fate{condition: "if the app syncs before it gets " + NeverPrune}
-	case p.After.hasDeletionOption(tree, NeverPrune):
-		return Fate{Kept: "the Application has " + NeverPrune}
-	case app != nil && p.Before.App != nil && Prunes(p.Before.App) && !Prunes(app):
-		return Fate{condition: "if the app syncs before it gets its new policy, or else " + byHand}
-	case app == nil, !Prunes(app):
-		return Fate{Kept: "automated sync does not prune it", condition: byHand}
-	case p.HoldsBack(ctx).empty && app.Automation()["allowEmpty"] != true:
-		return Fate{Kept: "automated sync does not prune all objects without allowEmpty", condition: byHand}
-	case p.HoldsBack(ctx).Confirm:
-		return Fate{Kept: p.HoldsBack(ctx).reason, condition: "once the pruning is confirmed"}
-	case unsure:
-		return Fate{condition: "if the old and the new destination are one cluster"}
+// FateOfDeployed is like FateOf for an object of a deleted app, with all that its deletion depends on.
+func (p *Pair) FateOfDeployed(ctx context.Context, tree object) assess.Fate {
+	if p.Fate.Kept == "" && syncrules.RunsOnDeletion(tree, p.argoCD()) {
+		return assess.Fate{Runs: true}
 	}
-	return Fate{condition: p.AwaitedSync()}
+	f := p.FateOf(ctx, tree)
+	if f.IsFinal() {
+		return assess.Fate{Kept: f.Kept}
+	}
+	condition, cause := p.ConditionOf(f)
+	return assess.Fate{Kept: f.Kept, Condition: condition, Cause: cause}
 }
 
-// prunesAtOnce reports whether the node's own sync would prune an object.
-func (n *Node) prunesAtOnce(tree object) bool {
-	return n.App != nil && Prunes(n.App) && !n.hasDeletionOption(tree, NeverPrune)
+// Change returns the pair for package assess, without its objects.
+func (p *Pair) Change() assess.Change {
+	c := assess.Change{Before: p.Before.State(), After: p.After.State(), AwaitedSync: p.AwaitedSync()}
+	c.MovesCluster, c.MayMoveCluster = p.MovesCluster()
+	return c
+}
+
+// State returns a node for package assess, without its objects. The node may be nil.
+func (n *Node) State() assess.State {
+	if n == nil {
+		return assess.State{}
+	}
+	return assess.State{
+		App: n.App, Namespace: kube.NestedString(n.Destination(), "namespace"), Cluster: n.Cluster(),
+		SeveralSources: len(n.Inputs) > 1, Encrypted: EncryptedFiles(n) != nil,
+	}
+}
+
+func (p *Pair) argoCD() argoversion.Version { return p.Node().Side.Graph.Loader.ArgoCD }
+
+// pruning renders both sides of the pair on its first call. A source that fails has no objects.
+func (p *Pair) pruning(ctx context.Context) *assess.Pruning {
+	return p.prunings.Get(struct{}{}, func() *assess.Pruning {
+		c := p.Change()
+		c.Before.Texts, _ = p.Before.Objects(ctx)
+		if p.After != nil {
+			c.After.Texts, _ = p.After.Objects(ctx)
+		}
+		return assess.NewPruning(c, p.argoCD())
+	})
 }
 
 // AwaitedSync returns the condition for a change that needs the new spec of the pair, if an owner only applies that in
@@ -186,57 +200,14 @@ func (p *Pair) awaitedBranch() string {
 	return ""
 }
 
-// heldBack holds the reasons for which an app deletes none of its objects by itself.
-type heldBack struct {
-	once sync.Once
-	// empty is true if only hooks are left, and Confirm if one that goes must be confirmed.
-	empty, Confirm bool
-	// reason says what asks for the confirmation.
-	reason string
-}
-
-// HoldsBack returns the reasons for which the app deletes none of its objects by itself.
-func (p *Pair) HoldsBack(ctx context.Context) *heldBack {
-	h := &p.held
-	h.once.Do(func() {
-		if p.After == nil {
-			h.reason = p.confirmationFor(ctx, confirmDelete, nil)
-			forPruning := p.confirmationFor(ctx, ConfirmPrune, nil)
-			if h.reason == "" && forPruning != "" && p.Before.Side.Graph.Loader.ArgoCD.Has(argoversion.PruneConfirmsDeletion) {
-				h.reason = forPruning
-			}
-		} else {
-			after, err := p.After.Objects(ctx)
-			h.empty = err == nil && hasOnlyHooks(after)
-			h.reason = p.confirmationFor(ctx, ConfirmPrune, after)
-		}
-		h.Confirm = h.reason != ""
-	})
-	return h
-}
-
-// confirmationFor says what has an option, if that applies to an object of the base which does not stay. Otherwise it
-// returns "".
-func (p *Pair) confirmationFor(ctx context.Context, option string, staying []manifest.Text) string {
-	before, _ := p.Before.Objects(ctx)
-	word, holder := option, "an object"
-	if p.Node().hasDeletionOption(nil, option) {
-		word, holder = "", "the Application"
+// confirmation says what asks for the deletion of an app to be confirmed, or returns "".
+func (p *Pair) confirmation(ctx context.Context) string {
+	pruning := p.pruning(ctx)
+	if reason := pruning.Confirmation(syncrules.ConfirmDelete); reason != "" {
+		return reason
 	}
-	for _, o := range ObjectsWith(before, word) {
-		isSame := func(other manifest.Object) bool { return other.ID == o.ID }
-		if p.Node().hasDeletionOption(o.Tree, option) && !slices.ContainsFunc(ObjectsWith(staying, o.ID.Name), isSame) {
-			return holder + " has " + option
-		}
+	if reason := pruning.Confirmation(syncrules.ConfirmPrune); reason != "" && p.argoCD().Has(argoversion.PruneConfirmsDeletion) {
+		return reason
 	}
 	return ""
-}
-
-// hasOnlyHooks reports whether a sync has nothing but hooks to apply. It stops parsing at the first other object.
-func hasOnlyHooks(texts []manifest.Text) bool {
-	bySize := slices.SortedFunc(slices.Values(texts), func(a, b manifest.Text) int { return cmp.Compare(len(a.Content), len(b.Content)) })
-	return !slices.ContainsFunc(bySize, func(t manifest.Text) bool {
-		objects, _ := manifest.Objects([]manifest.Text{t}) // The comparison reports an invalid document.
-		return slices.ContainsFunc(objects, func(o manifest.Object) bool { return !o.Hook || HasSkipHook(o.Tree) })
-	})
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -29,7 +31,7 @@ type Pair struct {
 	replaced bool
 	Interest interest
 
-	held heldBack
+	prunings concurrent.Cache[struct{}, *assess.Pruning]
 }
 
 // Node returns the node of the work tree, or else that of the base.

@@ -7,11 +7,11 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -22,7 +22,7 @@ import (
 type index struct {
 	Change
 	// synced holds the effects of the compared apps whose objects are known.
-	synced map[*graph.Pair]*effect.Sync
+	synced map[*graph.Pair]*assess.Assessment
 	groups groups
 	scopes *artifact.Scopes
 
@@ -47,7 +47,7 @@ type sideWord struct {
 }
 
 func newIndex(c Change) *index {
-	x := &index{Change: c, synced: map[*graph.Pair]*effect.Sync{}, groups: newGroups(c.Pairs), scopes: artifact.NewScopes(nil)}
+	x := &index{Change: c, synced: map[*graph.Pair]*assess.Assessment{}, groups: newGroups(c.Pairs), scopes: artifact.NewScopes(nil)}
 	for i, compared := range c.Compared {
 		if compared.HasObjects() {
 			x.synced[compared.Pair] = &c.Effects[i]
@@ -79,7 +79,7 @@ func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []m
 		if err != nil {
 			return nil
 		}
-		texts = slices.DeleteFunc(texts, func(t manifest.Text) bool { return graph.OnlyCRDs(t.Content) })
+		texts = slices.DeleteFunc(texts, func(t manifest.Text) bool { return assess.OnlyCRDs(t.Content) })
 		objects, _ := manifest.Objects(texts) // The comparison reports an invalid document.
 		objects = slices.DeleteFunc(objects, func(o manifest.Object) bool { return !syncrules.Applied(o.Tree) })
 		for i, o := range objects {
@@ -90,7 +90,7 @@ func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []m
 }
 
 // edits returns the objects that the change adds to an app, alters or removes.
-func (x *index) edits(p *graph.Pair) []effect.Edit {
+func (x *index) edits(p *graph.Pair) []assess.Edit {
 	if s := x.synced[p]; s != nil {
 		return s.Edits
 	}

@@ -5,8 +5,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -35,13 +36,13 @@ func (x *index) missingNamespaces(ctx context.Context, p *graph.Pair) (problems 
 
 // knowsNamespaces reports whether the namespaces of an app's cluster are recorded.
 func (x *index) knowsNamespaces(p *graph.Pair) bool {
-	return x.Cluster.Namespaces != nil && p.After.Cluster() == ""
+	return x.Judge.Cluster.Namespaces != nil && p.After.Cluster() == ""
 }
 
 // hadNamespace reports whether a namespace is recorded, or an app of the base deploys to it.
 func (x *index) hadNamespace(p *graph.Pair, namespace string) bool {
 	always := []string{"default", "kube-system", "kube-public", "kube-node-lease", cmp.Or(x.Apps.ArgoNamespace, argocd.Namespace)}
-	if x.knowsNamespaces(p) && slices.Contains(x.Cluster.Namespaces, namespace) {
+	if x.knowsNamespaces(p) && slices.Contains(x.Judge.Cluster.Namespaces, namespace) {
 		return true
 	}
 	return slices.Contains(always, namespace) || slices.Contains(x.destinations(p), namespace)
@@ -63,7 +64,7 @@ func (x *index) getsNamespace(ctx context.Context, p *graph.Pair, namespace stri
 		if other.After.Destination() == nil {
 			continue
 		}
-		if other.After.App.HasSyncOption(createNamespace) && other.After.App.DestinationNamespace() == namespace {
+		if syncrules.PolicyOf(other.After.App).CreatesNamespace && other.After.App.DestinationNamespace() == namespace {
 			return true
 		}
 		if x.synced[other] == nil && !x.mentions(other, namespace) {
@@ -89,15 +90,15 @@ func (x *index) doubtOfNamespace(p *graph.Pair, namespace string) string {
 
 func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
 	namespace := o.ID.Namespace
-	meant := intended(namespace, slices.Concat(x.Cluster.Namespaces, x.destinations(p)))
+	meant := intended(namespace, slices.Concat(x.Judge.Cluster.Namespaces, x.destinations(p)))
 	next := "add a Namespace"
 	if namespace == p.After.App.DestinationNamespace() {
-		next = "add the sync option " + createNamespace
+		next = "add the sync option " + syncrules.CreateNamespaceOption
 	}
 	next = cmp.Or(question(meant), next)
 	if x.knowsNamespaces(p) {
 		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
-		return Problem{Pair: p, Object: o, Risk: newRisk(result.Refused, metadataField("namespace"), reason, next, doubtOf(p))}
+		return Problem{Pair: p, Object: o, Risk: newRisk(assess.Refused, metadataField("namespace"), reason, next, doubtOf(p))}
 	}
 	severity := finding.Info
 	if meant != "" {

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -48,7 +48,7 @@ func (x *index) findLosses() (losses []loss) {
 }
 
 // whenGone reports whether the old version of an edited object leaves the cluster, and under which condition.
-func (x *index) whenGone(p *graph.Pair, e effect.Edit) (condition string, isGone bool) {
+func (x *index) whenGone(p *graph.Pair, e assess.Edit) (condition string, isGone bool) {
 	if e.Change != manifest.Removed {
 		return "", true
 	}
@@ -102,7 +102,7 @@ func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
 	for _, value := range r.Selector {
 		words = append(words, fmt.Sprint(value))
 	}
-	makes := func(e effect.Edit) bool {
+	makes := func(e assess.Edit) bool {
 		o := manifest.Object{ID: e.ID, Tree: e.After.Tree}
 		isCustom := strings.Contains(e.ID.Group, ".") && !strings.HasSuffix(e.ID.Group, ".k8s.io") && e.ID.Kind != argocd.Kind
 		if e.Change != manifest.Added || !isCustom || references.From(o) != nil || references.Offers(o) != nil {

@@ -25,7 +25,7 @@ func (x *index) olderVersions(ctx context.Context, p *graph.Pair) (problems []Pr
 	for _, e := range x.edits(p) {
 		own := versionOf(e.After)
 		isNew := e.After.Tree != nil && own != versionOf(e.Before)
-		if !isNew || !e.Answer.Unchecked || !strings.Contains(e.ID.Group, ".") {
+		if !isNew || e.Answer.Unchecked == "" || !strings.Contains(e.ID.Group, ".") {
 			continue
 		}
 		objects := x.objectsOf(ctx, p, x.Apps.Work)

@@ -6,20 +6,17 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const createNamespace = "CreateNamespace=true"
 
 // definedProject is an AppProject, with the condition under which it is the one that Argo CD has.
 type definedProject struct {
@@ -92,15 +89,15 @@ func (x *index) projectsOf(ctx context.Context, p *graph.Pair, s *graph.Side, na
 	if found := x.projectsInGit(ctx, p, s, name); found != nil {
 		return found
 	}
-	i := slices.IndexFunc(x.Cluster.Projects, func(known project.Project) bool { return known.Name == name })
-	if i < 0 || x.prunesProject(p, name) != nil {
+	recorded, isKnown := x.Judge.Cluster.Project(name)
+	if !isKnown || x.prunesProject(p, name) != nil {
 		return nil
 	}
-	return []definedProject{{Project: x.Cluster.Projects[i]}}
+	return []definedProject{{Project: recorded}}
 }
 
 // prunesProject returns the risk with which the change deletes a project of an app's Argo CD, or nil.
-func (x *index) prunesProject(p *graph.Pair, name string) *effect.Risk {
+func (x *index) prunesProject(p *graph.Pair, name string) *assess.Risk {
 	for _, owner := range x.Pairs {
 		if x.synced[owner] == nil || !x.groups.mayShareArgoCD(p, owner) {
 			continue
@@ -149,7 +146,7 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 // placeInProject returns all that a project checks of an Application's spec.
 func placeInProject(a *argocd.Application) string {
 	destination := kube.NestedMap(a.Object(), "spec", "destination")
-	return phrase.JSON([]any{a.Project(), a.RepoURLs(), destination, a.HasSyncOption(createNamespace)})
+	return phrase.JSON([]any{a.Project(), a.RepoURLs(), destination, syncrules.PolicyOf(a).CreatesNamespace})
 }
 
 // refusedByAll returns the refusals of the mildest definition of a project, since the cluster may have any of them.
@@ -165,7 +162,7 @@ func (x *index) refusedByAll(ctx context.Context, p *graph.Pair, n *graph.Node, 
 func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rules definedProject, objects []manifest.Object) (problems []Problem) {
 	add := func(o manifest.Object, refusal project.Refusal, condition string) {
 		condition = phrase.Join(", ", doubtOf(p), rules.condition, condition, x.doubtOfInheritance(), p.AwaitedSync())
-		risk := newRisk(result.Refused, refusal.At, refusal.Message, "", condition)
+		risk := newRisk(assess.Refused, refusal.At, refusal.Message, "", condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk, Blocks: "once the project " + rules.Name + " permits the sync"})
 	}
 	for _, refusal := range rules.RefusesApp(n.App) {
@@ -175,36 +172,20 @@ func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rul
 		return problems
 	}
 	for _, o := range objects {
-		if refusal := x.refusal(ctx, rules.Project, n.App, o.ID); refusal != nil {
+		if refusal := x.Judge.RefusalBy(ctx, rules.Project, n.App, o.ID); refusal != nil {
 			add(o, *refusal, x.awaitedStart(p))
 		}
 	}
 	namespace := manifest.ID{Kind: "Namespace", Name: n.App.DestinationNamespace()}
-	if !n.App.HasSyncOption(createNamespace) || namespace.Name == "" {
+	if !syncrules.PolicyOf(n.App).CreatesNamespace || namespace.Name == "" {
 		return problems
 	}
-	if refusal := x.refusal(ctx, rules.Project, n.App, namespace); refusal != nil && !x.hadNamespace(p, namespace.Name) {
+	if refusal := x.Judge.RefusalBy(ctx, rules.Project, n.App, namespace); refusal != nil && !x.hadNamespace(p, namespace.Name) {
 		refusal.At = values.Path{}.Key("spec").Key("syncPolicy").Key("syncOptions")
-		refusal.Message += ", which " + createNamespace + " needs"
+		refusal.Message += ", which " + syncrules.CreateNamespaceOption + " needs"
 		add(manifest.Object{}, *refusal, x.doubtOfNamespace(p, namespace.Name))
 	}
 	return problems
-}
-
-// refusal asks a project about an object. It looks for the CRD of an unknown kind only if its scope decides.
-func (x *index) refusal(ctx context.Context, rules project.Project, a *argocd.Application, id manifest.ID) *project.Refusal {
-	ask := func(namespaced bool) *project.Refusal { return rules.RefusesObject(a, id, namespaced, x.Judge.ArgoCD) }
-	if namespaced, isKnown := x.scopes.Namespaced(artifact.GroupKind{Group: id.Group, Kind: id.Kind}); isKnown {
-		return ask(namespaced)
-	}
-	if inNamespace := ask(true); (inNamespace == nil) == (ask(false) == nil) {
-		return inNamespace
-	}
-	definitions := x.Judge.Definitions.Find(ctx, id.Group, id.Kind)
-	if len(definitions) == 0 {
-		return nil
-	}
-	return ask(kube.NestedString(definitions[0].Object, "spec", "scope") != "Cluster")
 }
 
 // awaitedStart returns the condition of a problem that only a sync meets, if the change starts none.
@@ -212,12 +193,12 @@ func (x *index) awaitedStart(p *graph.Pair) string {
 	if s := x.synced[p]; s != nil && s.Starts() {
 		return ""
 	}
-	return graph.NextSync
+	return assess.NextSync
 }
 
 func (x *index) doubtOfInheritance() string {
-	if x.Cluster.GlobalProjects || (!x.Cluster.AllProjects && x.filesWith(x.Apps.Work, "globalProjects") != nil) {
-		return "unless a global project permits it"
+	if x.Judge.Cluster.GlobalProjects || (!x.Judge.Cluster.AllProjects && x.filesWith(x.Apps.Work, "globalProjects") != nil) {
+		return assess.UnlessInherited
 	}
 	return ""
 }
@@ -225,7 +206,7 @@ func (x *index) doubtOfInheritance() string {
 // missingProject reports a project that the change deletes, or that an app gets although nothing is known of it.
 func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) []Problem {
 	refuse := func(reason, next, condition string) []Problem {
-		risk := newRisk(result.Refused, values.Path{}.Key("spec").Key("project"), reason, next, phrase.Join(", ", doubtOf(p), condition))
+		risk := newRisk(assess.Refused, values.Path{}.Key("spec").Key("project"), reason, next, phrase.Join(", ", doubtOf(p), condition))
 		return []Problem{{Pair: p, Risk: risk, Blocks: "once the project " + name + " exists"}}
 	}
 	if pruned := x.prunesProject(p, name); pruned != nil && name != "default" {
@@ -239,7 +220,7 @@ func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) 
 	switch {
 	case slices.Contains(known, name):
 		return nil
-	case x.Cluster.AllProjects:
+	case x.Judge.Cluster.AllProjects:
 		return refuse("the cluster has no project "+name, question(meant), p.AwaitedSync())
 	case meant != "":
 		return refuse("git has no project "+name, question(meant), "unless the cluster has it")
@@ -256,11 +237,11 @@ func (x *index) knownProjects(ctx context.Context, p *graph.Pair) []string {
 	for _, known := range x.projectsInGit(ctx, p, x.Apps.Work, "") {
 		names = append(names, known.Name)
 	}
-	for _, known := range x.Cluster.Projects {
+	for _, known := range x.Judge.Cluster.Projects {
 		names = append(names, known.Name)
 	}
 	for _, other := range x.Pairs {
-		if other.Before.Destination() != nil && !x.Cluster.AllProjects && x.groups.mayShareArgoCD(p, other) {
+		if other.Before.Destination() != nil && !x.Judge.Cluster.AllProjects && x.groups.mayShareArgoCD(p, other) {
 			names = append(names, other.Before.App.Project())
 		}
 	}

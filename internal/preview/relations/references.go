@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -119,7 +119,7 @@ func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference,
 		condition = doubt // The condition of a loss has that of an assumed Application too.
 	}
 	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r.Namespace))
-	return Problem{Pair: p, Object: o, Risk: newRisk(result.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
+	return Problem{Pair: p, Object: o, Risk: newRisk(assess.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
 }
 
 // holder returns the offer that a reference names, which lacks the part that it needs, or nil.

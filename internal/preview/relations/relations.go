@@ -8,12 +8,10 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -36,9 +34,8 @@ type Change struct {
 	// Pairs holds all apps. Compared holds those that were rendered, and Effects one item for each of them.
 	Pairs    []*graph.Pair
 	Compared []*rendered.Comparison
-	Effects  []effect.Sync
-	Judge    effect.Judge
-	Cluster  facts.Cluster
+	Effects  []assess.Assessment
+	Judge    assess.Judge
 }
 
 // Problem is a risk or a note of one app, which need not be among the compared ones.
@@ -47,8 +44,8 @@ type Problem struct {
 	// Object has the ID that it gets in the cluster. It is zero for a risk of the Application itself.
 	Object manifest.Object
 	// Either the risk has a kind, or the note has a rule.
-	Risk effect.Risk
-	Note effect.Note
+	Risk assess.Risk
+	Note assess.Note
 	// Blocks is the condition of all that the app would delete, if the problem keeps its sync from starting.
 	Blocks string
 }
@@ -76,8 +73,8 @@ func Find(ctx context.Context, c Change) []Problem {
 }
 
 // Apply adds the problems to the effects of their apps, which must all be among the compared ones.
-func Apply(problems []Problem, compared []*rendered.Comparison, effects []effect.Sync) {
-	syncs := map[*graph.Pair]*effect.Sync{}
+func Apply(problems []Problem, compared []*rendered.Comparison, effects []assess.Assessment) {
+	syncs := map[*graph.Pair]*assess.Assessment{}
 	for i, c := range compared {
 		syncs[c.Pair] = &effects[i]
 	}
@@ -105,12 +102,12 @@ func Apply(problems []Problem, compared []*rendered.Comparison, effects []effect
 	}
 }
 
-func newRisk(kind result.RiskKind, at values.Path, reason, next, condition string) effect.Risk {
-	return effect.Risk{Risk: result.Risk{Kind: kind, Reason: reason, Next: next, Condition: condition}, Paths: []values.Path{at}}
+func newRisk(kind assess.RiskKind, at values.Path, reason, next, condition string) assess.Risk {
+	return assess.Risk{Kind: kind, Reason: reason, Next: next, Condition: condition, Paths: []values.Path{at}}
 }
 
 func newNote(p *graph.Pair, rule string, severity finding.Severity, message, next string) Problem {
-	return Problem{Pair: p, Note: effect.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
+	return Problem{Pair: p, Note: assess.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
 }
 
 func nameOf(id manifest.ID) string { return id.Kind + " " + id.Name }

@@ -4,17 +4,16 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const failOnShared = "FailOnSharedResource=true"
 
 // sharedObjects finds the added objects that another app applies too. Argo CD tracks neither hooks nor CRDs that way.
 func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Problem) {
@@ -48,23 +47,23 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest
 	switch {
 	case before == nil && after == nil, isOwnApp:
 		return nil
-	case p.After.App.HasSyncOption(failOnShared):
+	case syncrules.PolicyOf(p.After.App).FailsOnShared:
 		condition := ""
 		if before == nil {
 			condition = "if " + other.Name() + " syncs first"
 		} else if after == nil {
 			condition = "until " + other.Name() + " has pruned it"
 		}
-		reason := "the app " + other.Name() + " applies it too, and this one has " + failOnShared
-		risk := newRisk(result.Refused, metadataField("name"), reason, "", phrase.Join(", ", doubtOf(p), condition))
+		reason := "the app " + other.Name() + " applies it too, and this one has " + syncrules.FailOnSharedOption
+		risk := newRisk(assess.Refused, metadataField("name"), reason, "", phrase.Join(", ", doubtOf(p), condition))
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:
 		return nil
 	}
 	message := nameOf(o.ID) + ": the app " + other.Name() + " applies it too"
 	const next = "leave it to one app; either can overwrite or prune it"
-	if other.After.App.HasSyncOption(failOnShared) {
-		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+failOnShared, next)}
+	if syncrules.PolicyOf(other.After.App).FailsOnShared {
+		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next)}
 	}
 	if o.ID.Kind == "Namespace" || values.Equal(after, o.In(o.ID.Namespace).Tree) {
 		return []Problem{newNote(p, RuleShared, finding.Info, message, next)}

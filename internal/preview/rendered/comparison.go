@@ -2,20 +2,18 @@
 package rendered
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -87,7 +85,7 @@ func AsNew(ctx context.Context, p *graph.Pair) *Comparison {
 
 // WithoutCRDs returns the documents of a side that have other objects than CRDs.
 func (r Side) WithoutCRDs() []manifest.Text {
-	return slices.DeleteFunc(slices.Clone(r.Texts), func(t manifest.Text) bool { return graph.OnlyCRDs(t.Content) })
+	return slices.DeleteFunc(slices.Clone(r.Texts), func(t manifest.Text) bool { return assess.OnlyCRDs(t.Content) })
 }
 
 func hasCluster(n *graph.Node) bool {
@@ -97,8 +95,8 @@ func hasCluster(n *graph.Node) bool {
 // checkAnnotations checks the documents that the other side lacks. Parsing all would take as long as rendering them.
 func checkAnnotations(texts, others []manifest.Text) error {
 	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !strings.Contains(t.Content, "annotations") })
-	objects := graph.IndexObjects(texts, others, false)
-	for _, id := range slices.SortedFunc(maps.Keys(objects), graph.CompareIDs) {
+	objects := assess.IndexObjects(texts, others, false)
+	for _, id := range slices.SortedFunc(maps.Keys(objects), assess.CompareIDs) {
 		if err := render.CheckAnnotations(objects[id].Tree); err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
@@ -172,22 +170,18 @@ func (c *Comparison) PairCharts(each func(before, after *Release)) {
 	}
 }
 
-// Sources counts the sources of the side.
-func (r Side) Sources() int {
-	if r.Node == nil {
-		return 0
+// State returns the side for package assess.
+func (r Side) State() assess.State {
+	state := r.Node.State()
+	state.Texts = r.Texts
+	state.Reseeded = r.reseeded
+	for _, release := range r.Releases {
+		state.Releases = append(state.Releases, release.Input)
 	}
-	return len(r.Inputs)
+	return state
 }
 
-// Place returns an ID with the namespace that the object gets in the cluster. An unknown kind counts as namespaced.
+// Place returns an ID with the namespace that the object gets in the cluster.
 func (r Side) Place(id manifest.ID) manifest.ID {
-	id.Namespace = cmp.Or(id.Namespace, kube.NestedString(r.Destination(), "namespace"))
-	if namespaced, known := scopes().Namespaced(artifact.GroupKind{Group: id.Group, Kind: id.Kind}); known && !namespaced {
-		id.Namespace = ""
-	}
-	return id
+	return assess.State{Namespace: kube.NestedString(r.Destination(), "namespace")}.Place(id)
 }
-
-//nolint:gochecknoglobals // a table, built on first use
-var scopes = sync.OnceValue(func() *artifact.Scopes { return artifact.NewScopes(nil) })

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,8 +18,8 @@ func Differences(before, after []manifest.Text) ([]manifest.Difference, error) {
 	if err != nil {
 		return nil, err
 	}
-	was := sync.OnceValue(func() map[manifest.ID]manifest.Object { return graph.IndexObjects(before, after, false) })
-	is := sync.OnceValue(func() map[manifest.ID]manifest.Object { return graph.IndexObjects(after, before, false) })
+	was := sync.OnceValue(func() map[manifest.ID]manifest.Object { return assess.IndexObjects(before, after, false) })
+	is := sync.OnceValue(func() map[manifest.ID]manifest.Object { return assess.IndexObjects(after, before, false) })
 	for i := 0; i < len(differences); i++ {
 		d := differences[i]
 		at := listOfName(d)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -16,8 +17,8 @@ type FailOn []string
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
 	return []string{
-		string(DataLoss), string(Refused), string(Immutable), string(BrokenReference), string(BreakingCRD),
-		string(Prune), string(Restart), string(Image), string(Failed), string(NotCompared), string(finding.FailOnNever),
+		string(assess.DataLoss), string(assess.Refused), string(assess.Immutable), string(assess.BrokenReference), string(assess.BreakingCRD),
+		string(assess.Prune), string(assess.Restart), string(assess.Image), string(Failed), string(NotCompared), string(finding.FailOnNever),
 	}
 }
 
@@ -56,11 +57,11 @@ func (f FailOn) Found(r *Report) []string {
 		for _, o := range app.Objects {
 			risks = append(risks, o.Risks...)
 			if o.MayRestart {
-				present[string(Restart)] = true
+				present[string(assess.Restart)] = true
 			}
 			// What an invalid update would do is unknown, so it must not pass a gate on updates that fail.
-			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r Risk) bool { return r.Kind == Refused }) {
-				present[string(Immutable)] = true
+			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r assess.Risk) bool { return r.Kind == assess.Refused }) {
+				present[string(assess.Immutable)] = true
 			}
 		}
 		for _, risk := range risks {
@@ -68,15 +69,15 @@ func (f FailOn) Found(r *Report) []string {
 		}
 	}
 	// A pruned object that holds data has only the worse kind of risk, and must not pass a gate on pruning.
-	if present[string(DataLoss)] {
-		present[string(Prune)] = true
+	if present[string(assess.DataLoss)] {
+		present[string(assess.Prune)] = true
 	}
 	// An invalid object stops the sync as a failed render does.
-	if present[string(Refused)] {
+	if present[string(assess.Refused)] {
 		present[string(Failed)] = true
 	}
-	if present[string(Immutable)] {
-		present[string(Refused)] = true
+	if present[string(assess.Immutable)] {
+		present[string(assess.Refused)] = true
 	}
 	return slices.DeleteFunc(slices.Clone(f), func(value string) bool { return !present[value] })
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -48,7 +49,7 @@ func Unknown(a App, cause Cause, reason string) *Report {
 }
 
 // LosesData reports whether the change has a risk of data loss.
-func (r *Report) LosesData() bool { return len(FailOn{string(DataLoss)}.Found(r)) > 0 }
+func (r *Report) LosesData() bool { return len(FailOn{string(assess.DataLoss)}.Found(r)) > 0 }
 
 // Differs reports whether an app is added, removed or changed, or fails to render.
 func (r *Report) Differs() bool {
@@ -112,7 +113,7 @@ type App struct {
 	Kept string `json:"kept,omitempty"`
 	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
 	// known object are in Objects.
-	Risks []Risk `json:"risks,omitempty"`
+	Risks []assess.Risk `json:"risks,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
 	Settings []Field  `json:"settings,omitempty"`
 	Values   []Field  `json:"values,omitempty"`
@@ -144,8 +145,8 @@ type Object struct {
 	// Kept explains why a removed object stays in the cluster.
 	Kept string `json:"kept,omitempty"`
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
-	Fields []Field `json:"fields,omitempty"`
-	Risks  []Risk  `json:"risks,omitempty"`
+	Fields []Field       `json:"fields,omitempty"`
+	Risks  []assess.Risk `json:"risks,omitempty"`
 
 	// Manifest holds an added object as lines of YAML, if the request asks for that. It is meant for people only.
 	Manifest []string `json:"-"`
@@ -189,29 +190,3 @@ type LineRange struct {
 	From int `json:"from"`
 	To   int `json:"to"`
 }
-
-// Risk is an effect of a change that a reviewer should see first.
-type Risk struct {
-	Kind   RiskKind `json:"kind"`
-	Detail string   `json:"detail,omitempty"`
-	// Reason is why the API server refuses the fields in Detail, and Next is advice.
-	Reason string `json:"reason,omitempty"`
-	Next   string `json:"next,omitempty"`
-	// Condition is set if the effect depends on something that git does not show, such as a sync by hand.
-	Condition string `json:"condition,omitempty"`
-}
-
-// RiskKind classifies a Risk.
-type RiskKind string
-
-// The kinds of risk, worst first.
-const (
-	DataLoss        RiskKind = "data-loss"
-	Refused         RiskKind = "refused"
-	Immutable       RiskKind = "immutable"
-	BrokenReference RiskKind = "broken-reference"
-	BreakingCRD     RiskKind = "breaking-crd"
-	Prune           RiskKind = "prune"
-	Restart         RiskKind = "restart"
-	Image           RiskKind = "image"
-)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
@@ -20,7 +20,7 @@ import (
 const maxManifestLines = 500
 
 // showsManifest reports whether the report has the whole text of an object.
-func (c *subject) showsManifest(e effect.Edit) bool { return c.ShowsManifests && e.IsNewObject() }
+func (c *subject) showsManifest(e assess.Edit) bool { return c.ShowsManifests && e.IsNewObject() }
 
 // pathsInManifests returns the paths of the values that the manifests of added objects can give away. A template may
 // write any of them there, in a form that no search for its text would find.

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // Object returns the entry of an object, without secrets.
-func (m *Masker) Object(o effect.Object) result.Object {
+func (m *Masker) Object(o assess.Object) result.Object {
 	out := result.Object{ID: m.ID(o.ID), Change: o.Change, Hook: o.Hook, Recreated: o.Recreated, Kept: o.Kept, MayRestart: o.MayRestart}
 	out.RunsOnDeletion = o.RunsOnDeletion
 	if m.showsManifests && o.IsNew {
@@ -26,28 +26,29 @@ func (m *Masker) Object(o effect.Object) result.Object {
 		out.Fields = append(out.Fields, f)
 	}
 	for _, r := range o.Risks {
-		if r.Kind == result.Image && (m.Fields.HasKey(o.ID, "image") || m.Fields.HasKey(o.ID, "imageName")) {
+		if r.Kind == assess.Image && (m.Fields.HasKey(o.ID, "image") || m.Fields.HasKey(o.ID, "imageName")) {
 			r.Detail = m.hideFollowed(r.Detail)
 		}
 		if r.Paths != nil || o.Fields != nil { // The other risks have fixed texts.
-			r.Risk = MaskRisk(r, found())
+			r = MaskRisk(r, found())
 		}
-		out.Risks = append(out.Risks, r.Risk)
+		out.Risks = append(out.Risks, r)
 	}
 	return out
 }
 
 // MaskRisk returns a risk without the secrets of its object.
-func MaskRisk(r effect.Risk, found *mask.Masker) result.Risk {
+func MaskRisk(r assess.Risk, found *mask.Masker) assess.Risk {
 	if r.Paths != nil {
 		var fields []string
 		for _, at := range r.Paths {
 			fields = append(fields, found.PathText(at))
 		}
-		r.Detail = phrase.List(slices.Compact(fields), effect.MaxReasons)
+		r.Detail = phrase.List(slices.Compact(fields), assess.MaxReasons)
 	}
 	r.Detail = found.Hide(r.Detail)
 	r.Reason = found.Hide(r.Reason)
 	r.Next = found.Hide(r.Next)
-	return r.Risk
+	r.Paths = nil
+	return r
 }

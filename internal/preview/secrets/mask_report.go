@@ -1,6 +1,7 @@
 package secrets
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 )
@@ -30,7 +31,7 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	for i, file := range a.Files {
 		a.Files[i].File = secrets.HideTokens(file.File)
 	}
-	hideInRisks := func(risks []result.Risk) {
+	hideInRisks := func(risks []assess.Risk) {
 		for i, r := range risks {
 			risks[i].Detail = secrets.HideTokens(r.Detail)
 			risks[i].Reason = secrets.HideTokens(r.Reason)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
@@ -36,7 +37,7 @@ type Search struct {
 type subject struct {
 	*rendered.Comparison
 	Search
-	synced effect.Sync
+	synced assess.Assessment
 	// The probes have one item for each source of a side.
 	probesBefore, probesAfter []*probe
 }
@@ -45,7 +46,7 @@ func (c *subject) probes() []*probe { return slices.Concat(c.probesBefore, c.pro
 
 // Run returns a masker for each app, and the secrets of all apps as far as the report could show them. It needs all
 // apps at once, because any of them can make a value a secret. The other pairs are those that were not rendered.
-func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []effect.Sync, others []*graph.Pair) ([]*Masker, mask.Contents) {
+func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []assess.Assessment, others []*graph.Pair) ([]*Masker, mask.Contents) {
 	shown := &marker.Shown{}
 	subjects := make([]*subject, len(apps))
 	for i, c := range apps {
@@ -122,7 +123,7 @@ func (c *subject) addShown(shown *marker.Shown) {
 		}
 	}
 	if c.Before.Node != nil && c.After.Node != nil && !values.Equal(c.Before.Destination(), c.After.Destination()) {
-		for id := range graph.IndexObjects(c.After.Texts, nil, true) { // The report names each object that moves.
+		for id := range assess.IndexObjects(c.After.Texts, nil, true) { // The report names each object that moves.
 			shown.AddName(id.String())
 		}
 	}
@@ -141,8 +142,8 @@ func addProblems(shown *marker.Shown, answer dryrun.Answer) {
 }
 
 // addRelations adds the names in risks, notes and paths. They can be those of things that the change leaves alone.
-func addRelations(shown *marker.Shown, synced effect.Sync) {
-	addRisks := func(subject string, risks []effect.Risk) {
+func addRelations(shown *marker.Shown, synced assess.Assessment) {
+	addRisks := func(subject string, risks []assess.Risk) {
 		for _, r := range risks {
 			if r.Paths != nil {
 				shown.AddName(phrase.Join(" ", subject, r.Reason, r.Next, r.Condition, r.Paths[0].String()))

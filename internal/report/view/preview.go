@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -82,7 +83,7 @@ type risk struct{ app, object, detail, reason string }
 
 // risks returns a sentence that counts the risks, and a table for each kind. The severe kinds are never cut short.
 func (v View) risks(apps []result.App) (summary string, tables []report.Group, severe bool) {
-	found := map[result.RiskKind][]risk{}
+	found := map[assess.RiskKind][]risk{}
 	for _, a := range apps {
 		for _, r := range a.Risks {
 			name := ""
@@ -100,18 +101,18 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 	}
 	var parts []string
 	for _, kind := range []struct {
-		result.RiskKind
+		assess.RiskKind
 		noun, verb, title string
 		most              int // rows without -o wide; 0 is all
 	}{
-		{result.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
-		{result.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
-		{result.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
-		{result.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", 0},
-		{result.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
-		{result.Prune, "object", "pruned", "PRUNED", report.Few},
-		{result.Restart, "workload", "restarted", "RESTARTED", report.Few},
-		{result.Image, "image", "changed", "IMAGES", report.Few},
+		{assess.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
+		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
+		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
+		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", 0},
+		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
+		{assess.Prune, "object", "pruned", "PRUNED", report.Few},
+		{assess.Restart, "workload", "restarted", "RESTARTED", report.Few},
+		{assess.Image, "image", "changed", "IMAGES", report.Few},
 	} {
 		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
 		table := report.Table(kind.title)
@@ -120,20 +121,20 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		}
 		key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
 		switch kind.RiskKind {
-		case result.Image:
+		case assess.Image:
 			key = func(r risk) string { return r.detail }
 			count = len(report.GroupBy(list, key))
-		case result.Restart:
+		case assess.Restart:
 			key = func(r risk) string { return r.app }
 			if !v.Wide { // A terminal cuts the row, where it would wrap another.
 				table = table.With(report.Name, report.Prose)
 			}
-		case result.Refused, result.Immutable, result.BrokenReference: // An object has a risk for each reason.
+		case assess.Refused, assess.Immutable, assess.BrokenReference: // An object has a risk for each reason.
 			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 		}
 		for _, same := range report.GroupBy(list, key) {
 			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
-			case kind.RiskKind == result.Image:
+			case kind.RiskKind == assess.Image:
 				table.Row(where, shortImages(same[0].detail))
 			case kind.most == 0:
 				for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
@@ -188,13 +189,13 @@ func shortImages(change string) string {
 }
 
 // shortName names an object in a table of risks, whose rows must fit a screen. The changes below have its full name.
-func shortName(o result.Object, kind result.RiskKind) string {
+func shortName(o result.Object, kind assess.RiskKind) string {
 	switch {
-	case kind == result.Restart:
+	case kind == assess.Restart:
 		return o.Name
 	case o.Kind == "CustomResourceDefinition":
 		return "CRD " + o.Name
-	case kind == result.Prune:
+	case kind == assess.Prune:
 		return o.Kind + " " + o.Name
 	}
 	return objectName(o)

@@ -3,6 +3,7 @@ package view
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -58,15 +59,15 @@ func stateOf(a result.App) string {
 	for _, o := range a.Objects {
 		risks = append(risks, o.Risks...)
 	}
-	has := func(kinds ...result.RiskKind) bool {
-		return slices.ContainsFunc(risks, func(r result.Risk) bool { return slices.Contains(kinds, r.Kind) })
+	has := func(kinds ...assess.RiskKind) bool {
+		return slices.ContainsFunc(risks, func(r assess.Risk) bool { return slices.Contains(kinds, r.Kind) })
 	}
 	switch {
-	case has(result.DataLoss):
+	case has(assess.DataLoss):
 		return "data loss"
-	case has(result.Refused, result.Immutable):
+	case has(assess.Refused, assess.Immutable):
 		return "refused"
-	case has(result.BrokenReference):
+	case has(assess.BrokenReference):
 		return "broken"
 	case a.Result == result.NotCompared:
 		return "not compared"

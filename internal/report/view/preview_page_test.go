@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -14,10 +15,10 @@ func pageSample() *result.Report {
 	workload := func(name, condition string) result.Object {
 		return result.Object{
 			ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed,
-			Fields: []result.Field{{Path: name, Before: "1", After: "2"}}, Risks: []result.Risk{{Kind: result.Restart, Condition: condition}},
+			Fields: []result.Field{{Path: name, Before: "1", After: "2"}}, Risks: []assess.Risk{{Kind: assess.Restart, Condition: condition}},
 		}
 	}
-	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []result.Risk{{Kind: result.DataLoss}}}
+	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []assess.Risk{{Kind: assess.DataLoss}}}
 	return &result.Report{Apps: []result.App{
 		{Name: "shop", File: "shop.yaml", Result: result.Changed, Objects: []result.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
 		{Name: "db", File: "db.yaml", Result: result.Changed, Objects: []result.Object{claim}},
@@ -67,7 +68,7 @@ func TestPreviewFitsATerminal(t *testing.T) {
 	const folder = "clusters/production/europe-west/applications/shop/"
 	app := result.App{Name: "shop", File: "shop.yaml", Result: result.Changed}
 	for _, name := range []string{"the-frontend-for-customers-in-europe", "the-backend-for-partners-in-europe", "jobs"} {
-		workload := result.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []result.Risk{{Kind: result.Restart}}}
+		workload := result.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []assess.Risk{{Kind: assess.Restart}}}
 		app.Objects = append(app.Objects, workload)
 		app.Files = append(app.Files, result.ChangedFile{File: folder + name + "/all.yaml", Change: manifest.Changed, Lines: []result.LineRange{{From: 3, To: 4}}})
 	}

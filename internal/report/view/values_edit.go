@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -138,7 +138,7 @@ func isHarmless(a *overrides.EditResult, changes []report.Group) bool {
 	for _, o := range app.Objects {
 		risks = append(risks, o.Risks...)
 	}
-	isRisk := func(r result.Risk) bool { return r.Kind != result.Restart || r.Condition != "" }
+	isRisk := func(r assess.Risk) bool { return r.Kind != assess.Restart || r.Condition != "" }
 	isRemark := func(f finding.Finding) bool { return f.Rule != check.RuleSchemaMissing && f.Rule != ruleInput }
 	return !slices.ContainsFunc(risks, isRisk) && !slices.ContainsFunc(slices.Concat(a.Change.Findings, app.Findings), isRemark) && app.Assumptions == nil
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -116,7 +117,7 @@ spec:
 	for _, app := range report.Apps {
 		name, object := app.Name, app.Objects[0]
 		want := "Succeeded"
-		if slices.ContainsFunc(object.Risks, func(r result.Risk) bool { return r.Kind == result.Immutable || r.Kind == result.Refused }) {
+		if slices.ContainsFunc(object.Risks, func(r assess.Risk) bool { return r.Kind == assess.Immutable || r.Kind == assess.Refused }) {
 			want = "Failed"
 		}
 		if first[name] != "Succeeded" || second[name] != want {

@@ -624,7 +624,8 @@ rules:
   meaning: a custom value renders an unknown field
   cause: >-
     The chart copies the value into an object whose kind has no such field. The API server drops the field, so the value
-    has no effect. If the app uses server-side apply, the sync fails instead.
+    has no effect. With server-side apply or a server-side diff, as in the platform's apps, the sync fails instead. The
+    finding is then an error.
   fix: >-
     Check the field's spelling and indentation; `kubectl explain` lists the fields. The known fields are those of
     Kubernetes 1.36 and of the repo's CRDs. If your cluster has newer ones, lower the rule's severity in `.apl.yaml`.

@@ -1,0 +1,93 @@
+package blame
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// App is one state of an app. If it has Custom, its Values must be those, merged over Below.
+type App struct {
+	helmtemplate.Input
+	// Below holds the lower layers of Values. A removed key falls back to its value there. It may be nil.
+	Below map[string]any
+	// Custom is the layer in which causes are looked for. It may be nil.
+	Custom *values.Document
+	// Application says how the objects are sent, and names their project. It may be nil.
+	Application *argocd.Application
+	// Output is the app's pinned output, if the caller has rendered it already. It may be nil.
+	Output *random.Side
+}
+
+// NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have
+// an Application. The chart's schema is skipped, because package check has better findings for it.
+func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
+	out := App{Custom: a.Custom, Application: a.Application}
+	out.Chart = loaded
+	if a.Managed != nil {
+		out.Below = a.Managed.Values
+	}
+	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), kubeVersion, apiVersions)
+	out.SkipSchema = true
+	return out
+}
+
+func (a App) custom() map[string]any {
+	if a.Custom == nil {
+		return nil
+	}
+	return a.Custom.Values
+}
+
+// Without returns the input of a render that lacks some keys.
+func (a App) Without(keys ...values.Path) helmtemplate.Input {
+	a.Values = remove(a.Values, a.Below, keys)
+	return a.Input
+}
+
+// remove returns a copy of tree in which each path has its value from below, or none. It drops the maps that this empties.
+func remove(tree, below map[string]any, paths []values.Path) map[string]any {
+	tree = maps.Clone(tree)
+	reset := func(key string) {
+		delete(tree, key)
+		if lower, inLower := below[key]; inLower {
+			tree[key] = lower
+		}
+	}
+	inside := map[string][]values.Path{} // Each map is copied once, however many of its keys go.
+	for _, path := range paths {
+		if key := path[0].Key; len(path) == 1 {
+			reset(key)
+		} else {
+			inside[key] = append(inside[key], path[1:])
+		}
+	}
+	for key, rest := range inside {
+		child, isMap := tree[key].(map[string]any)
+		if !isMap {
+			continue
+		}
+		lower, _ := below[key].(map[string]any)
+		child = remove(child, lower, rest)
+		tree[key] = child
+		if len(child) == 0 {
+			reset(key)
+		}
+	}
+	return tree
+}
+
+// removable returns the keys that the values have. It skips paths into lists, which Helm replaces whole.
+func (a App) removable(keys []values.Path) []values.Path {
+	return slices.DeleteFunc(slices.Clone(keys), func(key values.Path) bool {
+		_, has := values.Lookup(a.Values, key)
+		return !has || len(key) == 0 || slices.ContainsFunc(key, func(s values.Step) bool { return s.IsIndex })
+	})
+}

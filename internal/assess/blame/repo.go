@@ -1,0 +1,229 @@
+package blame
+
+import (
+	"bytes"
+	"context"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Charts loads charts, each source only once. It must be safe for concurrent use.
+type Charts interface {
+	Chart(ctx context.Context, source chart.Source) (*chart.Chart, error)
+}
+
+// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It also has the projects
+// among those manifests. For a kind, it renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
+// defines nothing. A Repo keeps what it has read, so make one for each run. It is safe for concurrent use.
+type Repo struct {
+	// Files is the repo. Its Read must be safe for concurrent use if the Repo is used that way.
+	Files inventory.Repo
+	// Charts may be nil. Only the manifests count then.
+	Charts Charts
+	// KubeVersion and APIVersions describe the cluster, as far as it is known.
+	KubeVersion string
+	APIVersions []string
+
+	once, manifestsOnce sync.Once
+	projects            map[string]project.Project
+	manifests           []manifest.Text // those that may hold a CRD
+	sources             []source
+	found               concurrent.Cache[[2]string, []*dryrun.Definition]
+	files               concurrent.Cache[*chart.Chart, []string]
+	groups              concurrent.Cache[chartGroup, []string]
+
+	mutex   sync.Mutex
+	renders []sharedRender
+}
+
+// source is an app whose chart has CRDs.
+type source struct {
+	id    app.ID
+	chart *chart.Chart
+}
+
+type chartGroup struct {
+	chart *chart.Chart
+	group string
+}
+
+type sharedRender struct {
+	app    App
+	result func() (rendered, error)
+}
+
+// Checker returns a checker that knows the repo's CRDs. It shares its renders with the Repo.
+func (r *Repo) Checker(server dryrun.Server) Checker {
+	return Checker{Server: server, Definitions: r, KubeVersion: r.KubeVersion}
+}
+
+// Find implements dryrun.Definitions.
+func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
+	r.once.Do(func() {
+		r.manifestsOnce.Do(r.readManifests)
+		r.readSources(ctx)
+	})
+	return r.found.Get([2]string{group, kind}, func() []*dryrun.Definition {
+		texts := slices.Clip(r.manifests)
+		mayDefine := func(text string) bool { return dryrun.MayDefine(text, group, kind) }
+		for _, s := range r.sources {
+			if !slices.ContainsFunc(r.groupFiles(s.chart, group), mayDefine) {
+				continue
+			}
+			a, err := r.Files.App(s.id)
+			if err != nil || a.Application == nil {
+				continue
+			}
+			out, err := r.render(ctx, NewApp(a, s.chart, r.KubeVersion, r.APIVersions))
+			if err == nil {
+				texts = append(texts, out.side.Texts...)
+			}
+		}
+		return dryrun.FindIn(texts, group, kind)
+	})
+}
+
+func (r *Repo) readManifests() {
+	r.projects = map[string]project.Project{}
+	for _, file := range r.Files.Files {
+		if !strings.HasPrefix(file, layout.ManifestsDir+"/") || !repofiles.IsManifest(file) {
+			continue
+		}
+		text, err := r.Files.Read(file)
+		if err == nil && bytes.Contains(text, []byte(dryrun.DefinitionKind)) {
+			r.manifests = append(r.manifests, manifest.Text{Content: string(text)})
+		}
+		if err == nil && bytes.Contains(text, []byte(project.Kind)) {
+			r.addProjects(text)
+		}
+	}
+}
+
+// addProjects keeps the AppProjects of a manifest.
+func (r *Repo) addProjects(text []byte) {
+	objects, _ := manifest.Objects([]manifest.Text{{Content: string(text)}}) // The checks of manifests report an invalid one.
+	for _, o := range objects {
+		if found, isProject := project.Of(o); isProject {
+			r.projects[found.Name] = found
+		}
+	}
+}
+
+// Project implements assess.Repo.
+func (r *Repo) Project(name string) (project.Project, bool) {
+	r.manifestsOnce.Do(r.readManifests)
+	found, isKnown := r.projects[name]
+	return found, isKnown
+}
+
+// Mentions implements assess.Repo.
+func (r *Repo) Mentions(word string, apartFrom *argocd.Application) bool {
+	id, _ := apartFrom.ID() // Without an ID, it has no value files.
+	return slices.ContainsFunc(r.Files.Files, func(file string) bool {
+		if path.Dir(file) == path.Dir(layout.CustomFile(id)) {
+			return false
+		}
+		text, _ := r.Files.Read(file) // An unreadable file has no words.
+		return mask.HasWord(string(text), word)
+	})
+}
+
+func (r *Repo) readSources(ctx context.Context) {
+	if r.Charts == nil {
+		return
+	}
+	for _, a := range r.applications(ctx) {
+		if a.Application == nil {
+			continue
+		}
+		from, err := a.Application.ChartSource()
+		if err != nil {
+			continue
+		}
+		loaded, err := r.Charts.Chart(ctx, live.ChartSource(from))
+		if err == nil && len(r.definitionFiles(loaded)) > 0 {
+			r.sources = append(r.sources, source{a.ID, loaded})
+		}
+	}
+}
+
+// applications returns the apps without their values, most of which are never needed. An unreadable app has no
+// Application. The files are parsed on all cores, because every other check waits for them.
+func (r *Repo) applications(ctx context.Context) []inventory.App {
+	var reading sync.Mutex
+	repo := r.Files
+	repo.Read = func(file string) ([]byte, error) {
+		if strings.HasPrefix(file, layout.ValuesDir+"/") {
+			return nil, fs.ErrNotExist
+		}
+		reading.Lock()
+		defer reading.Unlock()
+		return r.Files.Read(file)
+	}
+	ids := repo.Apps()
+	apps := make([]inventory.App, len(ids))
+	_ = concurrent.Each(ctx, ids, func(i int, id app.ID) { // The caller's next step reports a cancellation.
+		if a, err := repo.App(id); err == nil {
+			apps[i] = a
+		}
+	})
+	return apps
+}
+
+// definitionFiles returns the files of a chart that may hold a CRD.
+func (r *Repo) definitionFiles(c *chart.Chart) []string {
+	return r.files.Get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
+}
+
+// groupFiles returns those that name an API group. Most groups have several kinds, and the files are megabytes.
+func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
+	return r.groups.Get(chartGroup{c, group}, func() []string {
+		return slices.DeleteFunc(slices.Clone(r.definitionFiles(c)), func(text string) bool { return !strings.Contains(text, group) })
+	})
+}
+
+// render renders an app. It keeps the output if the chart has CRDs, because Find may need it too. r may be nil.
+func (r *Repo) render(ctx context.Context, a App) (rendered, error) {
+	if r == nil || len(r.definitionFiles(a.Chart)) == 0 {
+		return render(ctx, a)
+	}
+	r.mutex.Lock()
+	i := slices.IndexFunc(r.renders, func(s sharedRender) bool { return sameInput(s.app, a) })
+	if i < 0 {
+		i = len(r.renders)
+		r.renders = append(r.renders, sharedRender{a, sync.OnceValues(func() (rendered, error) { return render(ctx, a) })})
+	}
+	shared := r.renders[i]
+	r.mutex.Unlock()
+	out, err := shared.result()
+	a.Rendering = out.Rendering
+	out.App = a // Equal values can come from other layers.
+	return out, err
+}
+
+func sameInput(a, b App) bool {
+	sameRelease := a.Chart == b.Chart && a.Release == b.Release && a.Namespace == b.Namespace
+	sameCluster := a.KubeVersion == b.KubeVersion && slices.Equal(a.APIVersions, b.APIVersions)
+	sameFlags := a.SkipCRDs == b.SkipCRDs && a.SkipSchema == b.SkipSchema
+	if !sameRelease || !sameCluster || !sameFlags {
+		return false
+	}
+	return values.Equal(a.Values, b.Values)
+}

@@ -1,0 +1,126 @@
+package blame
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// run is the check of one app.
+type run struct {
+	Checker
+	before *rendered // It is nil without an earlier state that renders.
+	after  rendered
+	// judge parses and dry-runs only once what several renders have in common.
+	judge assess.Judge
+}
+
+// rendered is an app with its output. Random functions are pinned, so that two outputs can be compared.
+type rendered struct {
+	App
+	side random.Side
+}
+
+func render(ctx context.Context, a App) (rendered, error) {
+	if a.Output != nil {
+		return rendered{a, *a.Output}, nil
+	}
+	out := rendered{App: a}
+	var err error
+	out.Input, out.side, err = a.TryPinned(ctx)
+	return out, err
+}
+
+// newJudge returns a judge with the facts of the checker's server.
+func (r *run) newJudge() assess.Judge {
+	known := facts.Behind(r.Server)
+	known.KubeVersion = r.KubeVersion
+	j := assess.Judge{Server: r.Server, Cluster: known, ArgoCD: known.ArgoVersion(), Definitions: r.definitionsFor(r.after), Cache: &assess.Cache{}}
+	if r.before != nil {
+		j.EarlierDefinitions = r.definitionsFor(*r.before)
+	}
+	if repo := r.repo(); repo != nil {
+		j.Repo = repo
+	}
+	return j
+}
+
+// changeOf returns the change between two states. before is nil if all objects are created.
+func changeOf(before *rendered, after rendered) assess.Change {
+	c := assess.Change{After: after.state(), Everything: true}
+	if before != nil {
+		c.Before = before.state()
+	}
+	return c
+}
+
+func (r rendered) state() assess.State {
+	state := assess.State{App: r.Application, Namespace: r.Namespace, Texts: r.side.Texts, Releases: []helmtemplate.Input{r.Input}}
+	if r.Application != nil { // helm.namespace only changes what the templates see.
+		state.Namespace = r.Application.DestinationNamespace()
+	}
+	state.Reseeded = func(ctx context.Context) ([]manifest.Text, error) {
+		return random.Reseeded(ctx, r.side.Render, r.side.Output)
+	}
+	return state
+}
+
+// problemsOf lists the answers about some edits, in the order of their objects.
+func problemsOf(edits []assess.Edit) (problems []Problem) {
+	for _, e := range edits {
+		add := func(found []dryrun.Problem, isNew, refuses bool) {
+			for _, p := range found {
+				isUnknownField := p.Type == dryrun.Dropped
+				if refuses { // Server-side apply refuses a field that another request only drops.
+					p.Type = dryrun.Invalid
+				}
+				located := dryrun.Located{Problem: p, Object: e.ID, Source: e.Source, Tree: e.After.Tree}
+				problems = append(problems, Problem{Located: located, New: isNew, written: e.After.ID, isUnknownField: isUnknownField})
+			}
+		}
+		add(e.Answer.Invalid, true, true)
+		add(e.Answer.Inherited, false, true)
+		add(slices.Concat(e.Answer.Immutable, e.Answer.Dropped, e.Answer.Suspect, e.Answer.Conditional), true, false)
+	}
+	return problems
+}
+
+// vary returns the problems that the app has after the same edit of both its states.
+func (r *run) vary(ctx context.Context, edit func(*App)) ([]Problem, error) {
+	again := func(a App) (out rendered, err error) {
+		edit(&a)
+		out.App = a
+		out.side, err = a.Pinned(ctx)
+		return out, err
+	}
+	after, err := again(r.after.App)
+	if err != nil {
+		return nil, err
+	}
+	var before *rendered
+	if r.before != nil {
+		earlier, err := again(r.before.App)
+		if err != nil {
+			return nil, err
+		}
+		before = &earlier
+	}
+	return problemsOf(r.judge.Edits(ctx, changeOf(before, after))), ctx.Err()
+}
+
+// definitionsFor finds the CRDs in an app's output, and asks those of the checker only for a kind that has none there.
+func (r *run) definitionsFor(state rendered) dryrun.Definitions {
+	own := func(_ context.Context, group, kind string) []*dryrun.Definition {
+		return dryrun.FindIn(state.side.Texts, group, kind)
+	}
+	if r.Definitions == nil {
+		return dryrun.Chain(own)
+	}
+	return dryrun.Chain(own, r.Definitions.Find)
+}

@@ -1,4 +1,0 @@
-package objectcheck
-
-// Renders counts the renders of charts that have CRDs.
-func (r *Repo) Renders() int { return len(r.renders) }
