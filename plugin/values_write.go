@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -122,7 +123,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 	return o.finish(r, editData(edits), false, did)
 }
 
-// confirmRisks asks about a new secret, a loss of data, and an unknown effect.
+// confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.
 func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits) error {
 	if len(edits.NewSecrets()) > 0 && o.streams.interactive() && !o.yes {
 		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
@@ -132,10 +133,7 @@ func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits
 	if err := o.confirmLoss(ctx, edits); err != nil {
 		return fmt.Errorf("the change deletes data: %w", err)
 	}
-	if err := o.confirmUnknown(ctx, edits.Effect); err != nil {
-		return fmt.Errorf("the effect is not fully known: %w", err)
-	}
-	return nil
+	return o.confirmPush(ctx, edits.Effect)
 }
 
 // confirmLoss asks on a terminal. A script may commit without --yes, but not push, because Argo CD would act on that.
@@ -152,10 +150,26 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits)
 	return o.streams.confirm(ctx, what+". Write it anyway? [y/N]", "y", "yes")
 }
 
-// confirmUnknown asks before it pushes a change that was not previewed, which could delete data too.
-func (o *valuesOptions) confirmUnknown(ctx context.Context, effect *result.Report) error {
-	if o.yes || !o.push || effect == nil || !effect.Uncertain() || effect.LosesData() {
+// confirmPush asks before it pushes a change that can break something, or that was not previewed and so could delete data.
+func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) error {
+	if o.yes || !o.push {
 		return nil
 	}
-	return o.streams.confirm(ctx, "The effect of this change is not fully known. Push it anyway? [y/N]", "y", "yes")
+	var question, cause string
+	switch {
+	case effect == nil, effect.LosesData(): // confirmLoss has asked.
+		return nil
+	case effect.Uncertain():
+		question = "The effect of this change is not fully known."
+		cause = "the effect is not fully known"
+	case effect.MayBreak():
+		question = "This change " + view.Danger(effect) + "."
+		cause = "the change " + view.Danger(effect)
+	default:
+		return nil
+	}
+	if err := o.streams.confirm(ctx, question+" Push it anyway? [y/N]", "y", "yes"); err != nil {
+		return fmt.Errorf("%s: %w", cause, err)
+	}
+	return nil
 }

@@ -40,5 +40,11 @@ func newRisk(kind RiskKind, detail, condition string) Risk {
 	return Risk{Kind: kind, Detail: detail, Condition: condition}
 }
 
+// FailsSync reports whether the risk is a refusal that is certain, now or at the next sync.
+func (r Risk) FailsSync() bool {
+	isCertain := r.Condition == "" || r.Condition == NextSync
+	return (r.Kind == Refused || r.Kind == Immutable) && isCertain
+}
+
 // await adds a condition to a risk.
 func (r *Risk) await(condition string) { r.Condition = phrase.Join(", ", r.Condition, condition) }

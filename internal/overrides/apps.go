@@ -54,8 +54,14 @@ func EditApps(ctx context.Context, apps []*AppValues, request EditRequest) (*Edi
 	if len(e.Apps) == 0 {
 		return e, nil
 	}
+	if err := e.preview(ctx, request); err != nil {
+		return nil, err
+	}
+	for _, a := range e.Apps {
+		a.warnIfWaiting(request)
+	}
 	e.Override.Message = e.message(request.Reason)
-	return e, e.preview(ctx, request)
+	return e, nil
 }
 
 // Single returns the edit of the only app that was named, with the effect. It returns nil for several apps.
@@ -106,7 +112,7 @@ func (e *Edits) message(reason string) string {
 	return overrideMessage(e.Changed(), clauses, reason)
 }
 
-// preview sets the effect, unless there can be none.
+// preview sets the effect, unless there can be none, and judges the edit by it.
 func (e *Edits) preview(ctx context.Context, request EditRequest) error {
 	base, err := e.previewBase(ctx, request.Write)
 	changesValues := slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.Custom.differ() })
@@ -117,9 +123,13 @@ func (e *Edits) preview(ctx context.Context, request EditRequest) error {
 	if err != nil {
 		return err
 	}
+	e.judge(ctx, base != "")
+	if e.Refused() {
+		return ctx.Err()
+	}
 	if i := slices.IndexFunc(e.Apps, func(a *EditResult) bool { return a.isForUpgrade }); i >= 0 && e.Effect.LosesData() {
 		return fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set, and --unset the old one after the upgrade",
 			e.Apps[i].App, e.Apps[i].of.source.TargetRevision)
 	}
-	return nil
+	return ctx.Err()
 }

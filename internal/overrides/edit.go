@@ -98,9 +98,6 @@ func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult,
 		return nil, err
 	}
 	refused := checked.Change.Refused
-	if refused && awaited != "" && !isForUpgrade && len(request.Unset) > 0 {
-		s.deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", s.App.ID, awaited, s.source.TargetRevision)
-	}
 	result := &EditResult{
 		Report: checked, Sets: request.Sets() || len(edit.Set) > 0, of: s, clauses: edit.Clauses, isForUpgrade: isForUpgrade,
 		files: AppFiles{App: s.App.ID, Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices}},
@@ -186,12 +183,7 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 	if !checked.Change.Refused {
 		checked.Change.Findings = slices.Concat(checked.Change.Findings, edit.Findings, notes)
 	}
-	for i := range checked.Change.Findings {
-		f := &checked.Change.Findings[i]
-		f.Path = s.hidden.Hide(f.Path)
-		f.Message = s.hidden.Hide(f.Message)
-		f.Next = s.hidden.Hide(f.Next)
-	}
+	s.hide(checked.Change.Findings)
 	return checked, nil
 }
 

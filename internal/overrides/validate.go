@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -14,7 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// validateEdit puts into a change the warnings and errors that the edit adds. An error refuses the edit.
+// validateEdit puts into a change the warnings and errors that the edit adds, as far as they need no render. An error
+// refuses the edit.
 func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, change *origin.Change) {
 	before, old := s.findings(ctx, change.File, s.custom)
 	if before != nil {
@@ -30,15 +29,15 @@ func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, chan
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
-	if edited.Custom != nil && !finding.HasError(found) {
-		checker := s.repo.Checker(s.request.Cluster.Server(&apicheck.Server{}, true))
-		checker.OnlyChanged = true
-		more, objects := s.rules.Edit(ctx, gate.Gate(checker), s.chart, edited, before)
-		found = append(found, more...)
-		change.Objects = objects.Report()
-	}
-	change.Findings = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
+	change.Findings = withoutNotes(found)
 	change.Refused = finding.HasError(found)
+	if edited.Custom != nil && !change.Refused {
+		s.valid = &validEdit{app: edited, before: before, findings: len(change.Findings)}
+	}
+}
+
+func withoutNotes(found []finding.Finding) []finding.Finding {
+	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
 }
 
 // concerns reports whether a finding counts against the edit, although the old file had it too. An incomplete check

@@ -22,6 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
@@ -67,6 +68,8 @@ type AppValues struct {
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
 	repo     *blame.Repo // finds CRDs
+	config   *config.Config
+	valid    *validEdit // set once an edit has passed the checks that need no render
 	detector *secret.Detector
 	hidden   secret.Texts    // secrets to hide in addition to those in the parsed files
 	written  map[string]bool // the values that look generated, and that the app had before an edit
@@ -79,11 +82,11 @@ func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) 
 	if err != nil {
 		return nil, err
 	}
-	config, err := tree.Config()
+	settings, err := tree.Config()
 	if err != nil {
 		return nil, err
 	}
-	config.Helm = request.Helm
+	settings.Helm = request.Helm
 	repo := inventory.Repo{Read: tree.Read, Helm: request.Helm}
 	for _, file := range files {
 		if !file.Irregular {
@@ -94,9 +97,9 @@ func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) 
 	if err != nil {
 		return nil, err
 	}
-	s := &AppValues{deps: deps, request: request, detector: secret.New()}
+	s := &AppValues{deps: deps, request: request, config: settings, detector: secret.New()}
 	s.repo = &blame.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
-	s.rules = check.NewCustom(config, s.detector, request.Schemas)
+	s.rules = check.NewCustom(settings, s.detector, request.Schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)
 		if len(text) > maxListed {

@@ -52,6 +52,8 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c := &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
 	c.Assumptions = assumptions
 	c.Random = app.RandomFields
+	c.Judged = synced.Counts(true)
+	c.FailsInBase = app.Before.Failed != nil
 	c.describeObjects(synced)
 	c.PairCharts(func(before, after *rendered.Release) {
 		c.Values = append(c.Values, c.changedValues(before, after)...)

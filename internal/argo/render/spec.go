@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -117,14 +118,8 @@ func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 // CheckAnnotations returns an error if the repo server cannot add its tracking annotation to an object, because another
 // annotation is no string. It then fails the whole app. Render leaves this to its caller, since it parses no objects.
 func CheckAnnotations(object map[string]any) error {
-	if object["kind"] == "CustomResourceDefinition" {
-		return nil
-	}
-	annotations := kube.NestedMap(object, "metadata", "annotations")
-	for _, key := range values.Keys(annotations, nil) {
-		if _, isString := annotations[key].(string); !isString {
-			return fmt.Errorf("the annotation %q is not a string; put its value in quotes", key)
-		}
+	if key, isInvalid := syncrules.InvalidAnnotation(object); isInvalid {
+		return fmt.Errorf("the annotation %q is not a string; put its value in quotes", key)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type object = map[string]any
@@ -73,4 +74,19 @@ func RunsInSync(tree object) bool {
 		phases = []string{"pre-install", "pre-upgrade", "post-install", "post-upgrade"}
 	}
 	return slices.ContainsFunc(phases, func(phase string) bool { return annotated(tree, key, phase) })
+}
+
+// InvalidAnnotation returns the first annotation that is no string, and reports whether there is one. The repo server then
+// cannot add its tracking annotation, and fails the whole app. It does not track CRDs.
+func InvalidAnnotation(tree object) (key string, found bool) {
+	if tree["kind"] == "CustomResourceDefinition" {
+		return "", false
+	}
+	annotations := kube.NestedMap(tree, "metadata", "annotations")
+	for _, key := range values.Keys(annotations, nil) {
+		if _, isString := annotations[key].(string); !isString {
+			return key, true
+		}
+	}
+	return "", false
 }

@@ -71,7 +71,7 @@ func (c Change) isPartial(result Result) bool {
 	return c.Sync.MayBePartial(c.Object) && slices.ContainsFunc(result.Problems, isLacking)
 }
 
-// unsendable returns the problems that kubectl apply has, or adds, before the API server gets the object.
+// unsendable returns the problems that the repo server or kubectl apply has, or adds, before the API server gets the object.
 func (c Change) unsendable(result Result) (problems []Problem) {
 	metadata := values.Path{}.Key("metadata")
 	isNameless := kube.NestedString(c.Object, "metadata", "name") == "" && kube.NestedString(c.Object, "metadata", "generateName") != ""
@@ -81,6 +81,13 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 		})
 	}
 	at := metadata.Key("annotations")
+	if key, isInvalid := syncrules.InvalidAnnotation(c.Object); isInvalid && kube.NestedMap(c.Object, "metadata", "annotations")[key] == nil {
+		// The API server refuses any other type itself.
+		problems = append(problems, Problem{
+			At: at.Key(key), Message: "an annotation is null, which fails the app in Argo CD",
+			Next: `set a text such as ""; a null removes only a default of the chart`,
+		})
+	}
 	isReported := slices.ContainsFunc(result.Problems, func(p Problem) bool { return slices.Equal(p.At, at) })
 	if c.Sync.ClientSide(c.Object) && !isReported && annotatedSize(c.Object) > MaxAnnotations {
 		problems = append(problems, Problem{At: at, Message: TooLongToApply, Next: "use the sync option ServerSideApply=true"})

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -50,6 +52,19 @@ func Unknown(a App, cause Cause, reason string) *Report {
 
 // LosesData reports whether the change has a risk of data loss.
 func (r *Report) LosesData() bool { return len(FailOn{string(assess.DataLoss)}.Found(r)) > 0 }
+
+// MayFailSync reports whether an app fails to render or has a refused object, with or without a condition. A changed object
+// that is invalid in the base too counts.
+func (r *Report) MayFailSync() bool {
+	isRefusal := func(f finding.Finding) bool { return f.Rule == dryrun.RuleRefused }
+	staysInvalid := slices.ContainsFunc(r.Apps, func(a App) bool { return slices.ContainsFunc(a.Findings, isRefusal) })
+	return staysInvalid || len(FailOn{string(Failed), string(assess.Refused)}.Found(r)) > 0
+}
+
+// MayBreak reports whether the change can fail a sync, or break what runs after one.
+func (r *Report) MayBreak() bool {
+	return r.MayFailSync() || len(FailOn{string(assess.BrokenReference), string(assess.BreakingCRD)}.Found(r)) > 0
+}
 
 // Differs reports whether an app is added, removed or changed, or fails to render.
 func (r *Report) Differs() bool {
@@ -126,6 +141,11 @@ type App struct {
 	Findings []finding.Finding `json:"findings,omitempty"`
 	// Unchecked counts the added and changed objects of which it is unknown whether the API server takes them.
 	Unchecked int `json:"unchecked,omitempty"`
+
+	// Judged counts the added and changed objects by the reason why they were not checked.
+	Judged gate.Counts `json:"-"`
+	// FailsInBase is true if the app does not render without the change.
+	FailsInBase bool `json:"-"`
 }
 
 // IsFile reports whether the entry is a file or folder that belongs to no known app.

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -90,12 +91,12 @@ func (v View) withEffect(r *report.Report, edits *overrides.Edits) *report.Repor
 	}
 	changes, _ := v.changes(apps)
 	single := edits.Single()
-	switch {
-	case single == nil && effect.LosesData():
-		r.Verdict = "This change deletes data."
+	switch danger := Danger(effect); {
+	case danger != "" && single == nil:
+		r.Verdict = "This change " + danger + "."
+	case danger != "":
+		r.Verdict = single.App + ": this change " + danger + "."
 	case single == nil:
-	case effect.LosesData():
-		r.Verdict = single.App + ": this change deletes data."
 	case !v.Wide && !r.Failed && isHarmless(single, changes):
 		return v.shortEdit(r, single, changes)
 	}
@@ -121,6 +122,19 @@ func (v View) withEffect(r *report.Report, edits *overrides.Edits) *report.Repor
 	}
 	r.Add(report.Group{Findings: rest}, report.Group{Lines: slices.Concat(effect.Notes, v.counted(effect).Lines)})
 	return r
+}
+
+// Danger says the worst that a change does, to follow "this change". It returns "" if nothing is lost or can break.
+func Danger(effect *result.Report) string {
+	switch {
+	case effect.LosesData():
+		return "deletes data"
+	case effect.MayFailSync():
+		return "may not sync"
+	case effect.MayBreak():
+		return "can break what runs"
+	}
+	return ""
 }
 
 // ruleInput is the rule of a warning about the charts that were used. It says nothing about the edit.
