@@ -38,12 +38,12 @@ func (o *diffOptions) ignoredInBase(repo *source.Repo) func(path string) bool {
 }
 
 // recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so
-// that a change cannot alter the facts by which it is judged.
+// that a change cannot alter the facts by which it is judged. If the base lacks it, the change may be the one that adds it.
 func (o *diffOptions) recordingInBase(repo *source.Repo) namedRecording {
 	for _, folder := range slices.Backward(foldersDownTo(repo.Root, cmp.Or(o.repo.dir, "."))) {
 		file, err := readBaseConfig(repo, folder+layout.ConfigFile)
 		if err == nil && file.Recording != "" { // ignoredInBase warns about an invalid file.
-			return namedRecording{path.Join(folder, file.Recording), repo.Base.Tree.ReadFile}
+			return namedRecording{dir: path.Join(folder, file.Recording), read: repo.Base.Tree.ReadFile, isOptional: true}
 		}
 	}
 	return namedRecording{}

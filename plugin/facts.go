@@ -3,6 +3,7 @@ package plugin
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -23,6 +24,8 @@ import (
 type namedRecording struct {
 	dir  string
 	read recording.Files
+	// isOptional makes a missing recording a warning.
+	isOptional bool
 }
 
 // readRepoFacts is like readFacts, with the recording that the work tree names.
@@ -31,7 +34,7 @@ func (c *command) readRepoFacts(ctx context.Context, given facts.Cluster, filena
 	if err != nil {
 		return given, err
 	}
-	return c.readFacts(ctx, given, filenames, namedRecording{file.Recording, tree.Read})
+	return c.readFacts(ctx, given, filenames, namedRecording{dir: file.Recording, read: tree.Read})
 }
 
 // readFacts completes the facts of flags or of the cluster by the inputs of -f: a recording, Applications, cluster Secrets,
@@ -46,7 +49,9 @@ func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames 
 	if len(recordings) == 0 {
 		recorded, err = recording.ReadNamed(named.dir, named.read)
 	}
-	if err != nil {
+	if errors.Is(err, recording.ErrMissing) && named.isOptional {
+		c.warn("the base's %v", err)
+	} else if err != nil {
 		return given, err
 	}
 	known, err := recorded.KnownWithRoots()

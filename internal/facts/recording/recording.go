@@ -31,6 +31,9 @@ const (
 	factsFile        = facts.FactsFile
 )
 
+// ErrMissing means that a folder does not have the files of a recording.
+var ErrMissing = errors.New("is no recording")
+
 // Cluster is the content of a recording other than the Applications.
 type Cluster struct {
 	Facts        preflight.Facts
@@ -73,6 +76,9 @@ func Write(dir string, c Cluster, applications []*argocd.Application, withSecret
 	for _, project := range c.Facts.Projects.List {
 		redact(project.SourceRepos)
 	}
+	if err := backup.Create(filepath.Join(dir, ".gitignore"), ignoreFile(withSecrets)); err != nil {
+		return nil, err
+	}
 	if err := c.Installation.writeDefinitions(dir); err != nil {
 		return nil, err
 	}
@@ -84,6 +90,14 @@ func Write(dir string, c Cluster, applications []*argocd.Application, withSecret
 		return nil, err
 	}
 	return masked, backup.Create(filepath.Join(dir, ApplicationsFile), text.Bytes())
+}
+
+// ignoreFile returns the .gitignore of a recording. That of the platform's values repo ignores all JSON files.
+func ignoreFile(withSecrets bool) []byte {
+	if withSecrets {
+		return []byte("# This recording has secrets, so keep it out of git.\n*\n")
+	}
+	return []byte("# Commit this recording whole, even if the repo ignores JSON files.\n!*\n")
 }
 
 // withoutCopies returns an Application without the fields that repeat its current or past values: history, messages,
@@ -152,7 +166,7 @@ func readWith(name string, read Files) (*Cluster, error) {
 	encoded, errFacts := read(factsFile)
 	text, errText := read(ApplicationsFile)
 	if errors.Is(errFacts, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s is no recording; run kubectl apl record", name)
+		return nil, fmt.Errorf("%s %w: it lacks %s; if .gitignore has kept that out of git, run git add -f %[1]s, or else kubectl apl record", name, ErrMissing, factsFile)
 	}
 	if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("read the recording: %w", err)
