@@ -127,6 +127,7 @@ func (s *syncing) ask(ctx context.Context, e Edit) dryrun.Answer {
 	}
 	if e.Change == manifest.Changed {
 		change.Before = earlier
+		*change.Sync = s.options.WithLive(earlier, change.Object, s.ArgoCD)
 	}
 	replacesBinding := change.Before != nil && change.Object["roleRef"] != nil && change.Sync.Replaces(change.Object)
 	change.Sync.ReconcilesReplace = replacesBinding && !s.ArgoCD.Has(argoversion.PlainReplaceOfRBAC)

@@ -31,7 +31,7 @@ type change struct {
 	differences []manifest.Difference
 	// answer has no immutable fields if the sync creates the object again.
 	answer dryrun.Answer
-	// options and policy are those of the app.
+	// options says how this object is sent, and policy is that of its app.
 	options syncrules.Options
 	policy  syncrules.Policy
 	// recreatedFor is why the sync deletes the object and creates it again, or "".
@@ -41,7 +41,8 @@ type change struct {
 }
 
 func (s *syncing) changeOf(e Edit) change {
-	c := change{id: e.ID, before: e.Before, after: e.After, answer: e.Answer, options: s.options, policy: s.policy}
+	c := change{id: e.ID, before: e.Before, after: e.After, answer: e.Answer, policy: s.policy}
+	c.options = s.options.WithLive(e.Before.Tree, e.After.Tree, s.ArgoCD)
 	c.appCondition = s.Condition
 	c.specCondition = s.AwaitedSync
 	c.differences = slices.DeleteFunc(slices.Clone(e.differences), func(d manifest.Difference) bool { return helm.VersionLabel(d.Path) })

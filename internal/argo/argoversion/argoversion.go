@@ -27,6 +27,8 @@ const (
 	PreDeleteHooks
 	// NamedClusterResources means that an AppProject can permit a cluster-scoped object by its name.
 	NamedClusterResources
+	// OptionsOfLiveObject means that Force=true and Replace=true also count if only the live object has them.
+	OptionsOfLiveObject
 	// PruneOptionsOfApp means that Prune= and Delete= among an Application's sync options are defaults for its objects.
 	PruneOptionsOfApp
 	// PruneConfirmsDeletion means that Prune=confirm also holds back the deletion of an Application.
@@ -48,7 +50,7 @@ const (
 
 func (f Feature) since() string {
 	switch f {
-	case ChartNamespaces, PreDeleteHooks, NamedClusterResources:
+	case ChartNamespaces, PreDeleteHooks, NamedClusterResources, OptionsOfLiveObject:
 		return "3.3"
 	case ServerSideRBAC:
 		return "3.5"

@@ -6,6 +6,7 @@ import (
 	"github.com/argoproj/gitops-engine/pkg/sync/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -23,6 +24,8 @@ type Options struct {
 	ServerSideRBAC bool
 	// ReconcilesReplace is true for an older version, which runs that before a replace too.
 	ReconcilesReplace bool
+	// Force is true if the live object has Force=true; see WithLive.
+	Force bool
 }
 
 // OptionsOf returns the options of an Application, which may be nil.
@@ -45,6 +48,26 @@ func OptionsWith(app *argocd.Application, serverSideDiff bool) Options {
 		SkipsMissingKinds: app.HasSyncOption(common.SyncOptionSkipDryRunOnMissingResource),
 		NoNamespace:       destination != nil && kube.NestedString(destination, "namespace") == "",
 	}
+}
+
+// WithLive returns the options for the update of a live object, which may be nil. Force=true and Replace=true can still
+// count in the sync that removes them from the object.
+func (o Options) WithLive(live, after map[string]any, version argoversion.Version) Options {
+	lingers := func(option string) bool {
+		return HasOption(live, option) && !HasOption(after, option) && version.Has(argoversion.OptionsOfLiveObject)
+	}
+	o.Force = lingers(ForceOption)
+	o.Replace = o.Replace || lingers(ReplaceOption)
+	return o
+}
+
+func (o Options) hasForce(object map[string]any) bool {
+	return o.Force || HasOption(object, ForceOption)
+}
+
+// updates is like Updated, with the options of the live object.
+func (o Options) updates(before, after map[string]any) bool {
+	return updated(before, after, o.hasForce(after))
 }
 
 // ClientSide reports whether a sync uses client-side apply for the object, which copies it into an annotation.
@@ -97,20 +120,20 @@ func (o Options) AlwaysRecreates(object map[string]any) bool {
 	if object["kind"] == "CustomResourceDefinition" || object["kind"] == "Namespace" {
 		return false
 	}
-	return HasOption(object, common.SyncOptionForce) && o.Replaces(object)
+	return o.hasForce(object) && o.Replaces(object)
 }
 
 // Forces reports whether a sync deletes the object if its update is refused. Server-side apply cannot be forced.
 func (o Options) Forces(object map[string]any) bool {
-	return HasOption(object, common.SyncOptionForce) && !o.ServerSide(object)
+	return o.hasForce(object) && !o.ServerSide(object)
 }
 
 // TriesUpdate reports whether a sync sends the object as an update of the old one, at least at first.
 func (o Options) TriesUpdate(before, after map[string]any) bool {
-	return Updated(before, after) || (survives(before, after) && !o.AlwaysRecreates(after))
+	return o.updates(before, after) || (survives(before, after) && !o.AlwaysRecreates(after))
 }
 
 // ForcesAway reports whether an immutable field is no obstacle, because the sync then creates the object again.
 func (o Options) ForcesAway(before, after map[string]any) bool {
-	return o.Forces(after) && !Updated(before, after)
+	return o.Forces(after) && !o.updates(before, after)
 }

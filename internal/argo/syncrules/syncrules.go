@@ -18,13 +18,17 @@ func Applied(object map[string]any) bool {
 
 // Updated reports whether a sync updates the old object in place, and does not create it again.
 func Updated(before, after map[string]any) bool {
+	return updated(before, after, HasOption(after, ForceOption))
+}
+
+func updated(before, after map[string]any, isForced bool) bool {
 	switch {
 	case !survives(before, after):
 		return false
 	case after["kind"] == "CustomResourceDefinition", after["kind"] == "PersistentVolumeClaim":
 		return true // Forcing these would delete data, so the change stays a risk.
 	}
-	return !HasOption(after, common.SyncOptionForce) // Replace=true alone is an update.
+	return !isForced // Replace=true alone is an update.
 }
 
 // survives reports whether a sync applies the object, and no policy for hooks has deleted the old one by then.

@@ -95,7 +95,7 @@ func (p *Pair) fateInPlace(child *Pair) (Fate, bool) {
 	case syncrules.IsRecreatedHook(child.After.Tree):
 		f.detail = child.After.Name + " is a hook"
 		waits = waits || !syncrules.PolicyOf(app).Prunes || syncrules.IsRecreatedHook(child.Before.Tree)
-	case syncrules.OptionsOf(app).AlwaysRecreates(child.After.Tree):
+	case syncrules.OptionsOf(app).WithLive(child.Before.Tree, child.After.Tree, p.argoCD()).AlwaysRecreates(child.After.Tree):
 		f.detail = child.After.Name + " has " + syncrules.ForceOption + " and " + syncrules.ReplaceOption
 	}
 	if waits {
