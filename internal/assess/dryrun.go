@@ -45,7 +45,7 @@ func (s *syncing) judgeEdits(ctx context.Context) []Edit {
 			s.addPlacement(ctx, &edits[i])
 		}
 	}
-	return edits
+	return s.addRepeated(edits)
 }
 
 // reseeded returns the objects that the app has with other random parts. After an error, no name counts as fixed.

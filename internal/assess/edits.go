@@ -14,7 +14,7 @@ import (
 type Edit struct {
 	// ID has the namespace that the object gets in the cluster.
 	ID manifest.ID
-	// Change is empty for an unchanged object; see Change.Everything.
+	// Change is empty for an unchanged object. It is listed if it has a new copy, or for Change.Everything.
 	Change manifest.Change
 	// The trees are nil on a side that lacks the object, and for a CRD that was not parsed.
 	Before, After manifest.Object
