@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
@@ -130,9 +131,10 @@ type Judge struct {
 	ArgoCD         argoversion.Version
 	// Definitions holds the CRDs of the later side, and EarlierDefinitions those of the earlier one. Each may be nil.
 	Definitions, EarlierDefinitions dryrun.Definitions
-	// Repo and Cache may be nil.
-	Repo  Repo
-	Cache *Cache
+	// FiltersInGit returns the settings for excluded kinds that the repo has. It, Repo and Cache may be nil.
+	FiltersInGit func() []resourcefilter.Filter
+	Repo         Repo
+	Cache        *Cache
 }
 
 // NewJudge returns a judge for a cluster, without CRDs from git.

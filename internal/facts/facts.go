@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -46,6 +47,8 @@ type Cluster struct {
 	GlobalProjects bool
 	// ServerSideDiff is true if Argo CD uses that for all apps.
 	ServerSideDiff bool
+	// Filter holds the kinds that Argo CD leaves out, or is nil if they are not known.
+	Filter *resourcefilter.Filter
 	// BuildOptions is kustomize.buildOptions, or nil if that is not known.
 	BuildOptions *string
 	// Definitions holds the places that have CRDs, best first.

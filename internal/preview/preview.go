@@ -125,7 +125,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 
 	// 7. Work out what each sync refuses, deletes and risks.
-	judge := request.judge(effect.NewDefinitions(apps, pairs, compared), comparisons)
+	judge := request.judge(repo.Work.Tree, effect.NewDefinitions(apps, pairs, compared), comparisons)
 	effects := effect.Predict(ctx, judge, comparisons, answers)
 
 	// 8. Find what the change breaks between objects and apps, and add the unchanged apps that this hits.

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
@@ -16,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -80,9 +82,10 @@ func splitHit(pairs []*graph.Pair, problems []relations.Problem) (hit, others []
 	return hit, others
 }
 
-func (r Request) judge(definitions dryrun.Definitions, compared []*rendered.Comparison) assess.Judge {
+func (r Request) judge(work *source.Tree, definitions dryrun.Definitions, compared []*rendered.Comparison) assess.Judge {
 	j := assess.NewJudge(r.Cluster, r.Server)
 	j.ArgoCD = r.argoCD
+	j.FiltersInGit = sync.OnceValue(func() []resourcefilter.Filter { return resourcefilter.FindAll(work.Paths(), work.ReadFile) })
 	j.Definitions = definitions
 	j.EarlierDefinitions = effect.EarlierDefinitions(compared, definitions)
 	return j

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
@@ -43,6 +44,7 @@ type Repo struct {
 
 	once, manifestsOnce sync.Once
 	projects            map[string]project.Project
+	filtersInFiles      concurrent.Cache[struct{}, []resourcefilter.Filter]
 	manifests           []manifest.Text // those that may hold a CRD
 	sources             []source
 	found               concurrent.Cache[[2]string, []*dryrun.Definition]
@@ -124,6 +126,11 @@ func (r *Repo) addProjects(text []byte) {
 			r.projects[found.Name] = found
 		}
 	}
+}
+
+// filters returns the settings for excluded kinds that the files have, such as the values of Argo CD's own app.
+func (r *Repo) filters() []resourcefilter.Filter {
+	return r.filtersInFiles.Get(struct{}{}, func() []resourcefilter.Filter { return resourcefilter.FindAll(r.Files.Files, r.Files.Read) })
 }
 
 // Project implements assess.Repo.

@@ -47,6 +47,7 @@ func (r *run) newJudge() assess.Judge {
 	}
 	if repo := r.repo(); repo != nil {
 		j.Repo = repo
+		j.FiltersInGit = repo.filters
 	}
 	return j
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -35,6 +36,8 @@ type Installation struct {
 	// BuildOptions is kustomize.buildOptions of argocd-cm, or nil if that could not be read.
 	BuildOptions   *string
 	ServerSideDiff bool
+	// Filter is nil if argocd-cm could not be read, and in the recordings of older versions.
+	Filter *resourcefilter.Filter `json:",omitempty"`
 	// Unread has one message for each thing that could not be read.
 	Unread []string
 
@@ -134,6 +137,9 @@ func (in *Installation) readSettings(ctx context.Context, client *cluster.Client
 		return err
 	}
 	in.BuildOptions = new(environmentOption.ReplaceAllString(settings.Data["kustomize.buildOptions"], ""))
+	if filter, ok := resourcefilter.Parse(func(key string) string { return settings.Data[key] }); ok {
+		in.Filter = &filter
+	}
 	parameters, err := client.ConfigMap(ctx, in.Namespace, "argocd-cmd-params-cm")
 	if errors.Is(err, cluster.ErrNotFound) {
 		return nil
@@ -166,6 +172,7 @@ func (c *Cluster) Known() facts.Cluster {
 	known.AllProjects = in.Projects != nil
 	known.GlobalProjects = c.Facts.Projects.Inherited
 	known.ServerSideDiff = in.ServerSideDiff
+	known.Filter = in.Filter
 	known.BuildOptions = in.BuildOptions
 	known.Definitions = []dryrun.Source{definitionsOf(c.files)}
 	return known

@@ -95,7 +95,8 @@ rules:
   severity: warning
   meaning: an object may not arrive as it is written
   cause: >-
-    One of these: an app renders an object twice, and Argo CD applies only the last copy;
+    One of these: an app renders an object twice, and Argo CD applies only the last copy; `resource.exclusions`
+    or `resource.inclusions` of argocd-cm keeps Argo CD from applying its kind;
     a list has an entry twice, which client-side apply mishandles; an object has the fields of a built-in
     kind, but another API group; a custom resource without a known CRD has an older version than the others of its kind; a
     new Application is in another namespace than all others; or the API server refuses an object under a condition that only
