@@ -179,6 +179,8 @@ linters:
         - {pattern: '^(fmt\.Print(f|ln)?|print|println)$', msg: "below cmd/, streams are arguments"}
         - {pattern: '^(os\.Exit|log\.Fatal(f|ln)?|panic)$', msg: "return an error; cmd/ turns it into an exit code"}
         - {pattern: '^time\.Now$', msg: "the clock is an argument; cmd/ hands it in"}
+        - {pattern: '^argocd\.Application\.HasSyncOption$', msg: "package syncrules says what a sync option means"}
+        - {pattern: '^dryrun\.(Judge|Ask)$', msg: "package assess judges the objects of an app"}
     godox:
       keywords: [FIXME, TODO, XXX]
     nolintlint:
@@ -201,6 +203,13 @@ linters:
     rules:
       - path: ^internal/test/ # harnesses are no part of the product
         linters: [depguard]
+      - path: ^(internal/argo/syncrules|pkg/preflight)/
+        linters: [forbidigo]
+        text: HasSyncOption
+      # Besides package assess: the manifests of Applications, plain manifests, and the live diff.
+      - path: ^(internal/kube/dryrun/answer|internal/assess/dryrun|internal/preview/effect/declarations|pkg/check/manifest_judge|pkg/compare/refusals)\.go$
+        linters: [forbidigo]
+        text: package assess
       - path: ^(cmd|hack)/
         linters: [forbidigo]
       - path: _test\.go$

@@ -14,10 +14,11 @@ import (
 	"k8s.io/kubectl/pkg/cmd/get"
 	"k8s.io/kubectl/pkg/cmd/patch"
 	kubectlplugin "k8s.io/kubectl/pkg/cmd/plugin"
+	kubectlreplace "k8s.io/kubectl/pkg/cmd/replace"
 	cmdutil "k8s.io/kubectl/pkg/cmd/util"
 )
 
-// kubectl is as much of kubectl as commands that are printed need: its own code of kubectl apply, delete and patch, and of kubectl get to look at what
+// kubectl is as much of kubectl as commands that are printed need: its own code of kubectl apply, delete, patch and replace, and of kubectl get to look at what
 // came of it. Shells complete its plugins, as they do with all of kubectl (NewDefaultKubectlCommandWithArgs).
 func kubectl() {
 	flags := genericclioptions.NewConfigFlags(true)
@@ -25,7 +26,7 @@ func kubectl() {
 	flags.AddFlags(root.PersistentFlags())
 	factory, streams := cmdutil.NewFactory(flags), genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	root.AddCommand(apply.NewCmdApply("kubectl", factory, streams), del.NewCmdDelete(factory, streams),
-		patch.NewCmdPatch(factory, streams), get.NewCmdGet("kubectl", factory, streams))
+		patch.NewCmdPatch(factory, streams), kubectlreplace.NewCmdReplace(factory, streams), get.NewCmdGet("kubectl", factory, streams))
 	if len(os.Args) > 2 && os.Args[1] == cobra.ShellCompRequestCmd {
 		kubectlplugin.SetupPluginCompletion(root, os.Args[2:])
 	}

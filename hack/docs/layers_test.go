@@ -29,6 +29,28 @@ func TestLayers(t *testing.T) {
 	}
 }
 
+// TestServersLinkNoPreview keeps the preview, and with it Jsonnet and Kustomize, out of the programs that run in a cluster.
+func TestServersLinkNoPreview(t *testing.T) {
+	imports := readImports(t, os.DirFS("../.."))
+	importer := map[string]string{}
+	for open := []string{"cmd/apl-controller", "cmd/apl-webhook"}; len(open) > 0; open = open[1:] {
+		for _, imported := range imports[open[0]] {
+			if importer[imported] == "" {
+				importer[imported] = open[0]
+				open = append(open, imported)
+			}
+		}
+	}
+	if importer["internal/assess"] == "" {
+		t.Fatal("found no import of internal/assess, which both programs have")
+	}
+	for imported, by := range importer {
+		if strings.HasPrefix(imported, "internal/preview") || imported == "internal/argo/tools" {
+			t.Errorf("%s imports %s", by, imported)
+		}
+	}
+}
+
 func TestLayersAreEnforced(t *testing.T) {
 	const page = "```\nlayer | pkg/ | internal/\n--+--+--\nupper | ./plugin |\n | gone | twice\n--+--+--\nlower | low | twice\n```"
 	importing := func(name string) *fstest.MapFile {

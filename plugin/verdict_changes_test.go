@@ -1,0 +1,165 @@
+package plugin_test
+
+import (
+	"strings"
+)
+
+// verdict is what is true of a change, whichever command is asked.
+type verdict string
+
+const (
+	syncs verdict = "it syncs"
+	// suspect is a change that syncs, but probably not as its author means.
+	suspect       verdict = "it is suspect"
+	suspectUpdate verdict = "its update is suspect"
+	invalid       verdict = "it is invalid"
+	immutable     verdict = "it changes an immutable field"
+	tooLong       verdict = "it is too long for client-side apply"
+	// mayFail is a refusal under a condition that only the cluster knows.
+	mayFail       verdict = "it may fail"
+	losesData     verdict = "it loses data"
+	recreatesData verdict = "it forces a claim past an immutable field"
+	breaks        verdict = "it breaks a reference or a CRD"
+	collides      verdict = "it fails because of another app"
+)
+
+// The ways of applying, as the syncOptions of an Application. A server-side diff is an annotation.
+const (
+	clientSide = ""
+	serverSide = "ServerSideApply=true"
+	replacing  = "Replace=true"
+	serverDiff = "ServerSideDiff=true"
+)
+
+// objectChange takes an app from some objects to others. Each side is a YAML sequence without its brackets.
+type objectChange struct {
+	name          string
+	before, after string
+	way           string
+	// spec holds further fields of the Application.
+	spec string
+	want verdict
+	// onServer is true if an API server alone, without controllers or Argo CD, can confirm the verdict.
+	onServer bool
+}
+
+// The objects of the changes. An edit replaces words in them, such as NOTE by an annotation.
+const (
+	podTemplate = "template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: 'a:1', env: [], resources: {limits: {memory: 1Gi}}}]}}"
+	aDeployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a, annotations: {NOTE: a}}, " +
+		"spec: {replicas: 2, selector: {matchLabels: {app: a}}, " + podTemplate + "}}"
+	claimSpec    = "spec: {accessModes: [ReadWriteOnce], storageClassName: slow, resources: {requests: {storage: 2Gi}}}"
+	aClaim       = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, annotations: {NOTE: a}}, " + claimSpec + "}"
+	aStatefulSet = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {replicas: 2, selector: {matchLabels: {app: a}}, " + podTemplate +
+		", volumeClaimTemplates: [{metadata: {name: data}, " + claimSpec + "}], persistentVolumeClaimRetentionPolicy: {whenScaled: Retain}}}"
+	aConfigMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {NOTE: a}}, data: {level: info}}"
+	aJob       = "{apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {NOTE: a}}, " +
+		"spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: 'a:1'}]}}}}"
+	aBinding = "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: a}, " +
+		"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}}"
+	aSlice = "{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: a}, addressType: IPv4, endpoints: [{addresses: [192.0.2.1]}]}"
+	// The recording has the CRD of an Alarm.
+	anAlarm     = "{apiVersion: alarms.example.test/v1, kind: Alarm, metadata: {name: a}, spec: {every: 1m}}"
+	aDefinition = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: bells.example.test}, spec: {group: example.test, " +
+		"scope: Namespaced, names: {kind: Bell, plural: bells}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}"
+	// aSharedRole is also among the objects of the app neighbour.
+	aSharedRole = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: shared}}"
+
+	noteAnnotation  = "NOTE: a"
+	forceOption     = "argocd.argoproj.io/sync-options: Force=true"
+	forceAndReplace = "argocd.argoproj.io/sync-options: 'Force=true,Replace=true'"
+)
+
+// objectChanges returns the changes that all commands have to agree on.
+func objectChanges() []objectChange {
+	with := func(object string, edits ...string) string { return strings.NewReplacer(edits...).Replace(object) }
+	edit := func(name, way string, want verdict, object string, edits ...string) objectChange {
+		return objectChange{name: name, way: way, want: want, before: object, after: with(object, edits...)}
+	}
+	add := func(name, way string, want verdict, object string) objectChange {
+		return objectChange{name: name, way: way, want: want, before: aConfigMap, after: aConfigMap + ", " + object}
+	}
+	remove := func(name string, want verdict, object string) objectChange {
+		return objectChange{name: name, want: want, before: aConfigMap + ", " + object, after: aConfigMap}
+	}
+	withSpec := func(c objectChange, spec string) objectChange {
+		c.spec = spec
+		return c
+	}
+	const (
+		twice     = "env: [{name: A, value: a}, {name: A, value: b}]"
+		respected = "RespectIgnoreDifferences=true"
+		ignored   = "ignoreDifferences: [{group: apps, kind: StatefulSet, "
+		byPointer = ignored + "jsonPointers: [/spec/volumeClaimTemplates]}]"
+		byQuery   = ignored + "jqPathExpressions: ['.spec.volumeClaimTemplates[]?.spec.resources']}]"
+	)
+	long := "level: " + strings.Repeat("x", 270_000)
+
+	changes := []objectChange{
+		edit("more-replicas", clientSide, syncs, aDeployment, "replicas: 2", "replicas: 3"),
+		edit("new-image", serverSide, syncs, aDeployment, "a:1", "a:2"),
+		edit("restart", replacing, syncs, aDeployment, "1Gi", "2Gi"),
+		edit("restart-after-a-diff", serverDiff, syncs, aDeployment, "1Gi", "2Gi"),
+		edit("invalid-quantity", clientSide, invalid, aDeployment, "1Gi", "1GB"),
+		edit("invalid-quantity-server-side", serverSide, invalid, aDeployment, "1Gi", "1GB"),
+		edit("invalid-quantity-replaced", replacing, invalid, aDeployment, "1Gi", "1GB"),
+		edit("negative-replicas", clientSide, invalid, aDeployment, "replicas: 2", "replicas: -1"),
+		edit("unknown-field", clientSide, suspect, aDeployment, "limits", "limit"),
+		edit("unknown-field-server-side", serverSide, invalid, aDeployment, "limits", "limit"),
+		edit("unknown-field-in-a-diff", serverDiff, invalid, aDeployment, "limits", "limit"),
+		edit("unknown-field-replaced", replacing, suspect, aDeployment, "limits", "limit"),
+		edit("unknown-field-own-option", clientSide, invalid, aDeployment, "limits", "limit", noteAnnotation, "argocd.argoproj.io/sync-options: "+serverSide),
+		edit("variable-twice", clientSide, suspectUpdate, aDeployment, "env: []", twice),
+		edit("variable-twice-server-side", serverSide, invalid, aDeployment, "env: []", twice),
+		edit("selector", clientSide, immutable, aDeployment, "app: a", "app: b"),
+		edit("selector-server-side", serverSide, immutable, aDeployment, "app: a", "app: b"),
+		edit("selector-replaced", replacing, immutable, aDeployment, "app: a", "app: b"),
+		edit("selector-forced", clientSide, syncs, aDeployment, "app: a", "app: b", noteAnnotation, forceOption),
+		edit("selector-with-a-new-name", clientSide, syncs, aDeployment, "app: a", "app: b", "{name: a, annotations", "{name: b, annotations"),
+		edit("job", clientSide, immutable, aJob, "a:1", "a:2"),
+		edit("claim-template", serverSide, immutable, aStatefulSet, "2Gi", "5Gi"),
+		edit("long-text", clientSide, tooLong, aConfigMap, "level: info", long),
+		edit("long-text-server-side", serverSide, syncs, aConfigMap, "level: info", long),
+		add("new-object", serverSide, syncs, aDeployment),
+		add("old-version", clientSide, invalid, with(aDeployment, "apps/v1", "apps/v1beta1")),
+	}
+	for i := range changes {
+		changes[i].onServer = true
+	}
+	return append(changes,
+		edit("null-annotation", clientSide, invalid, aConfigMap, noteAnnotation, "NOTE: null"),
+		edit("failing-template", clientSide, invalid, aConfigMap, " data:", " fail: broken, data:"),
+		add("no-object", clientSide, invalid, "{apiVersion: v1, metadata: {name: b}}"),
+		edit("hook", clientSide, syncs, with(aJob, noteAnnotation, "argocd.argoproj.io/hook: PreSync"), "a:1", "a:2"),
+		edit("job-with-a-random-name", clientSide, syncs, with(aJob, "{name: a, annotations", "{name: a-RANDOM, annotations"), "a:1", "a:2"),
+		edit("role-of-a-binding", clientSide, syncs, aBinding, "view", "edit"),
+		edit("selector-forced-by-the-live-object", clientSide, syncs, with(aDeployment, noteAnnotation, forceOption), "app: a", "app: b", forceOption, noteAnnotation),
+		withSpec(edit("ignored-by-a-pointer", respected, syncs, aStatefulSet, "2Gi", "5Gi"), byPointer),
+		withSpec(edit("ignored-by-a-query", respected, syncs, aStatefulSet, "2Gi", "5Gi"), byQuery),
+		withSpec(edit("ignored-but-sent", clientSide, immutable, aStatefulSet, "2Gi", "5Gi"), byQuery),
+		edit("smaller-claim", clientSide, immutable, aClaim, "2Gi", "1Gi"),
+		edit("replaced-claim", replacing, mayFail, aClaim, "2Gi", "5Gi"),
+
+		edit("recorded-crd", clientSide, syncs, anAlarm, "1m", "5m"),
+		edit("against-a-recorded-crd", clientSide, invalid, anAlarm, "1m", "1min"),
+		add("kind-that-is-not-served", clientSide, invalid, with(anAlarm, "alarms.", "sirens.")),
+		add("recorded-namespace", clientSide, syncs, with(aJob, "{name: a, annotations", "{name: a, namespace: tools, annotations")),
+		add("missing-namespace", clientSide, invalid, with(aJob, "{name: a, annotations", "{name: a, namespace: toolz, annotations")),
+		withSpec(add("permitted-kind", clientSide, syncs, aDeployment), "project: narrow"),
+		withSpec(add("forbidden-kind", clientSide, invalid, aJob), "project: narrow"),
+		add("excluded-kind", clientSide, suspect, aSlice),
+		add("second-copy", clientSide, suspect, with(aConfigMap, "info", "debug")),
+		add("shared-object", "FailOnSharedResource=true", collides, aSharedRole),
+
+		remove("pruned-workload", syncs, aDeployment),
+		remove("pruned-claim", losesData, aClaim),
+		remove("protected-claim", syncs, with(aClaim, noteAnnotation, "argocd.argoproj.io/sync-options: Prune=false")),
+		edit("claim-created-again", clientSide, recreatesData, aClaim, "slow", "fast", noteAnnotation, forceAndReplace),
+		edit("claim-loses-its-options", clientSide, recreatesData, with(aClaim, noteAnnotation, forceAndReplace), "slow", "fast", forceAndReplace, noteAnnotation),
+		edit("claims-scaled-away", clientSide, losesData, with(aStatefulSet, "Retain", "Delete"), "replicas: 2", "replicas: 1"),
+		edit("crd-loses-a-version", serverSide, breaks, aDefinition, "name: v1", "name: v2"),
+		edit("used-config-map-is-renamed", clientSide, breaks,
+			with(aConfigMap, "name: a", "name: settings")+", "+with(aDeployment, "env: []", "envFrom: [{configMapRef: {name: settings}}]"),
+			"metadata: {name: settings", "metadata: {name: other"),
+	)
+}
