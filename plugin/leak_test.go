@@ -12,6 +12,8 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -21,11 +23,18 @@ type planting struct {
 	file, text string
 	// breaks is a file that gets a line appended with which the app does not render, or "".
 	breaks string
-	// needsChart is true if only a render shows that the value is secret, so that commands without charts cannot know.
+	// needsChart is true if only a render shows that the value is secret.
 	needsChart bool
+	// custom and choices are the overrides of a planting in the managed file, and the keys that follow. They are committed
+	// with the first secret, so the second makes them stale.
+	custom, choices string
 }
 
-const shopCustom = "env/values/shop/shop/values.custom.yaml"
+const (
+	shopCustom  = "env/values/shop/shop/values.custom.yaml"
+	shopManaged = "env/values/shop/shop/values.managed.yaml"
+	shopApp     = "env/manifests/namespaces/argocd/applications/shop-shop.yaml"
+)
 
 func plantings() map[string]planting {
 	const (
@@ -37,6 +46,17 @@ func plantings() map[string]planting {
 		"a URL":                            {file: shopCustom, text: "db: {url: 'postgres://shop:SECRET@db/shop'}\n"},
 		"a value for a Secret":             {file: shopCustom, text: "smtp: {login: SECRET, host: mail}\n", needsChart: true},
 		"a value of an app that fails":     {file: shopCustom, text: "smtp: {login: SECRET}\nfail: true\n", needsChart: true},
+		"an overridden value":              {file: shopManaged, text: "smtp: {login: SECRET}\n", custom: "smtp: {login: mine}\n"},
+		"an override of a managed value":   {file: shopManaged, text: "smtp: {login: theirs-SECRET}\n", custom: "smtp: {login: SECRET}\n"},
+		"an overridden item":               {file: shopManaged, text: "hooks: [a, SECRET]\n", custom: "hooks: [a, SECRET, mine]\n"},
+		"an overridden line":               {file: shopManaged, text: "hooks: |\n  a\n  id SECRET\n", custom: "hooks: |\n  a\n  mine\n"},
+		"an overridden key":                {file: shopManaged, text: "hooks: {SECRET: [a]}\n", custom: "hooks: {SECRET: [mine]}\n"},
+		"a value for an override's Secret": {file: shopManaged, text: "relay: {id: SECRET}\n", custom: "relay: {id: mine, enabled: true}\n"},
+		"an item in conflict": {
+			file: shopManaged, text: "hooks: [{name: SECRET, to: a}]\n", custom: "hooks: [{name: SECRET, to: b}]\n",
+			choices: "version: 1\nfollow:\n  hooks[name=SECRET].to: {set: b, was: a}\n",
+		},
+		"an overridden default":            {file: "core/charts/shop/values.yaml", text: "hooks: [SECRET]\n", custom: "hooks: [mine]\n"},
 		"a Secret":                         {file: "web/secret.yaml", text: "stringData: {login: SECRET}\n"},
 		"a patch":                          {file: "apps/web.yaml", text: patch},
 		"a patch of an app that fails":     {file: "apps/web.yaml", text: patch, breaks: "web/kustomization.yaml"},
@@ -72,7 +92,11 @@ func TestNoCommandShowsASecret(t *testing.T) {
 			secrets := madeUpSecrets(len(name))
 			original, _ := os.ReadFile(filepath.Join(repo.Dir, p.file))
 			plant := func(secret string) {
-				repo.Write(t, p.file, string(original)+strings.ReplaceAll(p.text, "SECRET", secret))
+				text := string(original) + strings.ReplaceAll(p.text, "SECRET", secret)
+				if p.file == shopManaged {
+					text = managedFile(t, strings.ReplaceAll(p.text, "SECRET", secret))
+				}
+				repo.Write(t, p.file, text)
 			}
 			commit := func() {
 				repo.Git(t, "add", "-A")
@@ -80,6 +104,12 @@ func TestNoCommandShowsASecret(t *testing.T) {
 			}
 			commit()
 			plant(secrets[0])
+			if p.custom != "" {
+				repo.Write(t, shopCustom, strings.ReplaceAll(p.custom, "SECRET", secrets[0]))
+			}
+			if p.choices != "" {
+				repo.Write(t, "env/values/shop/shop/overrides.yaml", strings.ReplaceAll(p.choices, "SECRET", secrets[0]))
+			}
 			if p.breaks != "" {
 				text, _ := os.ReadFile(filepath.Join(repo.Dir, p.breaks))
 				repo.Write(t, p.breaks, string(text)+"components: [gone]\n")
@@ -90,7 +120,47 @@ func TestNoCommandShowsASecret(t *testing.T) {
 			for _, command := range commandsFor(p, secrets[2]) {
 				searchOutputs(t, repo.Dir, command, secrets)
 			}
+			if p.file == shopManaged {
+				searchReconcile(t, repo, strings.ReplaceAll(p.text, "SECRET", secrets[2]), secrets)
+			}
 		})
+	}
+}
+
+// managedFile returns a managed file with its header.
+func managedFile(t *testing.T, text string) string {
+	t.Helper()
+	tree, err := values.DecodeObject("", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	body, err := values.Marshal(tree)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, _ := valuefile.Managed(body, valuefile.Inputs{})
+	return string(file)
+}
+
+// searchReconcile lets the platform write other managed values. The controller's Events and state have the findings of
+// the same plan.
+func searchReconcile(t *testing.T, repo gittest.Repo, managed string, secrets []string) {
+	t.Helper()
+	moved, _ := os.ReadFile(filepath.Join(repo.Dir, shopApp))
+	const source = "%s  source: {repoURL: 'https://git.example.test/core.git', path: charts/shop, targetRevision: v1.0.0, helm: {releaseName: shop, values: %q}}\n"
+	live := filepath.Join(t.TempDir(), "live.yaml")
+	if err := os.WriteFile(live, fmt.Appendf(nil, source, moved, managed), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	repo.Git(t, "config", "user.name", "Tester")
+	repo.Git(t, "config", "user.email", "tester@example.test")
+	for _, command := range []string{"status", "reconcile --dry-run --offline", "reconcile --dry-run --offline CHARTS", "reconcile --offline"} {
+		searchOutputs(t, repo.Dir, command+" -f "+live, secrets)
+	}
+	message := repo.Git(t, "log", "-1", "--format=%B")
+	showsSecret := slices.ContainsFunc(secrets, func(secret string) bool { return holds(message, secret) })
+	if showsSecret || !strings.Contains(message, "shop") {
+		t.Errorf("reconcile has committed:\n%s", message)
 	}
 }
 
@@ -110,15 +180,22 @@ func madeUpSecrets(seed int) (secrets []string) {
 // commandsFor returns the commands that read a planting. CHARTS stands for the flag with the charts.
 func commandsFor(p planting, typed string) []string {
 	commands := []string{"diff --base HEAD~1 CHARTS", "diff --base HEAD~2 CHARTS", "render CHARTS"}
+	if p.custom != "" {
+		key, _, _ := strings.Cut(p.custom, ":")
+		commands = append(commands, "history shop", "get shop", "values shop --unset "+key)
+		for _, command := range []string{"validate", "get --overrides", "values shop", "values shop --blame", "values shop --keep " + key, "values shop --unset " + key} {
+			commands = append(commands, command+" CHARTS")
+		}
+		return append(commands, "validate --skip-charts", "get --overrides", "values shop --skip-charts")
+	}
 	if p.file != shopCustom {
 		return commands
 	}
 	key := "db.password"
 	if p.needsChart {
 		key = "smtp.login"
-	} else {
-		commands = append(commands, "history shop", "values shop --blame CHARTS", "values shop --skip-charts", "get", "get --overrides")
 	}
+	commands = append(commands, "history shop", "values shop --blame CHARTS", "values shop --skip-charts", "get", "get --overrides")
 	return append(commands, "validate CHARTS", "get --overrides CHARTS", "get --images CHARTS", "values shop CHARTS", "values shop --search login CHARTS",
 		"values shop --set smtp.host=relay CHARTS", "values shop --unset "+key+" CHARTS", "values shop --unset "+key,
 		"values shop --set "+key+"="+typed+" CHARTS", "values shop --set "+key+"="+typed+",fail=true CHARTS")

@@ -96,18 +96,17 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 	a.Flags = l.Flags
 	loaded := l.load(ctx, files, a)
 	a.Chart = l.chart(ctx, files, a, loaded)
+	if !l.WarningsOnly {
+		a.Trace = tracerOf(ctx, files, loaded)
+	}
 	for _, o := range a.Overrides(ctx, l.detector) {
 		items = append(items, ListedOverride{
 			APIVersion: "kubectl-apl/v1", Kind: "Override", App: id.String(), State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
 		})
 	}
 	if !l.WarningsOnly {
-		var hidden secret.Texts
-		if loaded != nil {
-			found, _ := secretvalues.Find(ctx, files, loaded, nil)
-			hidden = secretvalues.Texts(found)
-		}
-		l.describe(ctx, a, items, hidden)
+		found, _ := secretvalues.Find(ctx, files, loaded, nil)
+		l.describe(ctx, a, items, secretvalues.Texts(found))
 	}
 	return items, nil
 }

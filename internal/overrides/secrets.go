@@ -4,8 +4,18 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// tracerOf returns nil if the chart is nil, or lacks a subchart that could have a Secret.
+func tracerOf(ctx context.Context, a inventory.App, loaded *chart.Chart) secretvalues.Tracer {
+	if loaded == nil || loaded.Incomplete() != nil {
+		return nil
+	}
+	return secretvalues.NewTracer(ctx, secretvalues.ReleaseOf(a, loaded))
+}
 
 // hideEdited masks the values of the edited app that reach a Secret. It returns the keys of those that are new: the
 // scan has not found them, so nothing else keeps them out of git.

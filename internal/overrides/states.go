@@ -36,6 +36,7 @@ func (s *AppValues) OverrideFindings(ctx context.Context, flags string) []findin
 		return []finding.Finding{state.Unreadable(s.App.ID, err)}
 	}
 	a.Flags = flags
+	a.Trace = tracerOf(ctx, s.App, s.chart)
 	return a.Findings(ctx, s.detector)
 }
 

@@ -28,10 +28,8 @@ func (s *AppValues) releaseCustom() {
 
 // Report reports all values of the app.
 func (s *AppValues) Report(ctx context.Context) (*origin.Report, error) {
-	if s.chart != nil {
-		found, _ := secretvalues.Find(ctx, s.App, s.chart, []values.Path{nil})
-		s.hidden = secretvalues.Texts(found)
-	}
+	found, _ := secretvalues.Find(ctx, s.App, s.chart, []values.Path{nil})
+	s.hidden = secretvalues.Texts(found)
 	unknown := unreadKeys(ctx, s.App, s.chart, s.undefined(s.App.Custom))
 	return s.trace(s.App, unknown)
 }

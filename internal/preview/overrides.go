@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -22,8 +23,10 @@ func (c *description) checkOverrides(ctx context.Context, before, after *rendere
 		Managed: &values.Document{Values: managed}, Custom: &values.Document{Values: custom},
 		Past: state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: managed},
 	}
+	a.Trace = secretvalues.NewTracer(ctx, after.Input)
 	var found []finding.Finding
 	if before.Chart != after.Chart {
+		a.Trace = secretvalues.NewTracer(ctx, before.Input, after.Input)
 		old, _, errOld := before.Chart.Defaults()
 		now, _, errNow := after.Chart.Defaults()
 		if errOld == nil && errNow == nil { // The render reports these.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -31,7 +32,8 @@ func NewExcerpts(read func(path string) ([]byte, error), detector *secret.Detect
 const maxExcerpt = 1 << 20
 
 // Line returns the source line of a finding, or false if there is no such line or the file is larger than 1 MiB. Masked
-// text becomes "***". Text before the mask keeps its columns.
+// text becomes "***". Text before the mask keeps its columns. For a finding with a rule, the line also ends at a value
+// that looks generated, because only the chart could tell whether that reaches a Secret.
 func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 	if f.File == "" || f.Line < 1 {
 		return "", false
@@ -49,7 +51,21 @@ func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 	if f.Line > len(e.lines) {
 		return "", false
 	}
-	return e.mask(f.Line, strings.TrimSuffix(e.lines[f.Line-1], "\r")), true
+	line := e.mask(f.Line, strings.TrimSuffix(e.lines[f.Line-1], "\r"))
+	if f.Rule != "" {
+		line = e.masked.cutAtSuspect(line)
+	}
+	return line, true
+}
+
+// cutAtSuspect masks a line from the first word that has a part of one of the suspects.
+func (s *redactions) cutAtSuspect(line string) string {
+	for _, suspect := range s.suspects {
+		if before, _, found := strings.Cut(line, suspect); found {
+			line = before[:strings.LastIndexAny(before, " \t[{")+1] + redact.Mask
+		}
+	}
+	return line
 }
 
 // redactions records which parts of a file to mask.
@@ -58,6 +74,8 @@ type redactions struct {
 	lines map[int]bool    // lines on which a secret starts
 	texts map[string]bool // the trimmed lines of each secret
 	whole []string        // the complete secrets, to match the lines of folded scalars
+	// suspects holds the values that look generated, and their tokens.
+	suspects secret.Texts
 }
 
 func (e *Excerpts) findSecrets(text []byte) redactions {
@@ -66,6 +84,7 @@ func (e *Excerpts) findSecrets(text []byte) redactions {
 	if err != nil || len(doc.Warnings) > 0 { // part of the text was not parsed
 		return redactions{all: true}
 	}
+	out.suspects = secretvalues.Texts(secretvalues.Suspects(doc.Values))
 	for _, h := range e.detector.Scan(doc.Values) {
 		value, ok := values.Lookup(doc.Values, h.Path)
 		line, _ := doc.Position(h.Path)

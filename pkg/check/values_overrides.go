@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -33,6 +34,7 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 			without, _, _ := c.loaded.Judged(managed.Values) // The check of the schema reports this error.
 			return without
 		})
+		a.Trace = c.tracer(ctx, managed, custom)
 	}
 	found := a.Findings(ctx, c.run.in.Detector)
 	if len(found) > maxListed {
@@ -44,6 +46,15 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 		found = found[:maxListed+1]
 	}
 	c.findings = append(c.findings, found...)
+}
+
+// tracer returns nil for an app that is not rendered.
+func (c *valueCheck) tracer(ctx context.Context, managed, custom *values.Document) secretvalues.Tracer {
+	source, err := c.unit.application.app.ChartSource()
+	if err != nil || !c.renders(source) {
+		return nil
+	}
+	return secretvalues.NewTracer(ctx, c.app(managed, custom).Input)
 }
 
 // rank sorts warnings before notes.

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -13,7 +14,11 @@ import (
 // shadows reports each custom key that overrides, repeats or removes a managed value.
 func (c *valueCheck) shadows(managed, custom *values.Document) {
 	s := shadow{keyFindings{check: c, doc: custom, rule: RuleShadowed, severity: finding.Info}, managed}
+	first := len(c.findings)
 	s.maps(managed.Values, custom.Values, nil)
+	for i := first; i < len(c.findings); i++ {
+		c.findings[i].Path = secretvalues.HideSuspects(c.findings[i].Path)
+	}
 	s.close("keys override or repeat managed values")
 }
 

@@ -60,7 +60,7 @@ func maskedLines(text string, detector *secret.Detector) []string {
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(text), nil }, detector)
 	lines := make([]string, strings.Count(text, "\n"))
 	for i := range lines {
-		line, ok := excerpts.Line(finding.Finding{File: name, Line: i + 1})
+		line, ok := excerpts.Line(finding.Finding{Rule: RuleConflict, File: name, Line: i + 1})
 		if !ok {
 			line = redact.Mask
 		}

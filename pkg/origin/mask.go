@@ -56,7 +56,20 @@ func (m *masker) raw(leaf, n int) (any, bool) {
 // path formats a path, and masks the keys that are secrets.
 func (m *masker) path(path values.Path) string { return m.masked(path).String() }
 
+// masked is like scanned, and also masks each key that has a secret's text and looks generated.
 func (m *masker) masked(path values.Path) values.Path {
+	out := m.scanned(path)
+	for i, step := range path {
+		if m.texts.In(step.Key) && len(mask.Tokens(step.Key)) > 0 {
+			out = slices.Clone(out)
+			out[i].Key = redact.Mask
+		}
+	}
+	return out
+}
+
+// scanned returns a path as the detector's hits have it.
+func (m *masker) scanned(path values.Path) values.Path {
 	out := path
 	above := values.Step{}
 	for i, step := range path {
@@ -86,7 +99,7 @@ func (m *masker) value(leaf, n int) any {
 	if slices.ContainsFunc([]any{nil, "", []any{}, map[string]any{}}, func(empty any) bool { return values.Equal(v, empty) }) {
 		return v
 	}
-	at := m.masked(m.leaves[leaf].Path)
+	at := m.scanned(m.leaves[leaf].Path)
 	for _, generation := range []int{0, n} { // if the winning value is a secret, mask overridden ones too
 		if m.hits[generation].At(at) {
 			return redact.Mask

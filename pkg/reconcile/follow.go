@@ -104,7 +104,7 @@ func (f *follower) planCustomFile(ctx context.Context, updates []values.Leaf) er
 				return err
 			}
 			if refusal != "" {
-				f.refusals[f.detector.MaskPath(update.Path).String()] = refusal
+				f.refusals[state.ShownKey(f.detector, update.Path).String()] = refusal
 				continue
 			}
 			text = edited
@@ -194,7 +194,7 @@ func (f *follower) report(ctx context.Context) {
 	f.hidden = slices.DeleteFunc(f.hidden, func(h hiddenValue) bool { return f.app.Choices.Answers(h.Path, f.managed.Values) })
 	f.app.Managed = f.managed
 	for _, found := range f.app.Findings(ctx, f.detector) {
-		isReported := slices.ContainsFunc(f.hidden, func(h hiddenValue) bool { return f.detector.MaskPath(h.Path).String() == found.Path })
+		isReported := slices.ContainsFunc(f.hidden, func(h hiddenValue) bool { return state.ShownKey(f.detector, h.Path).String() == found.Path })
 		if refusal := f.refusals[found.Path]; refusal != "" {
 			found.Message = "the override keeps its last value, because the followed one is refused: " + refusal
 		}

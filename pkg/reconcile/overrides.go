@@ -92,7 +92,7 @@ func (d *decision) removeStaleCopies(ctx context.Context) error {
 
 func (d *decision) reportHidden() {
 	for _, h := range d.hidden {
-		path := d.detector.MaskPath(h.Path).String()
+		path := state.ShownKey(d.detector, h.Path).String()
 		line, column := d.custom.Position(h.Path)
 		d.add(finding.Finding{Rule: state.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
 			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})

@@ -39,18 +39,3 @@ func (s Side) Secrets(ctx context.Context, changed []values.Path, shown *marker.
 	fields.Add(release.Fields(ctx, secrets))
 	return append(texts, marker.Texts(secrets)...), fields
 }
-
-// SecretsAmong returns the candidates that reach a Secret. They must be from s.Values. If the side does not render, it
-// returns them all, and known is false.
-func (s Side) SecretsAmong(ctx context.Context, candidates []marker.Value) (secrets []marker.Value, known bool) {
-	if len(candidates) == 0 {
-		return nil, true
-	}
-	rendered, err := s.Render(ctx, s.Values)
-	if err != nil {
-		return candidates, false
-	}
-	// No candidate is a default of the chart, so the search needs no copy of the values with the defaults.
-	release := marker.Release{Supplied: s.Values, Effective: s.Values, Render: s.Render, Rendered: rendered}
-	return release.Secrets(ctx, candidates), true
-}

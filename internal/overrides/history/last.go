@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -93,6 +94,7 @@ func (r *Repo) secretsAround(ctx context.Context, last map[app.ID]*commit, reque
 			text, _ := read() // A file that is missing or broken has no values to search.
 			doc, _ := valuesinput.For(request.WorkTree.Helm).Skim(file, text)
 			found := detector.Texts(valuesOf(doc))
+			found = append(found, secretvalues.Texts(secretvalues.Suspects(valuesOf(doc)))...)
 			mutex.Lock()
 			defer mutex.Unlock()
 			secrets = append(secrets, found...)

@@ -1,14 +1,17 @@
 package history
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // masker hides what is a secret in any commit: every value that its key ever had, and its text wherever that appears.
+// The history reads no chart, so all that looks generated counts as a secret.
 type masker struct {
 	*mask.Masker
 	detector *secret.Detector
@@ -29,7 +32,14 @@ func newMasker(nodes []*node) *masker {
 		}
 	}
 	detector := secret.New()
-	return &masker{Masker: mask.New(detector, trees...), detector: detector, paths: map[string]values.Path{}, texts: map[string]string{}}
+	var suspects secret.Texts
+	for _, tree := range trees {
+		suspects = append(suspects, secretvalues.Texts(secretvalues.Suspects(tree))...)
+	}
+	slices.Sort(suspects)
+	secrets := mask.New(detector, trees...)
+	secrets.AddTexts(slices.Compact(suspects))
+	return &masker{Masker: secrets, detector: detector, paths: map[string]values.Path{}, texts: map[string]string{}}
 }
 
 func (m *masker) path(path values.Path) values.Path {

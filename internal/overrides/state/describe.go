@@ -7,8 +7,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -27,9 +29,39 @@ func likelyName(key values.Path, hint string) string {
 	return key[:len(key)-1].Key(match[1]).String()
 }
 
-// DescribeConflict says what the platform does to an edit of a key. The maskPath function hides the secrets in keys.
+// ShownKey returns a key as the findings of an app without a Trace name it.
+func ShownKey(detector *secret.Detector, key values.Path) values.Path {
+	return hideInKeys(detector.MaskPath(key), secretvalues.HideSuspects)
+}
+
+// shownKey returns the key of an override without its secrets.
+func (j *judge) shownKey(leaf values.Leaf) values.Path {
+	shown := ShownKey(j.detector, leaf.Path)
+	scanned := j.detector.MaskPath(leaf.Path)
+	if j.Trace == nil || slices.Equal(shown, scanned) {
+		return shown
+	}
+	return hideInKeys(scanned, j.secretsIn(leaf.Path, leaf.Value).HideTokens)
+}
+
+func hideInKeys(path values.Path, hide func(string) string) values.Path {
+	path = slices.Clone(path)
+	for i := range path {
+		path[i].Key = hide(path[i].Key)
+	}
+	return path
+}
+
+// secretsIn returns what no message may quote of a value of a key.
+func (j *judge) secretsIn(key values.Path, value any) mask.Contents {
+	return j.Trace.In(j.Managed.Values, j.Custom.Values, key, value)
+}
+
+// DescribeConflict says what the platform does to an edit of a key. The maskPath function hides the secrets in keys. An
+// identity that looks generated is masked too, since its item may be in no file any more.
 func DescribeConflict(key values.Path, c merge.Conflict, maskPath func(values.Path) values.Path) string {
-	return "at " + itempath.String(itempath.Mask(pathBelow(key, c.Path), maskPath)) + ", the platform " + string(c.Cause)
+	place := itempath.String(itempath.Mask(pathBelow(key, c.Path), maskPath))
+	return "at " + secretvalues.HideSuspects(place) + ", the platform " + string(c.Cause)
 }
 
 func (j *judge) describeConflicts(key values.Path, conflicts []merge.Conflict) string {
@@ -41,7 +73,8 @@ func (j *judge) describeConflicts(key values.Path, conflicts []merge.Conflict) s
 }
 
 // describeChanges says what leads from one value of a key to another, as in `adds "grpc"; changes env[name=A].value`.
-func (j *judge) describeChanges(key values.Path, before, after any) string {
+func (j *judge) describeChanges(leaf values.Leaf, before, after any) string {
+	key := leaf.Path
 	var trees []map[string]any
 	for _, value := range slices.DeleteFunc([]any{before, after}, merge.IsAbsent) {
 		trees = append(trees, Nested(key, value))
@@ -51,14 +84,16 @@ func (j *judge) describeChanges(key values.Path, before, after any) string {
 		if merge.IsAbsent(value) {
 			return value
 		}
-		return masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
+		scanned := masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
+		return j.secretsIn(key, value).Conceal(scanned)
 	}
+	shown := j.shownKey(leaf)
 	var texts []string
 	for _, c := range merge.Changes(hide(before), hide(after)) {
-		texts = append(texts, describeChange(key, c, masker))
+		texts = append(texts, describeChange(shown, c, masker))
 	}
 	if len(texts) == 0 {
-		return "changes a secret"
+		return "changes what may be a secret"
 	}
 	return joinFirst(texts)
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -49,6 +50,8 @@ type App struct {
 	Past            Past
 	// Chart is nil if the chart was not loaded. An override that would be dead or ok is then unknown.
 	Chart *Chart
+	// Trace tells which values the messages must not quote. If it is nil, they quote nothing that looks generated.
+	Trace secretvalues.Tracer
 	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
 	WarningsOnly bool
 	// Flags is appended to the suggested commands.
@@ -164,7 +167,7 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 }
 
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
-	o := Override{State: Redundant, Why: "it repeats the managed value", Next: j.command("--unset", j.detector.MaskPath(leaf.Path))}
+	o := Override{State: Redundant, Why: "it repeats the managed value", Next: j.command("--unset", j.shownKey(leaf))}
 	below := Lookup(j.Managed.Values, leaf.Path)
 	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
 		below = Lookup(j.Chart.Without(), leaf.Path)
@@ -177,7 +180,7 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	edits, err := j.edits(ctx, leaf.Path)
 	result, conflicts := replay(edits, Lookup(j.Managed.Values, leaf.Path), leaf.Value)
-	shown := j.detector.MaskPath(leaf.Path)
+	shown := j.shownKey(leaf)
 	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--follow", shown) + " to prefer your edits, or --keep to stop following"}
 	switch {
 	case len(conflicts) > 0:
@@ -199,9 +202,9 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 }
 
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
-	shown := j.detector.MaskPath(leaf.Path)
+	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
-	o.Why = "the override hides that " + who + " " + j.describeChanges(leaf.Path, before, after)
+	o.Why = "the override hides that " + who + " " + j.describeChanges(leaf, before, after)
 	if IsMergeable(leaf.Value) {
 		o.Severity = finding.Warning
 		o.Next = j.command("--follow", shown) + ", or --keep if the whole value is meant"
@@ -219,21 +222,22 @@ func (a App) commandWith(flag string) string {
 
 // Findings returns a finding for each override whose state has to be reported.
 func (a App) Findings(ctx context.Context, detector *secret.Detector) (findings []finding.Finding) {
+	j := a.newJudge(detector)
 	for _, o := range a.Overrides(ctx, detector) {
 		if o.Severity != "" {
-			findings = append(findings, a.finding(o, detector))
+			findings = append(findings, j.finding(o))
 		}
 	}
 	return findings
 }
 
-func (a App) finding(o Override, detector *secret.Detector) finding.Finding {
+func (j *judge) finding(o Override) finding.Finding {
 	rule := map[State]string{Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Redundant: RuleRedundant, Unknown: RuleUnknown}[o.State]
 	f := finding.Finding{
-		Rule: rule, Severity: o.Severity, App: a.ID.String(), File: a.Custom.Name, Path: detector.MaskPath(o.Path).String(),
+		Rule: rule, Severity: o.Severity, App: j.ID.String(), File: j.Custom.Name, Path: j.shownKey(o.Leaf).String(),
 		Message: o.Why, Next: o.Next,
 	}
-	f.Line, f.Column = a.Custom.Position(o.Path)
+	f.Line, f.Column = j.Custom.Position(o.Path)
 	return f
 }
 
@@ -252,7 +256,7 @@ func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detec
 		o := j.stale(leaf, "the chart's default", old, now)
 		o.Leaf = leaf
 		o.Next = "copy the change into the override if you want it"
-		findings = append(findings, a.finding(o, detector))
+		findings = append(findings, j.finding(o))
 	}
 	return findings
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -209,7 +210,7 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 	a.Overrides = []string{}
 	for _, leaf := range values.Leaves(custom.Values, nil) {
 		if len(leaf.Path) > 0 {
-			a.Overrides = append(a.Overrides, detector.MaskPath(leaf.Path).String())
+			a.Overrides = append(a.Overrides, state.ShownKey(detector, leaf.Path).String())
 		}
 	}
 	return nil

@@ -7,21 +7,59 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Find returns the values of an app that look generated and reach a Secret, whatever their keys. It looks at the custom
-// values, and at the managed ones that overlap the given paths. If the app does not render, it returns all that look
-// generated, and known is false. The chart can be nil. An app without such values is not rendered.
+// values, and at the managed values and overridden defaults that overlap the given paths. If the chart is nil or does not
+// render, it returns all that may be secret, and known is false. An app without such values is not rendered.
 func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) (found []marker.Value, known bool) {
+	found, known = findInFiles(ctx, a, loaded, paths)
+	return append(found, findInDefaults(ctx, a, loaded, paths)...), known
+}
+
+// findInDefaults returns the secrets among the chart's defaults that overrides replace. A report shows them beside those.
+func findInDefaults(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) []marker.Value {
+	hasOverrides := a.Custom != nil && len(a.Custom.Values) > 0
+	if !hasOverrides || loaded == nil || len(paths) == 0 {
+		return nil
+	}
+	defaults, _, err := loaded.Defaults()
+	if err != nil { // The report has no defaults then.
+		return nil
+	}
+	changes := marker.ChangesAt(paths)
+	replaced := replacedBy(a.Custom.Values, defaults)
+	candidates := slices.DeleteFunc(Suspects(replaced), func(v marker.Value) bool { return !changes.Touch(v) })
+	if len(candidates) == 0 {
+		return nil
+	}
+	return NewTracer(ctx, ReleaseOf(a, loaded))(values.Merge(a.User(), replaced), candidates)
+}
+
+// replacedBy returns the part of a tree that overrides replace.
+func replacedBy(overrides, tree map[string]any) map[string]any {
+	replaced := map[string]any{}
+	for key, value := range tree {
+		override, isSet := overrides[key]
+		overrideMap, overrideIsMap := override.(map[string]any)
+		valueMap, valueIsMap := value.(map[string]any)
+		switch {
+		case overrideIsMap && valueIsMap:
+			replaced[key] = replacedBy(overrideMap, valueMap)
+		case isSet:
+			replaced[key] = value
+		}
+	}
+	return replaced
+}
+
+func findInFiles(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) (found []marker.Value, known bool) {
 	var managed, custom []marker.Value
 	if a.Managed != nil {
 		changes := marker.ChangesAt(paths)
@@ -32,7 +70,7 @@ func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []val
 	}
 	all := slices.Concat(custom, managed)
 	if len(all) == 0 || loaded == nil {
-		return all, len(all) == 0
+		return slices.DeleteFunc(all, isPublic), len(all) == 0
 	}
 
 	// A managed value that is overridden is not rendered, but a report shows it beside the override.
@@ -46,16 +84,10 @@ func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []val
 			overridden = append(overridden, v)
 		}
 	}
-	search := func(tree map[string]any, candidates []marker.Value) ([]marker.Value, bool) {
-		release := helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, tree, "", nil)}
-		release.SkipSchema = true
-		release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
-		return proof.Side{Input: release}.SecretsAmong(ctx, candidates)
-	}
-	found, known = search(user, applied)
+	release := ReleaseOf(a, loaded)
+	found, known = among(ctx, release, user, applied)
 	if len(overridden) > 0 {
-		more, _ := search(a.Managed.Values, overridden)
-		found = append(found, more...)
+		found = append(found, NewTracer(ctx, release).overridden(a.Managed.Values, user, overridden)...)
 	}
 	return found, known
 }
@@ -78,7 +110,7 @@ func Generated(tree map[string]any) (generated []marker.Value) {
 func Texts(found []marker.Value) (texts secret.Texts) {
 	for _, v := range found {
 		texts = append(texts, v.Text())
-		texts = append(texts, mask.Tokens(v.Text())...)
+		texts = append(texts, tokensOf(v.Text())...)
 	}
 	return texts
 }

@@ -25,9 +25,20 @@ func New(detector *secret.Detector, trees ...map[string]any) *Masker {
 // For returns a Masker for other trees, such as objects. It also knows the texts of m, but not its paths.
 func (m *Masker) For(trees ...map[string]any) *Masker {
 	other := New(m.detector, trees...)
-	other.AddTexts(m.texts)
+	other.Secrets.AddTexts(m.texts)
 	other.Contents = m.Contents
 	return other
+}
+
+// AddTexts marks texts as secret at any path. A secret below a key that has one of them stays known by its masked path.
+func (m *Masker) AddTexts(texts secret.Texts) {
+	m.Secrets.AddTexts(texts)
+	for _, path := range slices.Clone(m.Paths) {
+		hasText := slices.ContainsFunc(path, func(step values.Step) bool { return m.In(step.Key) })
+		if hasText {
+			m.Add(m.Path(path))
+		}
+	}
 }
 
 // Hide masks the secrets in a name, a path or a sentence.

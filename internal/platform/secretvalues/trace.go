@@ -1,0 +1,99 @@
+package secretvalues
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Tracer renders a chart with a tree of values, and returns those of the candidates that reach a Secret. The candidates
+// must be from that tree. A nil Tracer stands for a chart that is not available.
+type Tracer func(tree map[string]any, candidates []marker.Value) []marker.Value
+
+// ReleaseOf returns what an app is rendered with, apart from its values.
+func ReleaseOf(a inventory.App, loaded *chart.Chart) helmtemplate.Input {
+	return helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, nil, "", nil)}
+}
+
+// NewTracer returns a Tracer for which a value is secret if any of the releases writes it to a Secret, or fails to render.
+func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
+	return func(tree map[string]any, candidates []marker.Value) (found []marker.Value) {
+		for _, release := range releases {
+			secrets, _ := among(ctx, release, tree, candidates)
+			found = append(found, secrets...)
+		}
+		return found
+	}
+}
+
+// among returns the candidates that reach a Secret. If the tree does not render, it returns them all, and known is false.
+func among(ctx context.Context, release helmtemplate.Input, tree map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
+	if len(candidates) == 0 {
+		return nil, true
+	}
+	release.Values = tree
+	release.SkipSchema = true
+	release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
+	rendered, err := release.Render(ctx, tree)
+	if err != nil {
+		return candidates, false
+	}
+	// No candidate is a default of the chart, so the search needs no copy of the values with the defaults.
+	search := marker.Release{Supplied: tree, Effective: tree, Render: release.Render, Rendered: rendered}
+	return search.Secrets(ctx, candidates), true
+}
+
+// overridden returns the secrets among candidates of the tree below, which the user's values replace. It tries them with
+// and without the other overrides, because one of those can switch a Secret on or off.
+func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value) []marker.Value {
+	found := t(below, candidates)
+	var last values.Path // The items of a list share their key.
+	for _, v := range candidates {
+		key := itempath.Key(itempath.Of(v.Path))
+		if v.IsKey || slices.Equal(key, last) {
+			continue
+		}
+		value, _ := values.Lookup(below, key)
+		user = with(user, key, value)
+		last = key
+	}
+	if values.Equal(user, below) {
+		return found
+	}
+	inUser := slices.DeleteFunc(slices.Clone(candidates), func(v marker.Value) bool {
+		_, exists := values.Lookup(user, v.Path)
+		return !exists
+	})
+	return slices.Concat(found, t(user, inUser))
+}
+
+// In returns what a message must not quote of a value that a key has, had or would have without its override. Both trees
+// may be nil. With a chart, that is all that reaches a Secret. Without one, it is all that looks generated.
+func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) mask.Contents {
+	alone := with(nil, key, value)
+	if t == nil {
+		var tokens []string
+		for _, v := range Suspects(alone) {
+			tokens = append(tokens, tokensOf(v.Text())...)
+		}
+		return mask.NewContents(tokens)
+	}
+	candidates := marker.Values(values.Plain(alone))
+	found := t.overridden(with(managed, key, value), values.Merge(managed, custom), candidates)
+	return mask.NewContents(marker.Texts(found))
+}
+
+// with returns a copy of a tree that has a value at a path of keys.
+func with(tree map[string]any, key values.Path, value any) map[string]any {
+	branch := map[string]any{}
+	values.Put(branch, key, value)
+	return values.Merge(tree, branch)
+}
