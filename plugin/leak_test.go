@@ -38,8 +38,13 @@ const (
 
 func plantings() map[string]planting {
 	const (
-		patch    = "    kustomize: {patches: [{target: {kind: Secret}, patch: '[{op: add, path: /stringData, value: {login: SECRET}}]'}]}\n"
-		variable = "    directory: {jsonnet: {extVars: [{name: login, value: SECRET}]}}\n"
+		patch     = "    kustomize: {patches: [{target: {kind: Secret}, patch: '[{op: add, path: /stringData, value: {login: SECRET}}]'}]}\n"
+		variable  = "    directory: {jsonnet: {extVars: [{name: login, value: SECRET}]}}\n"
+		elsewhere = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: more}, spec: {project: default,\n" +
+			" destination: {name: in-cluster}, source: {repoURL: 'https://git.example.test/more.git', path: more, %s}}}\n"
+		failingSet = "{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: more}, spec: {\n" +
+			" generators: [{matrix: {generators: [{list: {elements: [{login: SECRET}]}}, {scmProvider: {}}]}}],\n" +
+			" template: {metadata: {name: more}, spec: {source: {plugin: {env: [{name: LOGIN, value: '{{login}}'}]}}}}}}\n"
 	)
 	return map[string]planting{
 		"a password":                       {file: shopCustom, text: "db: {password: SECRET}\n"},
@@ -63,6 +68,9 @@ func plantings() map[string]planting {
 		"a variable":                       {file: "apps/jobs.yaml", text: variable},
 		"a variable of an app that fails":  {file: "apps/jobs.yaml", text: variable, breaks: "jobs/main.jsonnet"},
 		"the environment of a plugin":      {file: "apps/jobs.yaml", text: "    plugin: {env: [{name: LOGIN, value: SECRET}]}\n"},
+		"a patch of an app elsewhere":      {file: "apps/more.yaml", text: fmt.Sprintf(elsewhere, "kustomize: {patches: [{patch: 'login: SECRET'}]}")},
+		"a value of an app elsewhere":      {file: "apps/more.yaml", text: fmt.Sprintf(elsewhere, "helm: {valuesObject: {SECRET: {login: SECRET}}}")},
+		"an element of a set that fails":   {file: "apps/more.yaml", text: failingSet},
 		"a line of an env file":            {file: "web/db.env", text: "LOGIN=SECRET\n"},
 		"a key over the lines of env file": {file: "web/db.env", text: "KEY=\"-----BEGIN KEY-----\nSECRET\nSECRETx==\n-----END KEY-----\"\n"},
 		"a literal":                        {file: "web/kustomization.yaml", text: "  literals: [LOGIN=SECRET]\n"},
@@ -179,7 +187,7 @@ func madeUpSecrets(seed int) (secrets []string) {
 
 // commandsFor returns the commands that read a planting. CHARTS stands for the flag with the charts.
 func commandsFor(p planting, typed string) []string {
-	commands := []string{"diff --base HEAD~1 CHARTS", "diff --base HEAD~2 CHARTS", "render CHARTS"}
+	commands := []string{"diff --base HEAD~1 CHARTS", "diff --base HEAD~2 CHARTS", "render CHARTS", "render root CHARTS", "diff root --base HEAD~1 CHARTS"}
 	if p.custom != "" {
 		key, _, _ := strings.Cut(p.custom, ":")
 		commands = append(commands, "history shop", "get shop", "values shop --unset "+key)

@@ -11,14 +11,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// sourcesOf returns the sources of an Application, or of the template of a set.
+func sourcesOf(n *graph.Node) []any {
+	spec := kube.NestedMap(n.Tree, "spec")
+	if template := kube.NestedMap(spec, "template", "spec"); template != nil {
+		spec = template
+	}
+	single := []any{spec["source"], kube.Nested[any](spec, "sourceHydrator", "drySource")}
+	return append(single, kube.Nested[[]any](spec, "sources")...)
+}
+
 // renderInputs returns the texts that an Application passes to a tool other than Helm: patches, variables and
 // parameters. The node may be nil.
 func renderInputs(n *graph.Node) (texts []string) {
 	if n == nil {
 		return nil
 	}
-	spec := kube.NestedMap(n.Tree, "spec")
-	for _, s := range append([]any{spec["source"]}, kube.Nested[[]any](spec, "sources")...) {
+	for _, s := range sourcesOf(n) {
 		inputs := object{
 			"patches": kube.Nested[any](s, "kustomize", "patches"),
 			"extVars": kube.Nested[any](s, "directory", "jsonnet", "extVars"), "tlas": kube.Nested[any](s, "directory", "jsonnet", "tlas"),
@@ -45,4 +54,53 @@ func unknownInputs(c *rendered.Comparison) []string {
 		edited := slices.Contains(before, text) != slices.Contains(after, text) && !mask.Ordinary(text)
 		return !edited && len(mask.Tokens(text)) == 0
 	})
+}
+
+// inputsWithTokens returns those renderInputs of a node that have a token. The node may be nil.
+func inputsWithTokens(n *graph.Node) []string { return withTokens(renderInputs(n)) }
+
+func withTokens(texts []string) []string {
+	return slices.DeleteFunc(texts, func(text string) bool { return len(mask.Tokens(text)) == 0 })
+}
+
+// unreadInputs returns the texts with a token that a node would pass on, if its sources or its apps are not known. No
+// probe sees those. The node may be nil.
+func unreadInputs(n *graph.Node) []string {
+	if n == nil {
+		return nil
+	}
+	isFailedSet := n.App == nil && n.Hidden != nil
+	if n.Broken == nil && !isFailedSet {
+		return nil
+	}
+	spec := kube.NestedMap(n.Tree, "spec")
+	passed := []any{spec["generators"], spec["templatePatch"]}
+	for _, s := range sourcesOf(n) {
+		passed = append(passed, kube.Nested[any](s, "helm"))
+	}
+	texts := renderInputs(n)
+	for _, v := range marker.Values(values.Plain(object{"": passed})) {
+		if key := v.Path[len(v.Path)-1].Key; key != "repoURL" && key != "revision" {
+			texts = append(texts, v.Text())
+		}
+	}
+	return withTokens(texts)
+}
+
+// inputsOfChildren returns the inputsWithTokens of the apps that were not rendered, although the report has the whole
+// text of an app that owns them. Nothing has shown that these texts stay out of Secrets.
+func inputsOfChildren(subjects []*subject, others []*graph.Pair) (texts []string) {
+	parents := map[*graph.Node]bool{}
+	for _, c := range subjects {
+		if slices.ContainsFunc(c.synced.Edits, c.showsManifest) {
+			parents[c.Pair.After] = true
+		}
+	}
+	isShown := func(p *graph.Pair) bool { return parents[p.After] }
+	for _, p := range others {
+		if p.Interest != graph.Selected && p.Owner.IsAtOrBelow(isShown) {
+			texts = append(texts, inputsWithTokens(p.After)...)
+		}
+	}
+	return texts
 }

@@ -75,7 +75,17 @@ func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []
 	}
 	for _, c := range subjects {
 		texts = append(texts, unknownInputs(c.Comparison)...)
+		texts = append(texts, unreadInputs(c.Pair.After)...)
 	}
+	for _, p := range suspects {
+		if p.failed {
+			texts = append(texts, inputsWithTokens(p.of)...)
+		}
+	}
+	for _, p := range others {
+		texts = append(texts, unreadInputs(p.After)...)
+	}
+	texts = append(texts, inputsOfChildren(subjects, others)...)
 	contents := mask.NewContents(texts)
 	maskers := make([]*Masker, len(apps))
 	_ = concurrent.Each(ctx, subjects, func(i int, c *subject) { maskers[i] = c.newMasker(ctx, contents, secrets) })
