@@ -78,6 +78,7 @@ func (o *renderOptions) run(ctx context.Context, names []string) error {
 	if o.showSecrets {
 		o.warnOfStandIns(apps)
 	}
+	o.warnOfMasks(apps)
 	return o.reportLeftOut(apps)
 }
 
@@ -96,15 +97,26 @@ func (o *diffOptions) export(ctx context.Context, names []string, form export.Fo
 }
 
 func (o *renderOptions) warnOfStandIns(apps []export.App) {
+	if names := appsWith(apps, func(d export.Document) bool { return d.StandIns != nil }); names != "" {
+		o.warn("the random values of %s are stand-ins that anyone can compute; do not apply them", names)
+	}
+}
+
+func (o *renderOptions) warnOfMasks(apps []export.App) {
+	if names := appsWith(apps, func(d export.Document) bool { return d.MasksMore }); names != "" {
+		o.warn("values outside Secrets are masked in %s; --show-secrets prints them", names)
+	}
+}
+
+// appsWith lists the first apps that have a matching document. It returns "" if there is none.
+func appsWith(apps []export.App, matches func(export.Document) bool) string {
 	var names []string
 	for _, a := range apps {
-		if slices.ContainsFunc(a.Documents, func(d export.Document) bool { return d.StandIns != nil }) {
+		if slices.ContainsFunc(a.Documents, matches) {
 			names = append(names, a.Name)
 		}
 	}
-	if names != nil {
-		o.warn("the random values of %s are stand-ins that anyone can compute; do not apply them", phrase.List(names, report.Few))
-	}
+	return phrase.List(names, report.Few)
 }
 
 // reportLeftOut prints the caveats and the apps that are left out, each cause once. Its error sets the exit code.

@@ -19,10 +19,12 @@ type Document struct {
 	Text   string
 	// StandIns holds the fields whose values are random in a real render.
 	StandIns []string
+	// MasksMore is true if something other than the data of a Secret is masked.
+	MasksMore bool
 }
 
 // documentsOf returns the objects of an app, in the order of its sources. A nil masker leaves the secrets in.
-func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.Masker) (documents []Document, err error) {
+func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMasker) (documents []Document, err error) {
 	random, err := c.After.RandomFields(ctx)
 	if err != nil {
 		return nil, err
@@ -40,7 +42,7 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.Masker)
 			d := Document{Source: text.Source, StandIns: standIns(random, text.Source, o.ID)}
 			tree := o.Tree
 			if m != nil {
-				tree = m.Masked(o)
+				tree, d.MasksMore = m.Masked(o)
 				d.Source = m.Hide(d.Source)
 				for i, field := range d.StandIns {
 					d.StandIns[i] = m.Hide(field)
@@ -57,7 +59,7 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.Masker)
 	return documents, ctx.Err()
 }
 
-func hasSecret(m *secrets.Masker, text string) bool { return m.Hide(text) != text }
+func hasSecret(m *secrets.ValidMasker, text string) bool { return m.Hide(text) != text }
 
 // outline returns the lines of CRDs that a value can reach: those outside the depths of their schemas.
 func outline(text string) string {

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
@@ -58,11 +59,16 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		return nil, err
 	}
 	additions := make([]assess.Assessment, len(compared))
+	objects := make([][]manifest.Object, len(compared))
 	if o.Form == MaskedObjects {
 		for i, c := range compared {
 			additions[i] = effect.Additions(c)
+			for _, edit := range additions[i].Edits {
+				objects[i] = append(objects[i], edit.After)
+			}
 		}
 	}
+	entries := secrets.EntriesOf(slices.Concat(objects...))
 	search := secrets.Search{Detector: o.Detector, ShowsManifests: true, OnlyGenerated: true}
 	maskers, contents := search.Run(ctx, compared, additions, others)
 	apps := make([]App, len(compared))
@@ -77,7 +83,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		case o.Form == PlainObjects:
 			a.Documents, failed = documentsOf(ctx, c, nil)
 		default:
-			a.Documents, failed = documentsOf(ctx, c, maskers[i])
+			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries))
 		}
 		if failed != nil {
 			a.Problem = hide(failed.Error())

@@ -44,11 +44,12 @@ func ListImages(apps []App) *ImageList {
 // imagesOf returns the images of an app, sorted.
 func imagesOf(c *rendered.Comparison, m *secrets.Masker) (images []Image) {
 	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has parsed them.
+	names := m.Valid(nil, secrets.Entries{})
 	users := map[string][]string{}
 	for _, o := range objects {
 		for _, image := range assess.Images(o.Tree) {
-			image = m.Hide(image)
-			users[image] = append(users[image], o.ID.Kind+" "+m.ID(o.ID).Name)
+			image = names.Hide(image)
+			users[image] = append(users[image], o.ID.Kind+" "+names.Hide(o.ID.Name))
 		}
 	}
 	for _, image := range slices.Sorted(maps.Keys(users)) {

@@ -39,12 +39,6 @@ func (c *subject) pathsInManifests(p *probe) (paths []values.Path) {
 	return paths
 }
 
-// Masked returns a copy of a whole object without secrets. The search must have had ShowsManifests.
-func (m *Masker) Masked(o manifest.Object) object {
-	shown, _ := m.concealed(o.ID, o.Tree).(object)
-	return shown
-}
-
 func (m *Masker) concealed(id manifest.ID, tree object) any {
 	concealer := objectMasker{id: id, found: m.For(tree)}
 	return concealer.conceal(nil, m.Fields.Conceal(id, nil, tree), false)

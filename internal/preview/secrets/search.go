@@ -268,6 +268,9 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 				followed = append(followed, v)
 			}
 		}
+		if c.OnlyGenerated {
+			followed = append(followed, detectedWords(p, m.Secrets)...)
+		}
 		if p.Rendered != nil && len(c.Differences) > 0 {
 			m.Fields.Add(p.Fields(ctx, followed))
 			p.parsed.Clear()
@@ -275,4 +278,17 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 		}
 	}
 	return m
+}
+
+// detectedWords returns the values of a source that the detector takes for secrets, although they are plain words. Such
+// a word is a part of many other texts, so only a render tells in which of them it is the secret.
+func detectedWords(p *probe, detected mask.Secrets) (words []marker.Value) {
+	for _, path := range detected.Paths {
+		value, _ := values.Lookup(p.Effective, path)
+		text, _ := value.(string)
+		if isPlainWord(text) && detected.In(text) {
+			words = append(words, marker.Value{Path: path, Content: text})
+		}
+	}
+	return words
 }

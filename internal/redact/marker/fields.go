@@ -48,6 +48,17 @@ func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 	return put(value, value, len(path), masks)
 }
 
+// Has reports whether the value at a path of an object is one of the fields, and whether it is at or below one.
+func (f Fields) Has(id manifest.ID, path values.Path) (isField, isInField bool) {
+	for _, field := range f.of(id) {
+		if path.HasPrefix(field) {
+			isInField = true
+			isField = isField || len(path) == len(field)
+		}
+	}
+	return isField, isInField
+}
+
 // Renamed reports whether the name of an object depends on one of the values.
 func (f Fields) Renamed(id manifest.ID) bool {
 	return slices.ContainsFunc(f.of(id), func(field values.Path) bool {

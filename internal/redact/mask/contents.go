@@ -179,3 +179,9 @@ func (c Contents) concealLines(text string) string {
 	}
 	return strings.Join(lines, "\n")
 }
+
+// Without returns the contents without the words for which drop is true. Tokens always stay.
+func (c Contents) Without(drop func(word string) bool) Contents {
+	c.words = slices.DeleteFunc(slices.Clone(c.words), func(word string) bool { return drop(word) && !c.HasToken(word) })
+	return c
+}

@@ -41,6 +41,21 @@ func (m *Masker) AddTexts(texts secret.Texts) {
 	}
 }
 
+// Without returns a Masker that lacks the detected texts for which drop is true, and returns those texts too.
+func (m *Masker) Without(drop func(text string) bool) (_ *Masker, dropped []string) {
+	other := &Masker{Secrets: Secrets{Paths: m.Paths}, Contents: m.Contents, detector: m.detector}
+	var kept secret.Texts
+	for _, text := range m.texts {
+		if drop(text) {
+			dropped = append(dropped, text)
+		} else {
+			kept = append(kept, text)
+		}
+	}
+	other.Secrets.AddTexts(kept)
+	return other, dropped
+}
+
 // Hide masks the secrets in a name, a path or a sentence.
 func (m *Masker) Hide(text string) string { return m.Contents.HideTokens(m.Secrets.Hide(text)) }
 
