@@ -59,8 +59,8 @@ type edit func(t *testing.T, r *platformRepo)
 // notes that the repo has anyway are not looked at.
 func TestEachRule(t *testing.T) {
 	base := migratedPlatform(t)
-	// These need a history, and the script overrides.txtar has them.
-	covered := map[string]bool{"custom-hides-update": true, "override-conflict": true, "override-unknown": true}
+	// These need a history or an app of Argo CD, and the scripts overrides.txtar and overrides_reverted.txtar have them.
+	covered := map[string]bool{"custom-hides-update": true, "override-conflict": true, "override-unknown": true, "override-reverted": true}
 	defer func() {
 		for _, r := range check.Rules() {
 			if !covered[r.ID] {

@@ -40,6 +40,15 @@ func (s *AppValues) OverrideFindings(ctx context.Context, flags string) []findin
 	return a.Findings(ctx, s.detector)
 }
 
+// newlyReverted refuses the overrides of an edited custom file that apl-operator would revert. Both files may be nil.
+func (s *AppValues) newlyReverted(before, after *values.Document) []finding.Finding {
+	settings, err := s.request.Tree.Config()
+	if err != nil || after == nil { // ReadValues and the parser have reported these.
+		return nil
+	}
+	return state.App{ID: s.App.ID, Managed: s.App.Managed, Custom: after}.NewlyReverted(before, settings, s.detector)
+}
+
 // awaitedVersion returns the version of the platform that the settings name, if the app's chart has not got there yet.
 // The header of the managed file shows whether the chart has the platform's version at all.
 func (s *AppValues) awaitedVersion() string {

@@ -29,6 +29,7 @@ func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, chan
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
+	found = append(found, s.newlyReverted(before, edited.Custom)...)
 	change.Findings = withoutNotes(found)
 	change.Refused = finding.HasError(found)
 	if edited.Custom != nil && !change.Refused {

@@ -118,6 +118,7 @@ func Rules() []finding.Rule {
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},
 		{ID: state.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},
 		{ID: state.RuleRedundant, Severity: i, Summary: "an override repeats the chart's default"},
+		{ID: state.RuleReverted, Severity: w, Summary: "apl-operator reverts an override in every round"},
 		{ID: state.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},
 		{ID: state.RuleParse, Severity: e, Summary: "overrides.yaml is invalid"},
 		{ID: RuleOwnedTwice, Severity: e, Summary: "two Applications manage the same resources"},

@@ -113,6 +113,8 @@ func (i *inbox) put(o *corev1.ConfigMap) {
 
 func wiki() app.ID { return app.ID{Namespace: "docs", Release: "wiki"} }
 
+func argoCD() app.ID { return app.ID{Namespace: "argocd", Release: "argocd"} }
+
 // submitted is a ConfigMap of docs/wiki by the name given, "" for its own.
 func submitted(name, text, base string) *corev1.ConfigMap {
 	o := (&submission.Submission{App: wiki(), Text: text, By: "ada", Base: base}).ConfigMap()
@@ -140,13 +142,14 @@ func plan(t *testing.T, repo *memory, in *inbox, accept ...app.ID) *collect.Plan
 	input := collect.Input{Repo: repo, Accept: accept, Config: settings, Catalog: store.Catalog(),
 		Judge: &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil)},
 		Application: func(_ context.Context, name string) (*argocd.Application, error) {
-			if name != wiki().Name() {
+			id, known := map[string]app.ID{wiki().Name(): wiki(), argoCD().Name(): argoCD()}[name]
+			if !known {
 				return nil, cluster.ErrNotFound
 			}
 			return argocd.New(map[string]any{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application",
 				"metadata": map[string]any{"name": name, "namespace": "argocd", "labels": map[string]any{"otomi.io/app": "managed"}},
-				"spec": map[string]any{"destination": map[string]any{"namespace": "docs"},
-					"source": map[string]any{"repoURL": "https://git.example.test/core.git", "path": "charts/wiki", "helm": map[string]any{"releaseName": "wiki"}}}})
+				"spec": map[string]any{"destination": map[string]any{"namespace": id.Namespace},
+					"source": map[string]any{"repoURL": "https://git.example.test/core.git", "path": "charts/wiki", "helm": map[string]any{"releaseName": id.Release}}}})
 		}}
 	for _, name := range slices.Sorted(maps.Keys(in.objects)) {
 		input.ConfigMaps = append(input.ConfigMaps, *in.objects[name])
@@ -172,6 +175,22 @@ func TestExceptionCoversOnlyTheValueInGit(t *testing.T) {
 			if got := plan(t, repo, in).Submissions[0]; got.Action != want || strings.Contains(fmt.Sprint(got.Findings), "kettle") {
 				t.Errorf("with the value in %s, %q is %s: %+v", file, text, got.Action, got.Findings)
 			}
+		}
+	}
+}
+
+func TestOnlyANewRevertedOverrideIsRefused(t *testing.T) {
+	const was = "controller: {resources: {limits: {cpu: 3}}}\n"
+	for text, want := range map[string]collect.Action{
+		was + "dex: {enabled: true}\n":                  collect.Take,
+		"dex: {enabled: true}\n":                        collect.Take,
+		"controller: {resources: {limits: {cpu: 4}}}\n": collect.Refused,
+	} {
+		repo := &memory{files: map[string]string{layout.CustomFile(argoCD()): was}}
+		in := &inbox{}
+		in.put((&submission.Submission{App: argoCD(), Text: text, Base: submission.Digest(was)}).ConfigMap())
+		if got := plan(t, repo, in).Submissions[0]; got.Action != want {
+			t.Errorf("%q is %s: %+v", text, got.Action, got.Findings)
 		}
 	}
 }

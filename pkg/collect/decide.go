@@ -8,11 +8,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -60,6 +62,10 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 	if err := s.refuseChangedSecrets(ctx, in); err != nil || s.Action == Refused {
 		return err
 	}
+	s.refuseReverted(in, now)
+	if s.Action == Refused {
+		return nil
+	}
 	if s.compare(string(now), slices.Contains(in.Accept, s.id)); s.Action == Conflict {
 		s.Diff = maskedDiff(string(now), s.text, in.Judge.Detector)
 	}
@@ -86,6 +92,27 @@ func (s *Submission) refuseChangedSecrets(ctx context.Context, in Input) error {
 		s.refuse(f)
 	}
 	return err
+}
+
+// refuseReverted refuses a submission with a new override that apl-operator would revert. The webhook admits it, because
+// it cannot tell a new one from one that git has.
+func (s *Submission) refuseReverted(in Input, customInGit []byte) {
+	submitted, err := in.Config.Helm.Parse(submission.Key, []byte(s.text))
+	if err != nil { // The judge has reported it.
+		return
+	}
+	// A file that cannot be read has no values, so each such override counts as new.
+	managedInGit, _, _ := in.Repo.HeadFile(layout.ManagedFile(s.id))
+	managed, _ := in.Config.Helm.Parse("", managedInGit)
+	before, _ := in.Config.Helm.Parse("", customInGit)
+	a := state.App{ID: s.id, Managed: managed, Custom: submitted}
+	for _, f := range a.NewlyReverted(before, in.Config, in.Judge.Detector) {
+		if f.Severity == finding.Error {
+			s.refuse(f)
+			continue
+		}
+		s.Findings = append(s.Findings, f)
+	}
 }
 
 // application returns the app's live Application. If there is none, it refuses the submission and returns nil.

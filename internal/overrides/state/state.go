@@ -27,6 +27,7 @@ const (
 	Conflict  State = "conflict"  // A followed edit no longer fits.
 	Dead      State = "dead"      // The chart does not read the key.
 	Redundant State = "redundant" // It equals what applies without it.
+	Reverted  State = "reverted"  // apl-operator undoes it in every round.
 	Unknown   State = "unknown"   // The history or the chart is missing.
 )
 
@@ -36,6 +37,7 @@ const (
 	RuleConflict  = "override-conflict"
 	RuleDead      = "custom-without-effect"
 	RuleRedundant = "override-redundant"
+	RuleReverted  = "override-reverted"
 	RuleUnknown   = "override-unknown"
 	RuleParse     = "overrides-parse"
 	ruleSecret    = "values-secret"
@@ -107,6 +109,9 @@ func (a App) Overrides(ctx context.Context, detector *secret.Detector) (all []Ov
 
 func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	key := leaf.Path
+	if reverted, isReverted := j.reverted(leaf); isReverted {
+		return reverted
+	}
 	if dead, isDead := j.dead(key); isDead {
 		return dead
 	}
@@ -232,7 +237,9 @@ func (a App) Findings(ctx context.Context, detector *secret.Detector) (findings 
 }
 
 func (j *judge) finding(o Override) finding.Finding {
-	rule := map[State]string{Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Redundant: RuleRedundant, Unknown: RuleUnknown}[o.State]
+	rule := map[State]string{
+		Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Redundant: RuleRedundant, Reverted: RuleReverted, Unknown: RuleUnknown,
+	}[o.State]
 	f := finding.Finding{
 		Rule: rule, Severity: o.Severity, App: j.ID.String(), File: j.Custom.Name, Path: j.shownKey(o.Leaf).String(),
 		Message: o.Why, Next: o.Next,

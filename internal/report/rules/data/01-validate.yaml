@@ -406,6 +406,19 @@ rules:
   example: |-
     kubectl apl values shop/web --unset replicas --write
 
+- id: override-reverted
+  severity: warning, error
+  meaning: apl-operator reverts an override in every round
+  cause: >-
+    apl-operator sets the resources of Argo CD's application controller itself. If the pod has others, it patches the
+    StatefulSet and deletes the pod. Argo CD then applies the override again, so the controller restarts about every five minutes.
+    `values`, `edit` and `collect` refuse a new or changed override of `controller.resources`. One that git has is a warning.
+  fix: >-
+    Set `resources.controller` in `env/apps/argocd.yaml` or in the console, and remove the override.
+    If your platform runs no apl-operator, turn the rule off in `.apl.yaml`.
+  example: |-
+    kubectl apl values argocd/argocd --unset controller.resources --write
+
 - id: override-unknown
   severity: warning, info
   meaning: the state of an override needs the git history
