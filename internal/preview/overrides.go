@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -13,26 +13,16 @@ import (
 
 // checkOverrides reports the overrides that hide what the change does to the managed values or to the chart's defaults,
 // and the followed ones that are in conflict.
-func (c *description) checkOverrides(ctx context.Context, before, after *rendered.Release) {
-	managedBefore, customBefore := before.Overrides()
-	managed, custom := after.Overrides()
-	if len(custom) == 0 {
+func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, before, after *rendered.Release) {
+	if len(u.Custom.Values) == 0 {
 		return
 	}
+	managedBefore, customBefore := before.Overrides()
 	a := state.App{
-		Managed: &values.Document{Values: managed}, Custom: &values.Document{Values: custom},
-		Past: state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: managed},
+		Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx),
+		Past: state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: u.Managed.Values},
 	}
-	a.Trace = secretvalues.NewTracer(ctx, after.Input)
-	var found []finding.Finding
-	if before.Chart != after.Chart {
-		a.Trace = secretvalues.NewTracer(ctx, before.Input, after.Input)
-		old, _, errOld := before.Chart.Defaults()
-		now, _, errNow := after.Chart.Defaults()
-		if errOld == nil && errNow == nil { // The render reports these.
-			found = a.HiddenDefaults(old, now, c.detector)
-		}
-	}
+	found := u.HiddenDefaults(ctx)
 	if id, err := after.Of.App.ID(); err == nil && after.Managed() > 0 {
 		a.ID = id
 		a.Choices, err = state.Read(a.ID, after.Of.Side.Tree.ReadFile)

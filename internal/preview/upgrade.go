@@ -1,30 +1,30 @@
 package preview
 
 import (
-	"cmp"
 	"context"
-	"reflect"
-	"regexp"
-	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
 func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.Release) {
-	c.checkOverrides(ctx, before, after)
-	if readsSameKeys(before.Chart, after.Chart) {
+	managed, custom := after.Overrides()
+	u := upgrade.Upgrade{
+		Before: c.trial(before), After: c.trial(after), Managed: &values.Document{Values: managed}, Custom: &values.Document{Values: custom},
+		Schemas: c.schemas, Detector: c.detector,
+	}
+	c.checkOverrides(ctx, u, before, after)
+	if upgrade.ReadsSameKeys(before.Chart, after.Chart) {
 		return
 	}
-	c.checkWrapper(ctx, before, after)
-	if _, custom := after.Overrides(); len(custom) == 0 {
+	c.checkWrapper(ctx, u, after)
+	if len(custom) == 0 {
 		return
 	}
-	findings, err := c.drift(ctx, before, after)
+	findings, err := u.Findings(ctx)
 	if err != nil {
 		c.warn("the overrides were not checked against the new chart: " + c.mask.Hide(err.Error()))
 	}
@@ -45,35 +45,20 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 	}
 }
 
-// readsSameKeys reports whether two charts differ in plain text at most, such as in a value file that lies in their
-// folder. That is no upgrade.
-func readsSameKeys(a, b *chart.Chart) bool {
-	if a == b {
-		return true
+// checkWrapper reports the dead keys in the values.yaml of a chart of this repo.
+func (c *description) checkWrapper(ctx context.Context, u upgrade.Upgrade, after *rendered.Release) {
+	if len(after.Defaults) == 0 {
+		return
 	}
-	sameActions := func(x, y string) bool {
-		return x == y || slices.Equal(templateAction.FindAllString(x, -1), templateAction.FindAllString(y, -1))
-	}
-	return reflect.DeepEqual(a.Interface(), b.Interface()) && slices.EqualFunc(a.FilesWith("{{"), b.FilesWith("{{"), sameActions)
-}
-
-var templateAction = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
-
-// drift returns what "schema diff" reports about the new values. Its positions are not those of any file.
-func (c *description) drift(ctx context.Context, before, after *rendered.Release) ([]finding.Finding, error) {
-	managed, custom := after.Overrides()
-	below, errBelow := values.Marshal(values.Merge(object{}, managed))
-	above, errAbove := values.Marshal(custom)
-	if err := cmp.Or(errBelow, errAbove); err != nil {
-		return nil, err
-	}
-	report, err := drift.Compare(ctx, drift.Input{
-		Old: drift.Source{Chart: before.Chart, Origin: before.Chart.Name()}, New: drift.Source{Chart: after.Chart, Origin: after.Chart.Name()},
-		Apps:    []drift.App{{Managed: drift.File{Data: below}, Custom: drift.File{Data: above}, Rendering: &after.Rendering}},
-		Schemas: c.schemas, Secrets: c.detector,
-	})
+	own := after.Defaults[0]
+	dead, err := u.DeadInWrapper(ctx, own.Values)
 	if err != nil {
-		return nil, err
+		c.warn(own.File + " was not checked against the new dependencies: " + c.mask.Hide(err.Error()))
 	}
-	return report.Apps[0].Findings, nil
+	for _, f := range dead {
+		at, _ := values.ParsePath(f.Path) // Confirm has parsed it.
+		f.App, f.File, f.Line, f.Column = c.Name, own.File, own.Line(at), 0
+		f.Path = c.mask.Hide(f.Path)
+		c.Findings = append(c.Findings, f)
+	}
 }

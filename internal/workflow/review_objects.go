@@ -60,11 +60,11 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 		if finding.HasError(found) {
 			break
 		}
-		dead, err := r.deadOverrides(ctx, c, before, result)
+		ofOverrides, err := r.judgeOverrides(ctx, c, before, result)
 		if err != nil && ctx.Err() == nil {
 			return nil, err
 		}
-		found = slices.Concat(found, dead, r.hiddenDefaults(c, old, loaded), gaps(c, result, old))
+		found = slices.Concat(found, ofOverrides, gaps(c, result, old))
 	case ctx.Err() == nil:
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package preview
+package upgrade
 
 import (
 	"maps"
@@ -41,7 +41,7 @@ func TestOnlyAChartThatCanReadOtherKeysIsAnUpgrade(t *testing.T) {
 		"a default":                 {"values.yaml", "version: v1", false},
 		"a schema":                  {"values.schema.json", "{}", false},
 	} {
-		if got := readsSameKeys(load(nil), load(map[string]string{c.file: c.text})); got != c.same {
+		if got := ReadsSameKeys(load(nil), load(map[string]string{c.file: c.text})); got != c.same {
 			t.Errorf("%s: got %t, want %t", name, got, c.same)
 		}
 	}
