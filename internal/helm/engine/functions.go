@@ -22,6 +22,7 @@ func (r *render) guardAll(functions, replaced template.FuncMap) template.FuncMap
 		"print": fmt.Sprint, "printf": fmt.Sprintf, "println": fmt.Sprintln,
 		"html": template.HTMLEscaper, "js": template.JSEscaper, "urlquery": template.URLQueryEscaper,
 	})
+	r.boundMerges(functions)
 	maps.Copy(functions, replaced)
 	for name, function := range functions {
 		functions[name] = r.guard(name, function)

@@ -122,17 +122,12 @@ func tomlTooDeep(text string) bool {
 func argumentSize(name string, args []any) (n int) {
 	for i, arg := range args {
 		switch name {
-		case "merge", "mergeOverwrite":
-			for _, earlier := range args[:i] {
-				n = addOverlap(n, 0, earlier, arg)
-			}
-			n += ownSize(arg)
 		case "set":
 			if i > 0 {
 				n += ownSize(arg)
 			}
 		case "list", "tuple", "append", "push", "prepend", "concat", "rest", "initial", "reverse", "compact", "chunk",
-			"pick", "omit", "pluck", "keys", unorderedKeys, "values":
+			"merge", "mergeOverwrite", "pick", "omit", "pluck", "keys", unorderedKeys, "values":
 			n += ownSize(arg)
 		case "dict":
 			if i%2 == 0 {

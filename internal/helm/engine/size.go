@@ -69,24 +69,6 @@ func addSize(n, depth int, value any) int {
 	return n
 }
 
-// addOverlap adds to n the bytes that a merge visits: it descends only where both values have a map.
-func addOverlap(n, depth int, into, from any) int {
-	a, b := reflect.ValueOf(into), reflect.ValueOf(from)
-	if a.Kind() != reflect.Map || b.Kind() != reflect.Map || a.Type().Key() != b.Type().Key() {
-		return n
-	}
-	if n > maxValue || depth > maxDepth {
-		return tooLarge
-	}
-	for key, item := range b.Seq2() {
-		n += nodeSize
-		if existing := a.MapIndex(key); existing.IsValid() {
-			n = addOverlap(n, depth+1, existing.Interface(), item.Interface())
-		}
-	}
-	return n
-}
-
 // length returns the length of a string or list, or 0.
 func length(value any) int {
 	if v := reflect.ValueOf(value); v.Kind() == reflect.String || v.Kind() == reflect.Slice {
