@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -13,8 +14,23 @@ import (
 func (c *command) deps() workflow.Deps {
 	return workflow.Deps{
 		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(), Worker: c.env.Executable,
-		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0),
+		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0), ValuesFlags: c.valuesFlags(),
 	}
+}
+
+// valuesFlags returns the flags with which "kubectl apl values" reads the same repo and charts as this command.
+func (c *command) valuesFlags() string {
+	text := c.repo.args()
+	for _, name := range []string{"charts", "helmfile"} { // Both name a checkout of apl-core.
+		if flag := c.cmd.Flag(name); flag != nil && flag.Changed {
+			text += " --charts=" + phrase.ShellQuote(flag.Value.String())
+			break
+		}
+	}
+	if c.has("offline") {
+		text += " --offline"
+	}
+	return text
 }
 
 // platformDeps is like deps, for a command that takes -f and the helmfile flags.

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -191,7 +192,7 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 			return in, fmt.Errorf("%w; or use --cluster-only", err)
 		}
 		if in.Repo = repo; err == nil && o.push {
-			o.branch, err = workflow.ReadBranch(ctx, repo)
+			o.branch, err = o.branchToPush(ctx, repo)
 		}
 		if err != nil {
 			return in, err
@@ -216,4 +217,17 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 		}
 	}
 	return in, err
+}
+
+// branchToPush returns the state of the branch, or an error if its earlier commits must not be pushed.
+func (o *rollbackOptions) branchToPush(ctx context.Context, repo *gitrepo.Repo) (workflow.Branch, error) {
+	branch, err := workflow.ReadBranch(ctx, repo)
+	if err != nil {
+		return branch, err
+	}
+	var earlier git.Plan
+	if err := o.deps().GuardFollowed(ctx, repo, &earlier); err != nil {
+		return branch, err
+	}
+	return branch, earlier.Refusal
 }

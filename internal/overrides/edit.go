@@ -119,14 +119,15 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err erro
 		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layout.CustomFile(s.App.ID))
 	}
 	var log *filelog.Log
-	if len(request.Rename)+len(request.Follow)+len(request.Items) > 0 {
+	s.choices, _ = s.request.Tree.Read(platform.OverridesFile(s.App.ID)) // The file is optional, and Load reports other errors.
+	needsPast := len(request.Rename)+len(request.Follow)+len(request.Items) > 0
+	if needsPast || len(s.choices) > 0 {
 		log = s.request.History()
 	}
 	a, err := state.Load(s.repo.Files, s.App, log)
 	if err != nil {
 		return fmt.Errorf("%w; %s", err, state.Unreadable(s.App.ID, err).Next)
 	}
-	s.choices, _ = s.request.Tree.Read(platform.OverridesFile(s.App.ID)) // Load has read it, unless it is missing.
 	request.Chart = s.chart
 	request.Choices = a.Choices
 	request.Past = a.Past

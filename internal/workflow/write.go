@@ -78,6 +78,11 @@ func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, wri
 	plan.NoCommit = write.NoCommit
 	plan.Push = write.Push
 	plan.PushWith = d.Push
+	if write.Push {
+		if err := d.GuardFollowed(ctx, repo, &plan); err != nil {
+			return Written{Status: Failed}, err
+		}
+	}
 	if len(plan.Changes) > 0 && !write.DryRun {
 		d.Progress("writing files", 0, 0)
 	}

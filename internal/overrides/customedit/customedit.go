@@ -39,7 +39,7 @@ type Request struct {
 	Helm helm.Major
 	// Chart has the default lists, whose items an edit can change. It may be nil.
 	Chart *chart.Chart
-	// Choices and Past are those of the app before the edit. Only Rename, Follow and Items need the past.
+	// Choices and Past are those of the app before the edit. Only Rename, Follow, Items and followed keys need the past.
 	Choices state.Choices
 	Past    state.Past
 }
@@ -123,6 +123,9 @@ func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit
 		}
 	}
 	if err := e.unsetAndSet(); err != nil {
+		return nil, err
+	}
+	if err := e.catchUp(ctx, text); err != nil {
 		return nil, err
 	}
 	if err := e.followAndKeep(ctx); err != nil {

@@ -54,6 +54,9 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	before := tree
 	var done []ItemEdit
 	for _, edit := range edits {
+		if a.Choices.Follows(key) && edit.isRepeatedRemoval(a.Managed.Values, tree) {
+			continue
+		}
 		var changed values.Path
 		tree, changed, err = edit.apply(tree)
 		if err != nil {
@@ -66,12 +69,16 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 			done = append(done, edit)
 		}
 	}
-	if len(done) == 0 {
-		e.Shown = append(e.Shown, key)
-		return nil
-	}
 	if err := e.requireAnswers(a, key, conflicts, edits, before, tree); err != nil {
 		return err
+	}
+	if len(done) == 0 {
+		e.Shown = append(e.Shown, key)
+		isBehind := a.Choices.Follows(key) && !isSame(start, state.Lookup(a.Custom.Values, key))
+		if !isBehind {
+			return nil
+		}
+		e.Clauses.Add("follow", e.name(key))
 	}
 	for _, edit := range done {
 		e.Clauses.Add(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))

@@ -23,6 +23,12 @@ func TestEditsOfAnOverride(t *testing.T) {
 		}
 		return customedit.Request{Items: []customedit.ItemEdit{{Operation: operation, Path: parsed, Value: typedValue(t, typed), Typed: typed}}}
 	}
+	set := func(name, value string) customedit.Request {
+		return customedit.Request{Set: []values.Assignment{{Name: name, Value: value}}}
+	}
+	text := func(list string) customedit.Request { return customedit.Request{Text: []byte("l: " + list + "\n")} }
+	keptText := text("[a, u, v]")
+	keptText.Keep = []values.Path{key}
 	follow := customedit.Request{Follow: []values.Path{key}}
 	for name, tc := range map[string]struct {
 		seen, override, managed string
@@ -41,6 +47,18 @@ func TestEditsOfAnOverride(t *testing.T) {
 		"a command line needs a person":  {"[-l, a]", "[-l, a, -v]", "[-l, b]", follow, "by hand"},
 		"an id keeps its digits":         {"[{name: a, v: x}]", "[{name: a, v: x}]", "[{name: a, v: x}]", item(customedit.Set, "l[name=a].v", "3108617"), `[{"name":"a","v":"3108617"}]`},
 		"a list of strings gets strings": {"[a]", "[a]", "[a]", item(customedit.Append, "l", "true"), `["a","true"]`},
+
+		"a repeated append catches up":     {"[a]", "[a, u]", "[p]", item(customedit.Append, "l", "u"), `["p","u"]`},
+		"so does a repeated removal":       {"[{name: a, v: x}, {name: b}]", "[{name: a, v: x}]", "[{name: a, v: p}, {name: b}]", item(customedit.Remove, "l", "b"), `[{"name":"a","v":"p"}]`},
+		"and a repeated deletion":          {"[{name: a, v: x}, {name: b}]", "[{name: a, v: x}]", "[{name: a, v: p}, {name: b}]", item(customedit.Delete, "l[name=b]", ""), `[{"name":"a","v":"p"}]`},
+		"and a repeated field":             {"[{name: a, v: x}]", "[{name: a, v: x, w: u}]", "[{name: a, v: p}]", item(customedit.Set, "l[name=a].w", "u"), `[{"name":"a","v":"p","w":"u"}]`},
+		"a repeated removal answers none":  {"[a, b]", "[a]", "[a, b, c]", item(customedit.Remove, "l", "b"), "has a conflict"},
+		"nobody has ever had the item":     {"[a]", "[a, u]", "[p]", item(customedit.Remove, "l", "z"), "no such item"},
+		"an index means the list as it is": {"[{name: a}]", "[{name: a}, u]", "[p, {name: a}]", set("l[0].v", "w"), `["p",{"name":"a","v":"w"},"u"]`},
+		"a saved file catches up":          {"[a]", "[a, u]", "[p]", text("[a, u, v]"), `["p","u","v"]`},
+		"unless the list is kept":          {"[a]", "[a, u]", "[p]", keptText, `["a","u","v"]`},
+		"or is set whole":                  {"[a]", "[a, u]", "[p]", set("l", "{a,v}"), `["a","v"]`},
+		"both sides change one place":      {"[{name: a, v: x}]", "[{name: a, v: x}, u]", "[{name: a, v: p}]", set("l[0].v", "u"), "--follow l --write"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			parse := func(list string) *values.Document {

@@ -43,7 +43,7 @@ type ItemEdit struct {
 func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed values.Path, err error) {
 	at, err := itempath.Resolve(tree, e.Path)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, missingError{err}
 	}
 	old, found := values.Lookup(tree, at)
 	items, isList := old.([]any)
@@ -69,7 +69,7 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 		value = merge.Absent{}
 		changed = at[:len(at)-1]
 		if !found {
-			err = fmt.Errorf("%s does not exist; kubectl apl values APP --search TEXT prints paths", itempath.String(e.Path))
+			err = missingError{fmt.Errorf("%s does not exist; kubectl apl values APP --search TEXT prints paths", itempath.String(e.Path))}
 		}
 	}
 	if err != nil {
@@ -82,6 +82,19 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 	edited, _ = result.(map[string]any)
 	return edited, changed, err
 }
+
+// isRepeatedRemoval reports whether the edit removes something of the platform that the tree lacks already.
+func (e ItemEdit) isRepeatedRemoval(managed, tree map[string]any) bool {
+	if e.Operation != Remove && e.Operation != Delete {
+		return false
+	}
+	_, _, errManaged := e.apply(managed)
+	_, _, errTree := e.apply(tree)
+	return errManaged == nil && errors.As(errTree, &missingError{})
+}
+
+// missingError means that the tree lacks what an edit names.
+type missingError struct{ error }
 
 func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	item := e.Value
@@ -112,7 +125,7 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 	left = slices.DeleteFunc(left, e.names)
 	switch len(items) - len(left) {
 	case 0:
-		return nil, fmt.Errorf("%s has no such item; kubectl apl values APP --path KEY lists the items", itempath.String(e.Path))
+		return nil, missingError{fmt.Errorf("%s has no such item; kubectl apl values APP --path KEY lists the items", itempath.String(e.Path))}
 	case 1:
 		return left, nil
 	}

@@ -1,0 +1,127 @@
+package workflow
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// fileReader has the signature of gitrepo.Repo.HeadFile.
+type fileReader func(path string) (data []byte, found bool, err error)
+
+// after returns a reader of the files as some changes leave them.
+func (read fileReader) after(changes []gitrepo.Change) fileReader {
+	return func(path string) ([]byte, bool, error) {
+		if i := slices.IndexFunc(changes, func(c gitrepo.Change) bool { return c.Path == path }); i >= 0 {
+			return changes[i].Data, !changes[i].Delete, nil
+		}
+		return read(path)
+	}
+}
+
+// readOverrides returns the overrides of an app, with their choices and the history of the repo.
+func readOverrides(repo *gitrepo.Repo, read fileReader, id app.ID, major helm.Major) (state.App, error) {
+	files := inventory.Repo{Helm: major, Read: func(path string) ([]byte, error) {
+		data, found, err := read(path)
+		if err == nil && !found {
+			return nil, fs.ErrNotExist
+		}
+		return data, err
+	}}
+	a, err := files.App(id)
+	if err != nil {
+		return state.App{}, err
+	}
+	return state.Load(files, a, repo.FileLog())
+}
+
+// GuardFollowed refuses a push whose earlier commits set a followed key that does not fit today's managed value, unless
+// the plan mends that key. A rebase leaves such a key, and pushing it would take back a change of the platform.
+// The managed files of the other keys become inputs, so that the push does not rebase over their changes either.
+func (d Deps) GuardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.Plan) error {
+	head, err := repo.Head()
+	if err != nil {
+		return err
+	}
+	upstream, _, err := repo.Tracked(ctx)
+	if err != nil {
+		return err
+	}
+	if upstream == "" || upstream == head.Commit {
+		return nil
+	}
+	config, err := ReadConfig(repo)
+	if err != nil {
+		return err
+	}
+	files, err := repo.HeadFiles(ctx, layout.ValuesDir)
+	if err != nil {
+		return err
+	}
+	guard := followGuard{repo: repo, helm: config.Helm, flags: d.ValuesFlags, plan: plan}
+	guard.upstream = func(path string) ([]byte, bool, error) { return repo.FileAt(ctx, upstream, path) }
+	for _, file := range files {
+		if id, hasChoices := platform.OverridesOf(file); hasChoices {
+			guard.check(ctx, id)
+		}
+	}
+	return ctx.Err()
+}
+
+type followGuard struct {
+	repo     *gitrepo.Repo
+	helm     helm.Major
+	flags    string
+	upstream fileReader
+	plan     *git.Plan
+}
+
+func (g followGuard) check(ctx context.Context, id app.ID) {
+	head := fileReader(g.repo.HeadFile)
+	committed, errCommitted := readOverrides(g.repo, head, id, g.helm)
+	planned, errPlanned := readOverrides(g.repo, head.after(g.plan.Changes), id, g.helm)
+	if errCommitted != nil || errPlanned != nil { // Nothing follows in files that cannot be read, and validate reports them.
+		return
+	}
+	var pushed map[string]any
+	if a, err := readOverrides(g.repo, g.upstream, id, g.helm); err == nil {
+		pushed = a.Custom.Values
+	}
+	isPushed := func(key values.Path) bool {
+		old, found := values.Lookup(pushed, key)
+		return found && values.Equal(old, state.Lookup(committed.Custom.Values, key))
+	}
+	keys := slices.DeleteFunc(committed.Choices.Followed(), isPushed)
+	if len(keys) == 0 {
+		return
+	}
+	g.plan.Inputs = append(g.plan.Inputs, layout.ManagedFile(id))
+
+	detector := secret.New()
+	committed.Flags = g.flags
+	planned.Past = committed.Past
+	staysInConflict := map[string]bool{}
+	for _, o := range planned.Overrides(ctx, detector) {
+		staysInConflict[o.Path.String()] = o.State == state.Conflict
+	}
+	for _, o := range committed.Overrides(ctx, detector) {
+		isUnpushed := slices.ContainsFunc(keys, o.Path.HasPrefix)
+		if isUnpushed && o.State == state.Conflict && staysInConflict[o.Path.String()] {
+			const format = "an unpushed commit sets %s of %s without the platform's latest change, so nothing was written or pushed; first: %s"
+			g.plan.Refusal = errors.Join(g.plan.Refusal, fmt.Errorf(format, detector.MaskPath(o.Path), id, o.Next))
+		}
+	}
+}
