@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -131,8 +133,20 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if o.restore && result.Pushed != nil && err == nil {
 		did.next = "install the platform on the new cluster, with installation.mode=recovery"
 	}
+	r := o.view().Reconcile(plan)
+	keepsOld := len(result.Answers) > 0
+	if keepsOld {
+		r.Verdict = "Not ready to install: an old setting stays in " + finding.Count(len(result.Answers), "override") + ". " + r.Verdict
+	}
+	isInGit := slices.Contains([]workflow.Status{workflow.Committed, workflow.Overtaken, workflow.Unchanged}, result.Status)
+	if keepsOld && isInGit {
+		did.text = strings.Replace(did.text, nothingToDo().text, "Nothing to write.", 1)
+		did.next = result.Answers[0]
+		r.Next = slices.Concat(result.Answers[1:], []string{"then run the same command again"})
+	}
+	blocked := result.Status == workflow.Held || plan.Blocked()
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
-	return o.finish(o.view().Reconcile(plan), plan, result.Status == workflow.Held || plan.Blocked() || differs, did)
+	return o.finish(r, plan, blocked || differs || keepsOld, did)
 }
 
 func (o *reconcileOptions) inCheckout(ctx context.Context, revision string) bool {

@@ -58,6 +58,8 @@ type ReconcileResult struct {
 	// OperatorStopped is set if apl-operator is paused or gone. Its spec.source may then be older than git, so the
 	// apps were not compared.
 	OperatorStopped bool
+	// Answers has a command for each override that would give a restored cluster an old setting.
+	Answers []string
 }
 
 // Reconcile commits the managed values and chart versions that the platform has computed since the last run.
@@ -102,7 +104,8 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	plan.Findings = append(plan.Findings, in.findings...)
 	in.excuseGitHost(plan)
 	if request.Restore {
-		if err := r.checkRestore(ctx, in, plan, review); err != nil {
+		result.Answers, err = r.checkRestore(ctx, in, plan, review)
+		if err != nil {
 			return result, err
 		}
 	}

@@ -73,7 +73,8 @@ func (r *run) chooseValuesRepo(ctx context.Context, in *planInput, request Recon
 }
 
 // checkRestore adds to a plan what a new cluster would get wrong. An app that would get its old settings is an error.
-func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Plan, review *reviewer) error {
+// It returns the commands that answer the errors about overrides.
+func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Plan, review *reviewer) (answers []string, err error) {
 	changes := plan.Changes()
 	for i := range plan.Apps {
 		a := &plan.Apps[i]
@@ -86,6 +87,7 @@ func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Pl
 				File: layout.ApplicationFile(id), Message: "the new cluster would get this app as it was: " + a.Reason,
 				Next: "remove that cause, or delete the file so that the app is installed inline, without its overrides"})
 		case a.Action == reconcile.Same, a.Action == reconcile.Update, a.Action == reconcile.Add:
+			answers = append(answers, r.checkOldOverrides(ctx, a, changes, review.helm)...)
 			for _, f := range review.fixedAtCreation(ctx, id, changes) {
 				f.App = a.App
 				a.Findings = append(a.Findings, f)
@@ -94,7 +96,7 @@ func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Pl
 	}
 	others, err := r.filesWithFormerRepo(ctx, in, changes)
 	plan.Findings = append(plan.Findings, others...)
-	return errors.Join(err, ctx.Err())
+	return answers, errors.Join(err, ctx.Err())
 }
 
 // filesWithFormerRepo warns of each file that still has the old URL of the values repo after the changes.
@@ -108,10 +110,7 @@ func (r *run) filesWithFormerRepo(ctx context.Context, in planInput, changes []g
 		return nil, err
 	}
 	for _, file := range append(files, layout.ConfigFile) {
-		text, _, _ := r.repo.ReadFile(file) // A file that cannot be read names no repo.
-		if i := slices.IndexFunc(changes, func(c gitrepo.Change) bool { return c.Path == file }); i >= 0 {
-			text = changes[i].Data
-		}
+		text, _, _ := fileReader(r.repo.ReadFile).after(changes)(file) // A file that cannot be read names no repo.
 		for _, repo := range formerRepos {
 			if before, _, has := bytes.Cut(text, []byte(repo.URL)); has {
 				found = append(found, finding.Finding{Rule: ruleRestoreStale, Severity: finding.Warning, File: file, Line: 1 + bytes.Count(before, []byte("\n")),

@@ -25,8 +25,11 @@ rules:
   meaning: a new cluster would get something old from git
   cause: >-
     `reconcile --restore` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
-    (error). Or another file still has the old URL of the values repo (warning).
-  fix: Remove the cause, or delete the app's Application file so that the operator installs it inline. Edit other files by hand.
+    (error). Or an override is in conflict, or keeps a value that the platform has changed (error). Or another file still
+    has the old URL of the values repo (warning).
+  fix: >-
+    Remove the cause, or delete the app's Application file so that the operator installs it inline. For an override, run the
+    printed command, or `kubectl apl values APP --keep KEY --write` if its value is meant. Edit other files by hand.
   example: |-
     git grep -l git.old.example.com
 

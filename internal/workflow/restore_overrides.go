@@ -1,0 +1,95 @@
+package workflow
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// word matches the parts of a host name, without short ones such as those of a version.
+var word = regexp.MustCompile(`[[:alnum:]]{3,}`)
+
+// checkOldOverrides gives an app an error for each override that keeps a setting of the lost cluster. It returns the
+// commands that give those keys their new values. The errors do not hold the plan, because --keep and an edit by hand
+// need the new managed values in git.
+func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helm.Major) (answers []string) {
+	id, _ := app.Parse(planned.App) // A plan has only valid IDs.
+	read := fileReader(r.repo.HeadFile)
+	if r.write.NoCommit {
+		read = r.repo.ReadFile
+	}
+	a, err := readOverrides(r.repo, read.after(changes), id, major)
+	if err != nil { // The plan reports a file that cannot be read.
+		return nil
+	}
+	detector := secret.New()
+	for _, o := range a.Overrides(ctx, detector) {
+		if !keepsOldSetting(ctx, a, o) {
+			continue
+		}
+		key := detector.MaskPath(o.Path).String()
+		flag, afterwards := "--unset", ", and make your edit again"
+		if canFollow(ctx, a, o) {
+			flag, afterwards = "--follow", ""
+		}
+		answer := fmt.Sprintf("kubectl apl values %s%s %s %s --write", id, r.ValuesFlags, flag, phrase.ShellQuote(key))
+		answers = append(answers, answer)
+
+		f := finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: planned.App, File: a.Custom.Name, Path: key,
+			Message: "the new cluster would get the old setting: " + o.Why, Next: answer + afterwards + "; or --keep if the value is meant"}
+		f.Line, f.Column = a.Custom.Position(o.Path)
+		planned.Findings = slices.DeleteFunc(planned.Findings, func(other finding.Finding) bool {
+			return other.Path == key && slices.Contains([]string{state.RuleStale, state.RuleConflict, state.RuleUnknown}, other.Rule)
+		})
+		planned.Findings = append(planned.Findings, f)
+	}
+	return answers
+}
+
+// keepsOldSetting reports whether an override holds on to something that the platform has changed. A scalar does so if the
+// platform has dropped its key, if it repeats the old managed value, or if it has a word that the managed value has lost,
+// as a host name under the old domain does.
+func keepsOldSetting(ctx context.Context, a state.App, o state.Override) bool {
+	if o.NeedsAttention() {
+		return true
+	}
+	if o.State != state.Stale {
+		return false
+	}
+	old := a.Past.Origin(ctx, o.Path, o.Value).Managed
+	managed := state.Lookup(a.Managed.Values, o.Path)
+	isCopy := !merge.IsAbsent(old) && values.Equal(old, o.Value)
+	if isCopy || merge.IsAbsent(managed) {
+		return true
+	}
+	remaining := wordsOf(managed)
+	lost := slices.DeleteFunc(wordsOf(old), func(w string) bool { return slices.Contains(remaining, w) })
+	return slices.ContainsFunc(wordsOf(o.Value), func(w string) bool { return slices.Contains(lost, w) })
+}
+
+func wordsOf(value any) []string {
+	text, _ := value.(string)
+	return word.FindAllString(text, -1)
+}
+
+// canFollow reports whether --follow brings in all changes of the platform. In a conflict, it would prefer the user's edit.
+func canFollow(ctx context.Context, a state.App, o state.Override) bool {
+	managed := state.Lookup(a.Managed.Values, o.Path)
+	if o.State != state.Stale || !state.IsMergeable(o.Value) || !state.IsMergeable(managed) {
+		return false
+	}
+	_, fits := a.Replay(ctx, o.Path, managed)
+	return fits
+}
