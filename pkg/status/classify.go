@@ -44,6 +44,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		a.Application = live.Name()
 	}
 	e := evidence{live: live, root: r.root, file: r.written[id.Name()], inGit: r.inGit[a.Application], operator: r.operatorActive()}
+	e.sourceInUse = e.operator || r.operatorReturns
 	a.Stage, a.RevertedBy = stageOf(e)
 	stage := r.reasonOf(a, e)
 	goneFromRemote := e.file && !e.inGit && r.root != nil && r.root.Compared()
@@ -148,6 +149,8 @@ func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 	switch f.Rule {
 	case ruleControllerStopped, ruleControllerFailing, ruleControllerSuspended:
 		return r.wanted == nil || anyMoved
+	case preflight.RulePaused:
+		return f.Severity != finding.Info && anyMoved
 	case ruleOperatorFailing: // No app gets what the settings say.
 		return true
 	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.

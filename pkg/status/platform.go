@@ -9,6 +9,7 @@ import (
 // findings returns the findings about the platform: the controller, the operator, a root app that can stall, and skipped checks.
 func (r *reporter) findings() []finding.Finding {
 	out := append([]finding.Finding{}, r.controllerFindings()...)
+	out = append(out, r.pausedFindings()...)
 	out = append(out, r.roundFindings()...)
 	in := preflight.Input{Cluster: &preflight.Facts{ArgoCD: r.in.ArgoCD}, Applications: r.in.Applications, RootApp: r.in.RootApp}
 	for _, f := range preflight.Check(in) {

@@ -56,7 +56,7 @@ func inlineArtifacts(live *argocd.Application) reason {
 
 // dropSource returns a reason whose next command removes a leftover spec.source.
 func (r *reporter) dropSource(a *App, code state.Reason, why string) reason {
-	return reason{code, why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
+	return reason{code, why, r.handoffCommand("app/" + a.App), true}
 }
 
 // notSynced explains why the root app does not apply an app's Application file.
@@ -82,8 +82,7 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.live != nil && !e.inGit:
 		return reason{state.FilesMissing, "the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
 	case !e.root.Automated():
-		return reason{codeAutoSyncOff, "the root app " + root + " has auto-sync off",
-			"kubectl apl handoff apps" + r.rootFlag() + r.in.ClusterFlags, true}
+		return reason{codeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps" + r.rootFlag()), true}
 	case e.live == nil && !e.file:
 		return reason{codeNoApplication, "has value files, but no Application in the repo or the cluster",
 			"kubectl apl validate" + r.in.RepoFlags, true}

@@ -44,6 +44,8 @@ type reporter struct {
 	judge    arrival.Judge
 	// remoteIsAhead is true if the clone has fetched commits that HEAD lacks.
 	remoteIsAhead bool
+	// operatorReturns is true if apl-operator is paused, and no handover keeps it so.
+	operatorReturns bool
 	// log returns nil without a history.
 	log func() *filelog.Log
 }
@@ -83,6 +85,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r.judge = arrival.Judge{Repo: in.Clone}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.setRoot(root)
+	r.operatorReturns = r.operatorPaused() && !r.handedOver()
 	r.platform = r.findings()
 	r.readGates()
 	if err := r.listApplicationFiles(ctx); err != nil {

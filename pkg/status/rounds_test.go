@@ -20,7 +20,7 @@ func TestRoundsOfTheOperator(t *testing.T) {
 		waiting  int
 	}{
 		"it has failed":                {operator.Round{Error: "no storage class"}, 1, "failed: no storage class", 1},
-		"it was paused after that":     {operator.Round{Error: "no storage class"}, 0, "", 0},
+		"it was paused after that":     {operator.Round{Error: "no storage class"}, 0, "is paused", 0},
 		"the right to read is missing": {operator.Round{Unknown: "forbidden"}, 1, "cannot tell whether the rounds", 0},
 	} {
 		in := status.Input{Operator: cluster.Operator{Found: true, Replicas: test.replicas}, OperatorRound: test.round, Detector: secret.New()}

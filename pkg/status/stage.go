@@ -16,6 +16,8 @@ type evidence struct {
 	file, inGit bool
 	// operator is true if apl-operator is running or may be running.
 	operator bool
+	// sourceInUse is true if the operator is running, or is expected to run again.
+	sourceInUse bool
 }
 
 // stageOf returns the stage of an app and, for Reverted, the field manager that reverted it.
@@ -29,6 +31,7 @@ type evidence struct {
 //   - So a manager of spec.source that wrote after the manager of spec.sources has reverted the app.
 //
 // A spec.source that a running apl-operator writes is neither a leftover nor a revert: it is the input of reconcile.
+// It stays so while the operator is paused, unless that is for a handover.
 //
 // Managers that also write status are ignored, as status updates move their time. Equal times count as a leftover.
 //
@@ -39,8 +42,9 @@ func stageOf(e evidence) (stage Stage, by string) {
 	}
 	source := hasSource(e.live)
 	_, moved := e.live.InNewForm()
+	isInput := e.sourceInUse && applied.OperatorOwns(e.live)
 	switch {
-	case moved && source && (!e.operator || !applied.OperatorOwns(e.live)):
+	case moved && source && !isInput:
 		if by = reverter(e.live); by != "" && by != operator.Manager {
 			return Reverted, by
 		}

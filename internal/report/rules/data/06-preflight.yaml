@@ -18,6 +18,7 @@ rules:
   cause: >-
     The operator is scaled to zero. This is a warning if the root app does not exist yet, because nothing will create it
     or sync what you push. `reconcile` updates no values or charts, because `spec.source` may be older than git.
+    So settings that are pushed meanwhile have no effect, and `status` exits 1 if an app is moved, except after a handover.
   fix: >-
     Resume the operator, unless you are moving artifacts. Without it, create a missing root app with `kubectl apl
     bootstrap` after the push, and give `reconcile` the flag `--helmfile`.
