@@ -91,7 +91,7 @@ func TestMergesEqualSprigs(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		scope := map[string]any{"a": drawMap(r, 3), "b": drawMap(r, 3), "c": drawMap(r, 3)}
 		function := rapid.SampledFrom(merges()).Draw(r, "function")
-		arguments := rapid.SampledFrom([]string{".a", ".a .b .c", ".a nil .b", "nil .b .c", "nil nil"}).Draw(r, "arguments")
+		arguments := rapid.SampledFrom([]string{".a", ".a .b .c", ".a nil .b", "nil .b .c", "nil"}).Draw(r, "arguments")
 		text := "{{ " + function + " " + arguments + ` | printf "%#v" }} {{ printf "%#v" . }}`
 		var want strings.Builder
 		errWant := template.Must(template.New("").Funcs(functions).Parse(text)).Execute(&want, deepCopy(scope))
