@@ -290,7 +290,8 @@ lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 
 # apidiff exits 0 whatever it finds. Flags, scripts and stored data of the releases are held by tests (testdata/compat).
 .PHONY: check-api
-check-api: $(APIDIFF) $(RELEASED_APIS) ## Fail when an exported name of a release is gone or has changed
+check-api: $(APIDIFF) $(RELEASED_APIS) ## Fail when an exported name of a release is gone or has changed, or a new one names an internal type
+	@$(GO) run ./hack/api testdata/compat/ab18f23a/internal-types.txt
 	@now=$$(mktemp) && trap 'rm -f "$$now" "$$now.log"' EXIT && $(APIDIFF) -m -w "$$now" $(MODULE) && \
 	for api in $(RELEASED_APIS); do \
 		changes=$$($(APIDIFF) -m -incompatible $$api "$$now" 2>"$$now.log") && test -z "$$changes" || \
