@@ -243,7 +243,7 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 		request.Charts = o.loaded
 		request.LocalCharts = o.loaded.cache
 	}
-	return overrides.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}, request)
+	return overrides.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable, ValuesFlags: o.valuesFlags()}, request)
 }
 
 // show lists the values at or below a path.

@@ -54,6 +54,9 @@ func EditApps(ctx context.Context, apps []*AppValues, request EditRequest) (*Edi
 	if len(e.Apps) == 0 {
 		return e, nil
 	}
+	if err := e.Override.checkEarlierCommits(ctx, apps[0].deps); err != nil {
+		return nil, err
+	}
 	if err := e.preview(ctx, request); err != nil {
 		return nil, err
 	}

@@ -54,6 +54,26 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 	return deps.CommitAndWait(ctx, request.Write, request.RootApp, names, request.plan)
 }
 
+// checkEarlierCommits returns the error with which Override would refuse to push the earlier commits of the branch.
+func (r OverrideRequest) checkEarlierCommits(ctx context.Context, deps workflow.Deps) error {
+	if !r.Push {
+		return nil
+	}
+	repo, err := deps.Repo()
+	if err != nil {
+		return err
+	}
+	plan, err := r.plan(repo)
+	if err != nil {
+		return err
+	}
+	earlier := git.Plan{Changes: plan.Changes}
+	if err := deps.GuardFollowed(ctx, repo, &earlier); err != nil {
+		return err
+	}
+	return earlier.Refusal
+}
+
 func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 	plan := git.Plan{Message: r.Message, Edit: true}
 	for _, a := range r.Apps {

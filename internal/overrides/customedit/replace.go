@@ -108,7 +108,7 @@ func (e *editor) requireCurrent(ctx context.Context, a state.App, key values.Pat
 		return err
 	}
 	if len(conflicts) > 0 || !values.Equal(current, override) {
-		const format = "the override of %s hides a change of the platform; first run kubectl apl values %s --follow %s, or --keep"
+		const format = "the override of %s hides a change of the platform; first run kubectl apl values %s --follow %s --write, or --keep"
 		return fmt.Errorf(format, key, a.ID, phrase.ShellQuote(key.String()))
 	}
 	return nil
