@@ -26,7 +26,7 @@ func TestReleasedFlags(t *testing.T) {
 	var help bytes.Buffer
 	run([]string{"--help"}, &help, &help, controller.DefaultTiming(time.Now))
 	have := flagsOfHelp(help.String())
-	for release, count := range map[string]int{"6490506a": 17, "d6bc1794": 20} {
+	for release, count := range map[string]int{"6490506a": 17, "d6bc1794": 20, "ab18f23a": 20} {
 		released, err := os.ReadFile("../../testdata/compat/" + release + "/controller/help.txt")
 		check(t, err)
 		want := flagsOfHelp(string(released))

@@ -17,7 +17,7 @@ import (
 )
 
 // releases are the released commits that have the chart.
-var releases = []string{"6490506a", "d6bc1794"}
+var releases = []string{"6490506a", "d6bc1794", "ab18f23a"}
 
 // eachRelease runs a test on the folder that testdata/compat has for each released chart.
 func eachRelease(t *testing.T, test func(t *testing.T, releasedDir string)) {

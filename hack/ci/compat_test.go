@@ -41,9 +41,15 @@ func declaredInputs(t *testing.T, file string) map[string]declaredInput {
 
 // Every released input is still there, with its type and its default.
 func TestReleasedInputs(t *testing.T) {
+	for _, commit := range []string{"d6bc1794", "ab18f23a"} {
+		t.Run(commit, func(t *testing.T) { testReleasedInputs(t, "../../testdata/compat/"+commit+"/ci/") })
+	}
+}
+
+func testReleasedInputs(t *testing.T, releasedDir string) {
 	for released, current := range map[string]string{"action.yml": "action.yml", "gitlab.yml": "ci/gitlab.yml"} {
 		have := declaredInputs(t, "../../"+current)
-		for name, want := range declaredInputs(t, "../../testdata/compat/d6bc1794/ci/"+released) {
+		for name, want := range declaredInputs(t, releasedDir+released) {
 			if diff := cmp.Diff(want, have[name]); diff != "" {
 				t.Errorf("%s: the input %s is gone or has changed (-released +now):\n%s", current, name, diff)
 			}

@@ -1,0 +1,1 @@
+spec: {version: v1}
