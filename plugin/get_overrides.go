@@ -16,7 +16,7 @@ import (
 
 // readOverrides finds the states of the apps' overrides. Without --overrides, it only counts those that need attention.
 func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List) (*overrides.OverrideList, error) {
-	request := overrides.OverridesRequest{Repo: repo, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
+	request := overrides.ListRequest{Repo: repo, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
 	for _, a := range apps.Items {
 		if len(a.Overrides) > 0 || a.Files.Overrides != "" {
 			request.Apps = append(request.Apps, a.ID())

@@ -23,8 +23,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// OverridesRequest is the input of ListOverrides.
-type OverridesRequest struct {
+// ListRequest is the input of ListOverrides.
+type ListRequest struct {
 	Repo inventory.Repo
 	Apps []app.ID
 	// Charts and History can be nil. The state of an override that needs them is then unknown.
@@ -62,9 +62,9 @@ type ListedOverride struct {
 }
 
 // ListOverrides lists the overrides of apps with their states.
-func ListOverrides(ctx context.Context, request OverridesRequest) (*OverrideList, error) {
+func ListOverrides(ctx context.Context, request ListRequest) (*OverrideList, error) {
 	detector := secret.New()
-	l := &overrideLister{OverridesRequest: request, detector: detector, rules: check.NewCustom(&config.Config{}, detector, schema.NewCache(nil))}
+	l := &overrideLister{ListRequest: request, detector: detector, rules: check.NewCustom(&config.Config{}, detector, schema.NewCache(nil))}
 	items, findings := make([][]ListedOverride, len(request.Apps)), make([][]finding.Finding, len(request.Apps))
 	err := concurrent.Each(ctx, request.Apps, func(i int, id app.ID) { items[i], findings[i] = l.list(ctx, id) })
 	if err != nil {
@@ -76,7 +76,7 @@ func ListOverrides(ctx context.Context, request OverridesRequest) (*OverrideList
 }
 
 type overrideLister struct {
-	OverridesRequest
+	ListRequest
 	detector *secret.Detector
 	rules    *check.Custom
 }
