@@ -17,6 +17,9 @@ import (
 // maxNamed limits the changes and conflicts that a message names.
 const maxNamed = 3
 
+// maxTraced limits the values for which an app is rendered. The further ones are masked.
+const maxTraced = 40
+
 // suggestion matches the key that a finding about an unknown key suggests.
 var suggestion = regexp.MustCompile(`did you mean "([^"]+)"`)
 
@@ -41,7 +44,7 @@ func (j *judge) shownKey(leaf values.Leaf) values.Path {
 	if j.Trace == nil || slices.Equal(shown, scanned) {
 		return shown
 	}
-	return hideInKeys(scanned, j.secretsIn(leaf.Path, leaf.Value).HideTokens)
+	return hideInKeys(scanned, j.secretKeys().HideTokens)
 }
 
 func hideInKeys(path values.Path, hide func(string) string) values.Path {
@@ -54,7 +57,12 @@ func hideInKeys(path values.Path, hide func(string) string) values.Path {
 
 // secretsIn returns what no message may quote of a value of a key.
 func (j *judge) secretsIn(key values.Path, value any) mask.Contents {
-	return j.Trace.In(j.Managed.Values, j.Custom.Values, key, value)
+	trace := j.Trace
+	j.traced++
+	if trace != nil && j.traced > maxTraced {
+		trace = secretvalues.Untested
+	}
+	return trace.In(j.Managed.Values, j.Custom.Values, key, value)
 }
 
 // DescribeConflict says what the platform does to an edit of a key. The maskPath function hides the secrets in keys. An

@@ -87,11 +87,15 @@ type judge struct {
 	App
 	detector *secret.Detector
 	masker   func() *mask.Masker // It is slow, and most overrides do not need it.
+	// secretKeys returns the custom keys that reach a Secret. It needs a Trace.
+	secretKeys func() mask.Contents
+	traced     int
 }
 
 func (a App) newJudge(detector *secret.Detector) *judge {
 	masker := sync.OnceValue(func() *mask.Masker { return mask.New(detector, a.Managed.Values, a.Custom.Values) })
-	return &judge{App: a, detector: detector, masker: masker}
+	secretKeys := sync.OnceValue(func() mask.Contents { return a.Trace.Keys(a.Managed.Values, a.Custom.Values) })
+	return &judge{App: a, detector: detector, masker: masker, secretKeys: secretKeys}
 }
 
 // Overrides returns the app's overrides, sorted by key.
@@ -172,14 +176,18 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 }
 
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
-	o := Override{State: Redundant, Why: "it repeats the managed value", Next: j.command("--unset", j.shownKey(leaf))}
+	o := Override{State: Redundant, Why: "it repeats the managed value"}
 	below := Lookup(j.Managed.Values, leaf.Path)
 	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
 		below = Lookup(j.Chart.Without(), leaf.Path)
 		o.Why = "it repeats the chart's default"
 		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
 	}
-	return o, same(below, leaf.Value)
+	if !same(below, leaf.Value) {
+		return Override{}, false
+	}
+	o.Next = j.command("--unset", j.shownKey(leaf))
+	return o, true
 }
 
 func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {

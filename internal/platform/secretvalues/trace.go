@@ -91,6 +91,15 @@ func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) m
 	return mask.NewContents(marker.Texts(found))
 }
 
+// Keys returns the keys of the custom values that look generated and reach a Secret. The Tracer must not be nil.
+func (t Tracer) Keys(managed, custom map[string]any) mask.Contents {
+	keys := slices.DeleteFunc(Generated(custom), func(v marker.Value) bool { return !v.IsKey })
+	return mask.NewContents(marker.Texts(t(values.Merge(managed, custom), keys)))
+}
+
+// Untested is a Tracer that renders nothing, and takes each candidate for a secret.
+func Untested(_ map[string]any, candidates []marker.Value) []marker.Value { return candidates }
+
 // with returns a copy of a tree that has a value at a path of keys.
 func with(tree map[string]any, key values.Path, value any) map[string]any {
 	branch := map[string]any{}

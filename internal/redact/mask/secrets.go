@@ -2,6 +2,7 @@ package mask
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -46,7 +47,18 @@ func (s *Secrets) AddTexts(texts secret.Texts) {
 func (s Secrets) In(value any) bool { return s.index.In(value) }
 
 // Hide masks the secrets in a text.
-func (s Secrets) Hide(text string) string { return s.texts.Hide(text) }
+func (s Secrets) Hide(text string) string {
+	if !s.In(text) {
+		return text
+	}
+	var present secret.Texts // Hide sorts its texts, of which there can be thousands.
+	for _, known := range s.texts {
+		if strings.Contains(text, known) {
+			present = append(present, known)
+		}
+	}
+	return present.Hide(text)
+}
 
 // Add marks the value at path as secret.
 func (s *Secrets) Add(path values.Path) {
