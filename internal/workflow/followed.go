@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
@@ -19,28 +18,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// fileReader has the signature of gitrepo.Repo.HeadFile.
-type fileReader func(path string) (data []byte, found bool, err error)
-
-// after returns a reader of the files as some changes leave them.
-func (read fileReader) after(changes []gitrepo.Change) fileReader {
-	return func(path string) ([]byte, bool, error) {
-		if i := slices.IndexFunc(changes, func(c gitrepo.Change) bool { return c.Path == path }); i >= 0 {
-			return changes[i].Data, !changes[i].Delete, nil
-		}
-		return read(path)
-	}
-}
-
 // readOverrides returns the overrides of an app, with their choices and the history of the repo.
-func readOverrides(repo *gitrepo.Repo, read fileReader, id app.ID, major helm.Major) (state.App, error) {
-	files := inventory.Repo{Helm: major, Read: func(path string) ([]byte, error) {
-		data, found, err := read(path)
-		if err == nil && !found {
-			return nil, fs.ErrNotExist
-		}
-		return data, err
-	}}
+func readOverrides(repo *gitrepo.Repo, read readFile, id app.ID, major helm.Major) (state.App, error) {
+	files := inventory.Repo{Helm: major, Read: read.existing}
 	a, err := files.App(id)
 	if err != nil {
 		return state.App{}, err
@@ -85,12 +65,12 @@ type followGuard struct {
 	repo     *gitrepo.Repo
 	helm     helm.Major
 	flags    string
-	upstream fileReader
+	upstream readFile
 	plan     *git.Plan
 }
 
 func (g followGuard) check(ctx context.Context, id app.ID) {
-	head := fileReader(g.repo.HeadFile)
+	head := readFile(g.repo.HeadFile)
 	committed, errCommitted := readOverrides(g.repo, head, id, g.helm)
 	planned, errPlanned := readOverrides(g.repo, head.after(g.plan.Changes), id, g.helm)
 	if errCommitted != nil || errPlanned != nil { // Nothing follows in files that cannot be read, and validate reports them.

@@ -110,7 +110,7 @@ func (r *run) filesWithFormerRepo(ctx context.Context, in planInput, changes []g
 		return nil, err
 	}
 	for _, file := range append(files, layout.ConfigFile) {
-		text, _, _ := fileReader(r.repo.ReadFile).after(changes)(file) // A file that cannot be read names no repo.
+		text, _, _ := readFile(r.repo.ReadFile).after(changes)(file) // A file that cannot be read names no repo.
 		for _, repo := range formerRepos {
 			if before, _, has := bytes.Cut(text, []byte(repo.URL)); has {
 				found = append(found, finding.Finding{Rule: ruleRestoreStale, Severity: finding.Warning, File: file, Line: 1 + bytes.Count(before, []byte("\n")),

@@ -26,7 +26,7 @@ var word = regexp.MustCompile(`[[:alnum:]]{3,}`)
 // need the new managed values in git.
 func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helm.Major) (answers []string) {
 	id, _ := app.Parse(planned.App) // A plan has only valid IDs.
-	read := fileReader(r.repo.HeadFile)
+	read := readFile(r.repo.HeadFile)
 	if r.write.NoCommit {
 		read = r.repo.ReadFile
 	}

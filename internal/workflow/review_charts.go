@@ -2,7 +2,6 @@ package workflow
 
 import (
 	"context"
-	"io/fs"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
@@ -92,7 +91,7 @@ func (r *reviewer) readFacts(ctx context.Context) (err error) {
 	r.known = r.flags.Facts()
 	recorded := r.recorded
 	if recorded == nil {
-		recorded, err = recording.ReadNamed(r.config.Recording, existing(r.base()))
+		recorded, err = recording.ReadNamed(r.config.Recording, r.base().existing)
 		if err != nil { // The platform's updates must go on.
 			r.Warn("apps are checked without the recording: %v", err)
 		}
@@ -114,16 +113,5 @@ func (r *reviewer) readFacts(ctx context.Context) (err error) {
 // inventory returns the files of HEAD.
 func (r *reviewer) inventory(ctx context.Context) inventory.Repo {
 	files, _ := r.repo.HeadFiles(ctx, "env") // Without them, objects whose CRD is elsewhere count as not checked.
-	return inventory.Repo{Files: files, Read: existing(r.repo.HeadFile), Helm: r.helm}
-}
-
-// existing returns a function for which a missing file is an error.
-func existing(read readFile) func(path string) ([]byte, error) {
-	return func(path string) ([]byte, error) {
-		text, found, err := read(path)
-		if err == nil && !found {
-			return nil, fs.ErrNotExist
-		}
-		return text, err
-	}
+	return inventory.Repo{Files: files, Read: readFile(r.repo.HeadFile).existing, Helm: r.helm}
 }

@@ -1,8 +1,6 @@
 package workflow
 
 import (
-	"slices"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -18,8 +16,6 @@ type appFiles struct {
 	managed, custom *values.Document
 }
 
-type readFile func(path string) (data []byte, found bool, err error)
-
 func (r *run) workTreeFile(path string) ([]byte, bool, error) {
 	return repofiles.ReadOrFollow(r.repo, path)
 }
@@ -27,10 +23,7 @@ func (r *run) workTreeFile(path string) ([]byte, bool, error) {
 // readApp returns an app's files, with changes applied.
 func (r *reviewer) readApp(id app.ID, from readFile, changes []gitrepo.Change) (files appFiles) {
 	read := func(path string) *values.Document {
-		text, _, _ := from(path) // The plan reports a file that cannot be read.
-		if i := slices.IndexFunc(changes, func(c gitrepo.Change) bool { return c.Path == path }); i >= 0 {
-			text = changes[i].Data
-		}
+		text, _, _ := from.after(changes)(path) // The plan reports a file that cannot be read.
 		if doc, err := r.helm.Parse(path, text); err == nil {
 			return doc
 		}
