@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -39,9 +38,6 @@ func functions() (funcs, refused template.FuncMap) {
 	maps.Copy(funcs, template.FuncMap{
 		"normalize": normalize, "slugify": slugify, "toYaml": engine.ToYAML, "fromYaml": decode[object], "fromYamlArray": decode[[]any],
 	})
-	for _, name := range []string{"merge", "mergeOverwrite", "mustMerge", "mustMergeOverwrite"} {
-		funcs[name] = unlessShared(funcs[name])
-	}
 	names := strings.Fields(strings.ToLower(allowed))
 	refused = template.FuncMap{}
 	for name := range funcs {
@@ -50,36 +46,6 @@ func functions() (funcs, refused template.FuncMap) {
 		}
 	}
 	return funcs, refused
-}
-
-// unlessShared returns a merge function that refuses to meet a map twice, because it can then recurse without end.
-func unlessShared(merge any) func(object, ...object) (any, error) {
-	return func(into object, from ...object) (any, error) {
-		if sharesMap(map[uintptr]bool{}, []any{into, from}) {
-			return nil, unsupported("a merge of a map with itself")
-		}
-		if must, ok := merge.(func(object, ...object) (any, error)); ok {
-			return must(into, from...)
-		}
-		return merge.(func(object, ...object) any)(into, from...), nil
-	}
-}
-
-// sharesMap reports whether a merge can reach the same map twice in value.
-func sharesMap(seen map[uintptr]bool, value any) bool {
-	shares := func(item any) bool { return sharesMap(seen, item) }
-	switch v := value.(type) {
-	case []any:
-		return slices.ContainsFunc(v, shares)
-	case []object:
-		return slices.ContainsFunc(v, func(item object) bool { return shares(item) })
-	case object:
-		id := reflect.ValueOf(v).Pointer()
-		again := seen[id] && v != nil
-		seen[id] = true
-		return again || shares(slices.Collect(maps.Values(v)))
-	}
-	return false
 }
 
 var (

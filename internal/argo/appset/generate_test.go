@@ -66,7 +66,7 @@ func TestGenerateRefuses(t *testing.T) {
 		"Cycle":        {withTemplate(`{{ set . "a" . }}`), "32 MiB"},
 		"GrowsInside":  {withTemplate(`{{ $a := dict }}{{ $top := list $a }}{{ range 64 }}{{ $b := dict }}{{ $_ := set $a "x" (list $b $b) }}{{ $a = $b }}{{ end }}{{ $top }}`), "32 MiB"},
 		"CycleInPatch": {withTemplate("") + `, templatePatch: '{{ $_ := set . "a" . }}'`, "2 MiB"},
-		"SelfMerge":    {withTemplate(`{{ $a := dict }}{{ merge $a (dict "a" $a) $a }}`), "with itself"},
+		"SelfMerge":    {withTemplate(`{{ $a := dict }}{{ merge $a (dict "a" $a) $a }}`), "32 MiB"},
 		"SetParameter": {withTemplate(`{{ set . "a" 1 }}`), "changing a parameter"},
 		"Recursion":    {withTemplate(`{{ if 1 }}{{ template "" }}{{ end }}`), "calls itself without end"},
 		"SilentLoop":   {withTemplate(`{{ range 1000000000000 }}{{ end }}`), "loop rounds"},
