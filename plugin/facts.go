@@ -8,7 +8,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -96,9 +96,9 @@ func (c *command) addPlainFacts(ctx context.Context, out *facts.Cluster, file st
 func addKind(o *facts.Cluster, kind, name string, text []byte) (int, error) {
 	switch kind {
 	case "Secret":
-		found := appset.ReadClusters(text)
-		isReplaced := func(old appset.Cluster) bool {
-			return o.Recording != "" && slices.ContainsFunc(found, func(c appset.Cluster) bool { return c.Name == old.Name })
+		found := clustersecret.Read(text)
+		isReplaced := func(old clustersecret.Cluster) bool {
+			return o.Recording != "" && slices.ContainsFunc(found, func(c clustersecret.Cluster) bool { return c.Name == old.Name })
 		}
 		o.Clusters = append(slices.DeleteFunc(o.Clusters, isReplaced), found...)
 		return len(found), nil

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
@@ -39,7 +39,7 @@ type Cluster struct {
 	Applications map[string][]*argocd.Application
 	// Namespaces and Clusters are nil if they are not known.
 	Namespaces []string
-	Clusters   []argo.Cluster
+	Clusters   []clustersecret.Cluster
 	// Projects holds some AppProjects, or all if AllProjects is true.
 	Projects    []project.Project
 	AllProjects bool

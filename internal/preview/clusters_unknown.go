@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -32,7 +32,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 
 // clusterObjects returns the objects that are cluster Secrets, or that seem to have the template of one.
 func clusterObjects(texts []manifest.Text) []manifest.Object {
-	return slices.DeleteFunc(assess.ObjectsWith(texts, appset.SecretTypeLabel), func(o manifest.Object) bool {
+	return slices.DeleteFunc(assess.ObjectsWith(texts, clustersecret.TypeLabel), func(o manifest.Object) bool {
 		return o.ID.Group == graph.ArgoGroup || !changeset.ClusterSecret.MatchString(phrase.JSON(o.Tree))
 	})
 }
@@ -45,9 +45,9 @@ func hasUnread(apps *graph.Graph, s *graph.Side, objects, others []manifest.Obje
 		other = apps.Work
 	}
 	return slices.ContainsFunc(objects, func(o manifest.Object) bool {
-		cluster, isPlain := appset.ClusterOf(o.Tree)
+		cluster, isPlain := clustersecret.Of(o.Tree)
 		isUnchanged := slices.ContainsFunc(others, func(counterpart manifest.Object) bool {
-			same, ok := appset.ClusterOf(counterpart.Tree)
+			same, ok := clustersecret.Of(counterpart.Tree)
 			return (ok && graph.EqualClusters(cluster, same)) || phrase.JSON(o.Tree) == phrase.JSON(counterpart.Tree)
 		})
 		withoutNamespace := cluster // A tool or the destination can add the namespace.

@@ -12,13 +12,14 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 const localServer = "https://kubernetes.default.svc"
 
 // Clusters returns the clusters that have a Secret in Argo CD's namespace.
-type Clusters func() ([]Cluster, error)
+type Clusters func() ([]clustersecret.Cluster, error)
 
 type clusterGenerator struct {
 	Selector metav1.LabelSelector `json:"selector"`
@@ -57,13 +58,13 @@ func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
 // selectClusters returns the parameters of the clusters that a selector matches, in the order of the names of their
 // Secrets. A local cluster without a Secret is among them only if the selector is empty. Only a flat list shows the order.
 // An Argo CD that has LocalClusterLast puts the other clusters in a random order, so ours is just one that it can choose.
-func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelSelector, isOrdered bool) (list []object, err error) {
+func (g *generation) selectClusters(registered []clustersecret.Cluster, selector metav1.LabelSelector, isOrdered bool) (list []object, err error) {
 	isEmpty := len(selector.MatchLabels)+len(selector.MatchExpressions) == 0
-	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, SecretTypeLabel, ClusterType))
+	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, clustersecret.TypeLabel, clustersecret.ClusterType))
 	if err != nil {
 		return nil, errors.New("clusters.selector: not a valid label selector")
 	}
-	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
+	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b clustersecret.Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
 		if c.BadConfig {
 			return nil, fmt.Errorf("the config of the cluster Secret %s is not a JSON object; correct it", c.Secret)
 		}
@@ -71,7 +72,7 @@ func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelS
 			list = append(list, g.clusterParameters(c))
 		}
 	}
-	if !isEmpty || slices.ContainsFunc(registered, func(c Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
+	if !isEmpty || slices.ContainsFunc(registered, func(c clustersecret.Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
 		return list, nil
 	}
 	local := object{"name": argocd.InClusterName, "nameNormalized": argocd.InClusterName, "server": localServer, "project": ""}
@@ -81,7 +82,7 @@ func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelS
 	return slices.Insert(list, 0, local), nil
 }
 
-func (g *generation) clusterParameters(c Cluster) object {
+func (g *generation) clusterParameters(c clustersecret.Cluster) object {
 	params := object{"name": c.Name, "nameNormalized": normalize(c.Name), "server": c.Server, "project": c.Project}
 	metadata := object{}
 	for field, texts := range map[string]map[string]string{"labels": c.Labels, "annotations": c.Annotations} {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -32,7 +32,7 @@ type Installation struct {
 	OutsideGit bool
 	Namespaces []string
 	Projects   []project.Project
-	Clusters   []appset.Cluster
+	Clusters   []clustersecret.Cluster
 	// BuildOptions is kustomize.buildOptions of argocd-cm, or nil if that could not be read.
 	BuildOptions   *string
 	ServerSideDiff bool
@@ -102,10 +102,10 @@ func (in *Installation) readSecrets(ctx context.Context, client *cluster.Client)
 	if err != nil {
 		return err
 	}
-	in.Clusters = []appset.Cluster{}
+	in.Clusters = []clustersecret.Cluster{}
 	detector := secret.New()
 	for _, o := range objects {
-		c, isCluster := appset.ClusterOf(o)
+		c, isCluster := clustersecret.Of(o)
 		if isCluster {
 			found := mask.Find(detector, kube.NestedMap(o, "metadata"))
 			for key, text := range c.Annotations {
@@ -118,7 +118,7 @@ func (in *Installation) readSecrets(ctx context.Context, client *cluster.Client)
 		case i < 0:
 		case isCluster:
 			permit(in.Projects[i], "destinations", object{"name": c.Name, "server": c.Server, "namespace": "*"})
-		case kube.NestedString(o, "metadata", "labels", appset.SecretTypeLabel) == "repository":
+		case kube.NestedString(o, "metadata", "labels", clustersecret.TypeLabel) == "repository":
 			permit(in.Projects[i], "sourceRepos", argocd.RedactURL(entryOf(o, "url")))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -25,12 +26,12 @@ func (e ClustersError) Error() string { return string(e) + "; pass " + clustersF
 func (e ClustersError) Unwrap() error { return appset.ErrUnsupported }
 
 // clusters holds the clusters that have a Secret, for each side.
-type clusters map[*Side][]appset.Cluster
+type clusters map[*Side][]clustersecret.Cluster
 
 // findClusters reads the cluster Secrets that are plain manifests of the repo.
 func (g *Graph) findClusters() clusters {
 	found := clusters{}
-	byDigest := map[string][]appset.Cluster{}
+	byDigest := map[string][]clustersecret.Cluster{}
 	for _, s := range []*Side{g.Work, g.Base} {
 		for _, name := range s.Tree.Paths() {
 			isPlainManifest := changeset.IsData(name) && !changeset.IsInToolFolder(name) && changeset.TemplatesOf(s.Tree, name) == ""
@@ -40,7 +41,7 @@ func (g *Graph) findClusters() clusters {
 			digest := s.Tree.Digest(name)
 			if _, known := byDigest[digest]; !known {
 				text, _ := s.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
-				byDigest[digest] = appset.ReadClusters(render.AsUTF8(text))
+				byDigest[digest] = clustersecret.Read(render.AsUTF8(text))
 			}
 			found[s] = append(found[s], byDigest[digest]...)
 		}
@@ -55,7 +56,7 @@ func (g *Graph) clustersOf(set *Node) clusters {
 	if namespace == "" && render.IsUsualNamespace(set.namespace) {
 		namespace = set.namespace
 	}
-	visible := func(list []appset.Cluster) (kept []appset.Cluster) {
+	visible := func(list []clustersecret.Cluster) (kept []clustersecret.Cluster) {
 		for _, c := range list {
 			inNamespace := namespace == "" || cmp.Or(c.Namespace, namespace) == namespace
 			if inNamespace && !HasEqual(kept, c) {
@@ -67,8 +68,8 @@ func (g *Graph) clustersOf(set *Node) clusters {
 	base := visible(g.ClustersInFiles()[g.Base])
 	work := visible(g.ClustersInFiles()[g.Work])
 	for _, given := range visible(g.Clusters) {
-		isSame := func(c appset.Cluster) bool { return c.Name == given.Name }
-		isOther := func(c appset.Cluster) bool { return !isSame(c) }
+		isSame := func(c clustersecret.Cluster) bool { return c.Name == given.Name }
+		isOther := func(c clustersecret.Cluster) bool { return !isSame(c) }
 		before := slices.DeleteFunc(slices.Clone(base), isOther)
 		after := slices.DeleteFunc(slices.Clone(work), isOther)
 		if slices.EqualFunc(before, after, EqualClusters) {
@@ -82,11 +83,13 @@ func (g *Graph) clustersOf(set *Node) clusters {
 }
 
 // EqualClusters reports whether two Secrets describe a cluster alike.
-func EqualClusters(a, b appset.Cluster) bool { return a.Secret == b.Secret && reflect.DeepEqual(a, b) }
+func EqualClusters(a, b clustersecret.Cluster) bool {
+	return a.Secret == b.Secret && reflect.DeepEqual(a, b)
+}
 
 // HasEqual reports whether a list has an equal cluster.
-func HasEqual(list []appset.Cluster, c appset.Cluster) bool {
-	return slices.ContainsFunc(list, func(other appset.Cluster) bool { return EqualClusters(c, other) })
+func HasEqual(list []clustersecret.Cluster, c clustersecret.Cluster) bool {
+	return slices.ContainsFunc(list, func(other clustersecret.Cluster) bool { return EqualClusters(c, other) })
 }
 
 // names returns the names of the clusters of both sides, sorted.
@@ -101,7 +104,7 @@ func (c clusters) names() (names []string) {
 }
 
 // readClusters gives a set the clusters of its side, and states the assumption.
-func (n *Node) readClusters() ([]appset.Cluster, error) {
+func (n *Node) readClusters() ([]clustersecret.Cluster, error) {
 	g := n.Side.Graph
 	if n.Clusters == nil {
 		n.Clusters = g.clustersOf(n)
@@ -150,7 +153,7 @@ func (p *Pair) losesCluster() bool {
 	}
 	g := p.Before.Side.Graph
 	destination := p.Before.Destination()
-	isDestination := func(c appset.Cluster) bool {
+	isDestination := func(c clustersecret.Cluster) bool {
 		if name := kube.NestedString(destination, "name"); name != "" {
 			return c.Name == name
 		}

@@ -5,7 +5,7 @@ package graph
 import (
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -21,7 +21,7 @@ type Options struct {
 	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
 	Outside map[string][]*argocd.Application
 	// Clusters holds the cluster Secrets of -f.
-	Clusters []appset.Cluster
+	Clusters []clustersecret.Cluster
 	// Ignored reports whether .apl.yaml keeps a file from being listed as unowned. It may be nil.
 	Ignored func(path string) bool
 	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.

@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -54,7 +55,7 @@ func (f *fleet) generators(server string) {
 		f.Install(f.t, []byte(phrase.JSON(sets[name])))
 	}
 	files := func(context.Context, string, string) (fs.FS, error) { return os.DirFS(dir), nil }
-	clusters := func() ([]appset.Cluster, error) { return appset.ReadClusters(secrets), nil }
+	clusters := func() ([]clustersecret.Cluster, error) { return clustersecret.Read(secrets), nil }
 	for name, set := range sets {
 		apps, err := appset.GenerateForClusters(f.t.Context(), version, set, files, clusters)
 		fails := strings.HasPrefix(name, "fails")

@@ -1,4 +1,5 @@
-package appset
+// Package clustersecret reads the clusters that Argo CD knows from their Secrets, without their credentials.
+package clustersecret
 
 import (
 	"bytes"
@@ -6,21 +7,27 @@ import (
 	"encoding/json"
 	"regexp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// SecretTypeLabel is the label by which Argo CD finds its Secrets. That of a cluster has the value ClusterType.
+// TypeLabel is the label by which Argo CD finds its Secrets. That of a cluster has the value ClusterType.
 const (
-	SecretTypeLabel = "argocd.argoproj.io/secret-type"
-	ClusterType     = "cluster"
+	TypeLabel   = "argocd.argoproj.io/secret-type"
+	ClusterType = "cluster"
 )
 
-// Cluster is a cluster that Argo CD knows.
-type Cluster = argo.Cluster
+// Cluster is what a cluster generator takes from the Secret of a cluster. It holds no credentials.
+type Cluster struct {
+	// Secret and Namespace are the name and the namespace of the Secret.
+	Secret, Namespace     string
+	Name, Server, Project string
+	Labels, Annotations   map[string]string
+	// BadConfig is true if the config is not JSON, which makes every cluster generator fail.
+	BadConfig bool
+}
 
 var (
 	// filledLater matches what sops, a vault plugin or a template engine replaces before a Secret is applied.
@@ -29,11 +36,11 @@ var (
 	secretCopy = regexp.MustCompile(`"(data|stringData)"\s*:`)
 )
 
-// ClusterOf returns the cluster that an object registers. It reports false for any other object, and for a cluster
+// Of returns the cluster that an object registers. It reports false for any other object, and for a cluster
 // Secret whose server is missing, or whose name or server is encrypted or a placeholder.
-func ClusterOf(secret map[string]any) (Cluster, bool) {
+func Of(secret map[string]any) (Cluster, bool) {
 	metadata := kube.NestedMap(secret, "metadata")
-	if secret["apiVersion"] != "v1" || secret["kind"] != "Secret" || kube.NestedString(metadata, "labels", SecretTypeLabel) != ClusterType {
+	if secret["apiVersion"] != "v1" || secret["kind"] != "Secret" || kube.NestedString(metadata, "labels", TypeLabel) != ClusterType {
 		return Cluster{}, false
 	}
 	config := secretEntry(secret, "config")
@@ -51,7 +58,7 @@ func ClusterOf(secret map[string]any) (Cluster, bool) {
 }
 
 // secretEntry returns an entry of a Secret. One that is not base64 is returned as it is, since it can be a placeholder.
-func secretEntry(secret object, key string) string {
+func secretEntry(secret map[string]any, key string) string {
 	if text, ok := kube.NestedMap(secret, "stringData")[key].(string); ok {
 		return text
 	}
@@ -73,14 +80,14 @@ func publicTexts(tree any) map[string]string {
 	return texts
 }
 
-// ReadClusters returns the clusters that the documents and lists of a file register. It passes over what is invalid.
-func ReadClusters(text []byte) (clusters []Cluster) {
-	if !bytes.Contains(text, []byte(SecretTypeLabel)) {
+// Read returns the clusters that the documents and lists of a file register. It passes over what is invalid.
+func Read(text []byte) (found []Cluster) {
+	if !bytes.Contains(text, []byte(TypeLabel)) {
 		return nil
 	}
 	visit := func(item stream.Item) error {
-		if c, ok := ClusterOf(item.Object); ok {
-			clusters = append(clusters, c)
+		if c, ok := Of(item.Object); ok {
+			found = append(found, c)
 		}
 		return nil
 	}
@@ -88,7 +95,7 @@ func ReadClusters(text []byte) (clusters []Cluster) {
 	for {
 		doc, err := documents.Next()
 		if err != nil {
-			return clusters
+			return found
 		}
 		if tree, err := doc.Decode(); err == nil && tree != nil {
 			_ = doc.Objects(tree, visit, func(*values.Error) error { return nil }) // Neither callback fails.
