@@ -56,11 +56,11 @@ func (s *Assessment) Counts(onlyChanged bool) (counts gate.Counts) {
 	return counts
 }
 
-// Lost returns the removed objects whose data a sync deletes by itself.
+// Lost returns the removed objects whose data a sync is certain to delete.
 func (s *Assessment) Lost() (lost []manifest.ID) {
 	for _, o := range s.Objects {
 		isPruned := o.Change == manifest.Removed && o.Kept == ""
-		if isPruned && slices.ContainsFunc(o.Risks, func(r Risk) bool { return r.Kind == DataLoss }) {
+		if isPruned && slices.ContainsFunc(o.Risks, func(r Risk) bool { return r.Kind == DataLoss && r.Condition == "" }) {
 			lost = append(lost, o.ID)
 		}
 	}

@@ -62,7 +62,7 @@ func TestObjects(t *testing.T) {
 		"a claim is pruned": {before: documents{configMap, validClaim}, after: documents{configMap}, want: []string{"removed shop/data; data-loss", "lost data"}},
 		"once its owner has synced": {
 			before: documents{configMap, validClaim}, after: documents{configMap}, adjust: func(c *Change) { c.AwaitedSync = "once root is synced" },
-			want: []string{"removed shop/data; data-loss: once root is synced", "lost data"},
+			want: []string{"removed shop/data; data-loss: once root is synced"},
 		},
 		"its volume stays": {
 			before: documents{retained, validClaim}, after: documents{retained},

@@ -2,7 +2,6 @@ package assess
 
 import (
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 
@@ -75,25 +74,32 @@ func (s *syncing) indexSides() (before, after index) {
 	for _, text := range s.After.Texts {
 		surplus[text]++
 	}
-	kinds := map[string]bool{}
-	isNeeded := func(text manifest.Text) bool {
-		hasKind := func(kind string) bool { return strings.Contains(text.Content, kind) && !OnlyCRDs(text.Content) }
-		return all || s.Everything || surplus[text] != 0 || slices.ContainsFunc(slices.Collect(maps.Keys(kinds)), hasKind)
-	}
-	before, after = s.index(s.Before, isNeeded, all), s.index(s.After, isNeeded, all)
+	isChanged := func(text manifest.Text) bool { return all || s.Everything || surplus[text] != 0 }
+	before, after = s.index(s.Before, isChanged, all), s.index(s.After, isChanged, all)
 	if all || s.Everything {
 		return before, after
 	}
-	// An object that seems added or removed can have another copy in an unchanged document.
-	for _, id := range slices.Concat(slices.Collect(maps.Keys(before.copies)), slices.Collect(maps.Keys(after.copies))) {
-		if before.copies[id] != after.copies[id] {
-			kinds[id.Kind] = true
+	names := map[string][]string{}
+	for _, x := range []index{before, after} {
+		for id := range x.objects {
+			names[id.Kind] = append(names[id.Kind], id.Name)
 		}
 	}
-	if len(kinds) == 0 {
-		return before, after
-	}
+	isNeeded := func(text manifest.Text) bool { return isChanged(text) || mayHaveCopy(text.Content, names) }
 	return s.index(s.Before, isNeeded, false), s.index(s.After, isNeeded, false)
+}
+
+// mayHaveCopy reports whether an unchanged document has the words of an object, whose names are given by kind. Of many
+// objects it looks only for the kind, so that the time does not grow with the square of their number.
+func mayHaveCopy(text string, names map[string][]string) bool {
+	const few = 20
+	has := func(word string) bool { return strings.Contains(text, word) }
+	for kind, own := range names {
+		if has(kind) && (len(own) > few || slices.ContainsFunc(own, has)) {
+			return !OnlyCRDs(text)
+		}
+	}
+	return false
 }
 
 func (s *syncing) index(side State, isNeeded func(manifest.Text) bool, withCRDs bool) index {

@@ -33,6 +33,7 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	}
 	hideInRisks := func(risks []assess.Risk) {
 		for i, r := range risks {
+			risks[i].Paths = nil
 			risks[i].Detail = secrets.HideTokens(r.Detail)
 			risks[i].Reason = secrets.HideTokens(r.Reason)
 			risks[i].Next = secrets.HideTokens(r.Next)
