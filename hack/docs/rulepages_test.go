@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -17,8 +18,11 @@ import (
 func TestValidateRules(t *testing.T) {
 	for _, want := range check.Rules() {
 		got, _ := rules.Lookup(want.ID)
-		if want.ID == check.RuleSchemaMissing { // only the webhook raises it to a warning
+		switch want.ID {
+		case check.RuleSchemaMissing: // only the webhook raises it to a warning
 			got.Severity = strings.TrimPrefix(got.Severity, "warning, ")
+		case state.RuleReverted: // only an edit raises it to an error
+			got.Severity = strings.TrimPrefix(got.Severity, "error, ")
 		}
 		if !strings.HasPrefix(got.Severity, string(want.Severity)) {
 			t.Errorf("%s: severities %q do not start with %s", want.ID, got.Severity, want.Severity)

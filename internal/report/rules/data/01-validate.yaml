@@ -407,7 +407,7 @@ rules:
     kubectl apl values shop/web --unset replicas --write
 
 - id: override-reverted
-  severity: warning, error
+  severity: error, warning
   meaning: apl-operator reverts an override in every round
   cause: >-
     apl-operator sets the resources of Argo CD's application controller itself. If the pod has others, it patches the
