@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -225,9 +224,5 @@ func (o *rollbackOptions) branchToPush(ctx context.Context, repo *gitrepo.Repo) 
 	if err != nil {
 		return branch, err
 	}
-	var earlier git.Plan
-	if err := o.deps().GuardFollowed(ctx, repo, &earlier); err != nil {
-		return branch, err
-	}
-	return branch, earlier.Refusal
+	return branch, o.deps().CheckEarlierCommits(ctx, repo, nil)
 }

@@ -67,11 +67,7 @@ func (r OverrideRequest) checkEarlierCommits(ctx context.Context, deps workflow.
 	if err != nil {
 		return err
 	}
-	earlier := git.Plan{Changes: plan.Changes}
-	if err := deps.GuardFollowed(ctx, repo, &earlier); err != nil {
-		return err
-	}
-	return earlier.Refusal
+	return deps.CheckEarlierCommits(ctx, repo, plan.Changes)
 }
 
 func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {

@@ -28,10 +28,20 @@ func readOverrides(repo *gitrepo.Repo, read readFile, id app.ID, major helm.Majo
 	return state.Load(files, a, repo.FileLog())
 }
 
-// GuardFollowed refuses a push whose earlier commits set a followed key that does not fit today's managed value, unless
+// CheckEarlierCommits returns the error with which Commit would refuse to push the earlier commits of the branch, together
+// with some changes.
+func (d Deps) CheckEarlierCommits(ctx context.Context, repo *gitrepo.Repo, changes []gitrepo.Change) error {
+	plan := git.Plan{Changes: changes}
+	if err := d.guardFollowed(ctx, repo, &plan); err != nil {
+		return err
+	}
+	return plan.Refusal
+}
+
+// guardFollowed refuses a push whose earlier commits set a followed key that does not fit today's managed value, unless
 // the plan mends that key. A rebase leaves such a key, and pushing it would take back a change of the platform.
 // The managed files of the other keys become inputs, so that the push does not rebase over their changes either.
-func (d Deps) GuardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.Plan) error {
+func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.Plan) error {
 	head, err := repo.Head()
 	if err != nil {
 		return err

@@ -79,7 +79,7 @@ func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, wri
 	plan.Push = write.Push
 	plan.PushWith = d.Push
 	if write.Push {
-		if err := d.GuardFollowed(ctx, repo, &plan); err != nil {
+		if err := d.guardFollowed(ctx, repo, &plan); err != nil {
 			return Written{Status: Failed}, err
 		}
 	}
