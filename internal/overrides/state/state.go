@@ -99,9 +99,12 @@ func (a App) newJudge(detector *secret.Detector) *judge {
 }
 
 // Overrides returns the app's overrides, sorted by key.
-func (a App) Overrides(ctx context.Context, detector *secret.Detector) (all []Override) {
-	j := a.newJudge(detector)
-	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
+func (a App) Overrides(ctx context.Context, detector *secret.Detector) []Override {
+	return a.newJudge(detector).overrides(ctx)
+}
+
+func (j *judge) overrides(ctx context.Context) (all []Override) {
+	for _, leaf := range values.Leaves(j.Custom.Values, nil) {
 		if len(leaf.Path) > 0 {
 			o := j.state(ctx, leaf)
 			o.Leaf = leaf
@@ -236,7 +239,7 @@ func (a App) commandWith(flag string) string {
 // Findings returns a finding for each override whose state has to be reported.
 func (a App) Findings(ctx context.Context, detector *secret.Detector) (findings []finding.Finding) {
 	j := a.newJudge(detector)
-	for _, o := range a.Overrides(ctx, detector) {
+	for _, o := range j.overrides(ctx) {
 		if o.Severity != "" {
 			findings = append(findings, j.finding(o))
 		}

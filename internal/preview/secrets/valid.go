@@ -26,6 +26,8 @@ type ValidMasker struct {
 	fields marker.Fields
 	// inSecrets holds the entries of all Secrets, and credentials the texts that a key or the detector marks as secret.
 	inSecrets, credentials mask.Contents
+	// rareCredentials holds the credentials that are no plain words.
+	rareCredentials mask.Contents
 	// detectedWords holds the plain words that the Masker lacks, and stated the words of the app's structure.
 	detectedWords []string
 	stated        map[string]bool
@@ -38,8 +40,9 @@ func (m *Masker) Valid(objects []manifest.Object, entries Entries) *ValidMasker 
 	detected.Contents = m.Contents.Without(func(word string) bool {
 		return (stated[word] || entries.settings[word]) && !slices.Contains(entries.credentials, word)
 	})
+	credentials := mask.NewContents(entries.credentials)
 	return &ValidMasker{
-		Masker: detected, fields: m.Fields, inSecrets: m.Contents, credentials: mask.NewContents(entries.credentials),
+		Masker: detected, fields: m.Fields, inSecrets: m.Contents, credentials: credentials, rareCredentials: credentials.Without(isPlainWord),
 		detectedWords: words, stated: stated,
 	}
 }
@@ -159,7 +162,7 @@ func (w *validObject) name(at values.Path, text string) string {
 	if hidden := w.found.Hide(text); hidden != text && !isField {
 		return strings.ReplaceAll(hidden, redact.Mask, maskedName)
 	}
-	isCredential := !mask.Ordinary(text) && w.credentials.Without(isPlainWord).HasWord(text)
+	isCredential := !mask.Ordinary(text) && w.rareCredentials.HasWord(text)
 	isSecret := isField || isCredential || w.found.Reveals(at, text)
 	switch {
 	case !isSecret:
