@@ -49,7 +49,10 @@ func (o *objectFlags) validate() error {
 	if _, err := version.ParseGeneric(cmp.Or(o.KubeVersion, workflow.BuiltInKubernetes)); err != nil {
 		return fmt.Errorf("--kube-version %q is not a version like 1.34.0", o.KubeVersion)
 	}
-	if _, err := argoversion.Parse(cmp.Or(o.ArgoCD, argoversion.Reference)); err != nil {
+	if o.ArgoCD == "" {
+		return nil
+	}
+	if _, err := argoversion.Parse(o.ArgoCD); err != nil {
 		return fmt.Errorf("--argocd-version: %w", err)
 	}
 	return nil

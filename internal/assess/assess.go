@@ -80,12 +80,11 @@ func (s *Assessment) AddRisk(o manifest.Object, r Risk) {
 // AwaitLosses adds a condition to all that the sync deletes.
 func (s *Assessment) AwaitLosses(condition string) {
 	for i, o := range s.Objects {
-		isLoss := func(r Risk) bool { return r.Kind == DataLoss || r.Kind == Prune }
-		if o.Recreated && !slices.ContainsFunc(o.Risks, isLoss) {
+		if o.Recreated && !slices.ContainsFunc(o.Risks, Risk.isLoss) {
 			s.Objects[i].Risks = append(o.Risks, newRisk(Prune, "it is created again", ""))
 		}
 		for at, r := range s.Objects[i].Risks {
-			if isLoss(r) {
+			if r.isLoss() {
 				s.Objects[i].Risks[at].await(condition)
 			}
 		}

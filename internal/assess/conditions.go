@@ -39,8 +39,7 @@ func (s *syncing) awaitConfirmation(objects []Object) {
 		if !s.policy.Prunes || s.pruning.Confirmation(syncrules.ConfirmPrune) == "" {
 			return
 		}
-		isLoss := func(r Risk) bool { return r.Kind == DataLoss || r.Kind == Prune }
-		if at := slices.IndexFunc(o.Risks, isLoss); at >= 0 {
+		if at := slices.IndexFunc(o.Risks, Risk.isLoss); at >= 0 {
 			o.Risks[at].Condition = cmp.Or(o.Risks[at].Condition, condition)
 		} else {
 			o.Risks = append(o.Risks, newRisk(Prune, "it is created again", condition))

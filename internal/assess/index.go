@@ -66,7 +66,8 @@ func (s *syncing) indexSides() (before, after index) {
 		return d.Object.Kind == dryrun.DefinitionKind && d.Change == manifest.Removed
 	}
 	moves := !values.Equal(s.Before.destination(), s.After.destination())
-	all := moves || s.Before.SeveralSources || s.After.SeveralSources || slices.ContainsFunc(s.Differences, removesCRD)
+	hasSeveralSources := s.Before.SeveralSources || s.After.SeveralSources
+	all := moves || hasSeveralSources || slices.ContainsFunc(s.Differences, removesCRD)
 	surplus := map[manifest.Text]int{}
 	for _, text := range s.Before.Texts {
 		surplus[text]--

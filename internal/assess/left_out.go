@@ -36,8 +36,9 @@ func (s *syncing) addRepeated(edits []Edit) []Edit {
 		}
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(repeated), CompareIDs) {
-		if e := (Edit{ID: id, After: s.after.objects[id].Object, Answer: dryrun.Answer{Suspect: []dryrun.Problem{problem}}}); e.IsSent() {
-			e.Before = e.After
+		unchanged := s.after.objects[id].Object
+		e := Edit{ID: id, Before: unchanged, After: unchanged, Answer: dryrun.Answer{Suspect: []dryrun.Problem{problem}}}
+		if e.IsSent() {
 			edits = append(edits, e)
 		}
 	}

@@ -46,5 +46,8 @@ func (r Risk) FailsSync() bool {
 	return (r.Kind == Refused || r.Kind == Immutable) && isCertain
 }
 
+// isLoss reports whether the risk is a deletion, with or without data.
+func (r Risk) isLoss() bool { return r.Kind == DataLoss || r.Kind == Prune }
+
 // await adds a condition to a risk.
 func (r *Risk) await(condition string) { r.Condition = phrase.Join(", ", r.Condition, condition) }

@@ -140,8 +140,11 @@ func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after b
 		_, err := a.Try(ctx)
 		return err == nil
 	}
-	if before != nil && !renders(*before) && (key == nil || !tree.Differs(before.Custom.Values, after.Custom.Values, key)) {
-		return f
+	if before != nil {
+		isKeyEdited := key != nil && tree.Differs(before.Custom.Values, after.Custom.Values, key)
+		if !isKeyEdited && !renders(*before) {
+			return f
+		}
 	}
 	withoutCustom := after
 	withoutCustom.Values = after.Below

@@ -40,8 +40,8 @@ func (r *reporter) pausedFindings() []finding.Finding {
 
 func (r *reporter) resumeCommand() string { return argocd.ResumeOperator + r.in.ClusterFlags }
 
-// handoffCommand returns the command that hands off a component. While the operator is paused for a time, it has to be
-// resumed first: the controller and rollback need its spec.source, and a rollback needs the root app's auto-sync off.
+// handoffCommand returns "kubectl apl handoff" with some arguments. If the operator is paused and will run again, it returns
+// the command that resumes it. The controller and rollback need its spec.source, and a rollback needs the root app's auto-sync off.
 func (r *reporter) handoffCommand(args string) string {
 	if r.operatorReturns {
 		return r.resumeCommand()

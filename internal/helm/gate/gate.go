@@ -3,7 +3,7 @@ package gate
 
 import "github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 
-// Gate holds the settings of an blame.Checker.
+// Gate holds the settings of a blame.Checker.
 type Gate struct {
 	Server dryrun.Server
 	// Definitions finds the CRDs that an app does not render itself. It may be nil.
