@@ -134,6 +134,17 @@ func TestObjects(t *testing.T) {
 	}
 }
 
+// The preview counts the objects that it could not check, and one that stays the same in the cluster is not among them.
+func TestSpelledOutNamespaceIsNoEdit(t *testing.T) {
+	const widget = "{apiVersion: acme.test/v1, kind: Widget, metadata: {name: a%s}}"
+	change := Change{
+		Before: stateOf(t, "", documents{fmt.Sprintf(widget, "")}), After: stateOf(t, "", documents{fmt.Sprintf(widget, ", namespace: shop")}),
+	}
+	if edits := NewJudge(facts.Cluster{}, &apicheck.Server{}).Edits(t.Context(), change); len(edits) > 0 {
+		t.Errorf("got the edits %+v, want none", edits)
+	}
+}
+
 func stateOf(t *testing.T, spec string, texts documents) State {
 	t.Helper()
 	const application = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {%s}}"

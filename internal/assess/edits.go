@@ -76,7 +76,12 @@ func (s *syncing) findEdits() []Edit {
 func (e Edit) from(old *parsed, differences []manifest.Difference) Edit {
 	e.Before = old.Object
 	e.texts[0] = old.text
-	if values.Equal(old.Tree, e.After.Tree) {
+	was, is := old.Object, e.After
+	if was.ID.Namespace != is.ID.Namespace { // One side only spells out the namespace that both get.
+		was = was.In(e.ID.Namespace)
+		is = is.In(e.ID.Namespace)
+	}
+	if values.Equal(was.Tree, is.Tree) {
 		e.Change = ""
 		return e
 	}
@@ -86,7 +91,7 @@ func (e Edit) from(old *parsed, differences []manifest.Difference) Edit {
 		e.written = differences[0].Object
 	}
 	if len(changedFields(differences)) < len(differences) { // The object is rendered twice on one side, and the last copy wins.
-		e.differences, _ = manifest.Compare(AsText(old.In(e.ID.Namespace)), AsText(e.After.In(e.ID.Namespace))) // Both have been compared before.
+		e.differences, _ = manifest.Compare(AsText(was), AsText(is)) // Both have been compared before.
 	}
 	return e
 }
