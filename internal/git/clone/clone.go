@@ -18,18 +18,21 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/revlist"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 const (
-	depth = 1000 // the number of commits to clone, and the limit for history searches
+	depth = 1000 // the number of commits to clone
 	// maxUpdates is the number of fetches and commits after which Sync clones again. That bounds packs and loose objects.
 	maxUpdates = 100
 	// maxGrowth is the number of bytes in later fetches after which Sync clones again.
 	maxGrowth = 128 << 20
 	// maxFileSize is the size above which a file is left out of the clone. An object of Kubernetes has at most 1.5 MB.
 	maxFileSize = 16 << 20
+	// maxDecoded is the number of commits, and of trees, that are kept in memory. One comparison reads about eight.
+	maxDecoded = 64
 )
 
 var errNotSynced = errors.New("the values repo is not cloned yet")
@@ -42,22 +45,20 @@ type Clone struct {
 	maxFileSize int64
 	stallLimit  time.Duration // Only tests set it; see stall.Run.
 
-	mu       sync.Mutex
-	remote   *remote
-	base     plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
-	updates  int
-	growth   int64
-	leftOut  bool // a fetch has left out a large file
-	store    *filesystem.Storage
-	reader   *gitrepo.Repo // used by FileAt; does not see packs that arrive after it is opened
-	searches map[string]search
-	commits  decoded[object.Commit]
-	trees    decoded[object.Tree]
+	mu      sync.Mutex
+	remote  *remote
+	base    plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
+	updates int
+	growth  int64
+	leftOut bool // a fetch has left out a large file
+	store   *filesystem.Storage
+	reader  *gitrepo.Repo // used by FileAt; does not see packs that arrive after it is opened
+	log     *filelog.Log
 }
 
 // New returns a clone in dir, which must be empty or hold an earlier Clone. The now function provides commit times.
 func New(dir string, now func() time.Time) *Clone {
-	return &Clone{dir: filepath.Clean(dir), now: now, maxFileSize: maxFileSize, searches: map[string]search{}}
+	return &Clone{dir: filepath.Clean(dir), now: now, maxFileSize: maxFileSize}
 }
 
 // Tip returns the remote's head. It fetches nothing, and does not wait for other calls.
@@ -112,13 +113,12 @@ func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 		c.updates = 0
 		c.growth = 0
 		c.leftOut = false
+		c.resetLog()
 		if err := c.empty(); err != nil {
 			return err
 		}
 	}
 	c.store = filesystem.NewStorage(osfs.New(filepath.Join(c.dir, ".git")), cache.NewObjectLRU(8*cache.MiByte))
-	clear(c.commits.objects) // They would keep the earlier store, and its cache, in memory.
-	clear(c.trees.objects)
 	if err := c.store.Init(); err != nil {
 		return err
 	}

@@ -3,14 +3,13 @@ package clone
 import (
 	"context"
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/go-git/go-git/v5/plumbing"
-	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 )
 
 // Contains reports whether tip equals ancestor or descends from it. If the clone lacks tip, Contains fetches the branch
@@ -66,72 +65,50 @@ func (c *Clone) FileAt(ctx context.Context, commit, path string) (data []byte, f
 // LastChange returns the newest commit in HEAD's history that changes a file at or below the given paths. It follows
 // first parents, so a merged change is reported as its merge commit. It may miss a change over 1,000 commits old.
 func (c *Clone) LastChange(ctx context.Context, paths ...string) (git.Commit, error) {
+	return c.lastChange(ctx, paths, func(string) bool { return false })
+}
+
+// LastChangeExcept implements git.History.
+func (c *Clone) LastChangeExcept(ctx context.Context, subject string, paths ...string) (git.Commit, error) {
+	return c.lastChange(ctx, paths, func(other string) bool { return other == subject })
+}
+
+func (c *Clone) lastChange(ctx context.Context, paths []string, isSkipped func(subject string) bool) (git.Commit, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	id, err := c.head()
+	head, err := c.head()
 	if err != nil {
 		return git.Commit{}, err
 	}
-	key := strings.Join(paths, "\x00")
-	found, err := c.search(ctx, id, paths, c.searches[key])
-	if err == nil {
-		c.searches[key] = search{id, found}
+	for from := []string{head.String()}; len(from) > 0; {
+		found, err := c.log.LastChangeBelow(ctx, from[0], paths...)
+		if err != nil || found.IsCut {
+			return git.Commit{}, err
+		}
+		subject, _, _ := strings.Cut(found.Message, "\n")
+		if !isSkipped(subject) {
+			return git.Commit{ID: found.ID, Subject: subject, Author: found.Author, Time: found.Committed}, nil
+		}
+		from = found.Parents
 	}
-	return found, err
+	return git.Commit{}, nil
 }
 
-// search caches a result of LastChange. The next search for the same paths stops when it reaches the cached head.
-type search struct {
-	head  plumbing.Hash
-	found git.Commit
+// SameAt reports whether two commits have the same file or folder at a path. It returns false if the clone lacks one.
+func (c *Clone) SameAt(a, b, path string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return !c.base.IsZero() && c.log.SameAt(a, b, path)
 }
 
-func (c *Clone) search(ctx context.Context, id plumbing.Hash, paths []string, earlier search) (git.Commit, error) {
-	commit, err := object.GetCommit(c.store, id)
-	for i := 1; i < depth && err == nil && !commit.Hash.IsZero(); i++ {
-		if commit.Hash == earlier.head {
-			return earlier.found, nil
-		}
-		parent := &object.Commit{}
-		if commit.NumParents() > 0 {
-			if parent, err = commit.Parent(0); errors.Is(err, plumbing.ErrObjectNotFound) {
-				return git.Commit{}, nil // the clone ends here
-			} else if err != nil {
-				break
-			}
-		}
-		for _, path := range paths {
-			parts := strings.FieldsFunc(strings.TrimPrefix(path+"/", "./"), func(r rune) bool { return r == '/' })
-			if changed, err := c.differ(commit.TreeHash, parent.TreeHash, parts); err != nil {
-				return git.Commit{}, err
-			} else if changed {
-				subject, _, _ := strings.Cut(commit.Message, "\n")
-				return git.Commit{ID: commit.Hash.String(), Subject: subject, Author: commit.Author.Name, Time: commit.Committer.When}, nil
-			}
-		}
-		commit, err = parent, ctx.Err()
-	}
-	return git.Commit{}, err
-}
-
-// differ reports whether two trees differ at a path. It reads no subtree that both share. A zero tree is empty.
-func (c *Clone) differ(a, b plumbing.Hash, path []string) (bool, error) {
-	if a == b || len(path) == 0 {
-		return a != b, nil
-	}
-	var below [2]plumbing.Hash
-	for side, id := range []plumbing.Hash{a, b} {
-		if id.IsZero() {
-			continue
-		}
-		tree, err := c.trees.get(c.store, id, object.GetTree)
+// resetLog forgets all that is known of the history.
+func (c *Clone) resetLog() {
+	c.log = filelog.New("", func(id string, into object.Object) error {
+		encoded, err := c.store.EncodedObject(into.Type(), plumbing.NewHash(id))
 		if err != nil {
-			return false, err
+			return err
 		}
-		i := slices.IndexFunc(tree.Entries, func(e object.TreeEntry) bool { return e.Name == path[0] })
-		if i >= 0 && (len(path) == 1 || tree.Entries[i].Mode == filemode.Dir) {
-			below[side] = tree.Entries[i].Hash
-		}
-	}
-	return c.differ(below[0], below[1], path[1:])
+		return into.Decode(encoded)
+	})
+	c.log.MaxKept = maxDecoded
 }

@@ -129,6 +129,6 @@ func BenchmarkClone(b *testing.B) {
 			_, err := f.Push(b.Context(), f.commit("apps/0/0.yaml", f.base.String()), nil)
 			return err
 		})
-		run("search", func() error { clear(f.searches); _, err := f.LastChange(b.Context(), "apps/none"); return err })
+		run("search", func() error { f.resetLog(); _, err := f.LastChange(b.Context(), "apps/none"); return err })
 	}
 }
