@@ -12,7 +12,7 @@ import (
 )
 
 // maxRestarts limits how often a chunked list is tried if its continue token keeps expiring (410 Gone). After that,
-// readList requests the whole list at once, which is slower but cannot expire.
+// page requests the whole list at once, which is slower but cannot expire.
 const maxRestarts = 3
 
 // maxChunks guards against a list that never ends. At the default chunk size it allows five million objects.
@@ -28,39 +28,48 @@ type listing struct {
 	take func(body []byte) error
 }
 
-// readList reads a consistent list, restarting if the continue token expires. Errors from client-go and from l.take are
-// returned unchanged. After an error the list is incomplete.
+// readList reads a consistent list. Errors from client-go and from l.take are returned unchanged. After an error the list
+// is incomplete.
 func (c *Client) readList(ctx context.Context, l listing) error {
-	for range maxRestarts {
-		l.begin()
-		err := c.readOnce(ctx, l, c.chunk)
-		if apierrors.IsResourceExpired(err) || apierrors.IsGone(err) {
-			continue
-		}
-		return err
-	}
-	l.begin()
-	return c.readOnce(ctx, l, 0)
-}
-
-// readOnce makes one attempt at reading a list. A size of 0 disables chunking.
-func (c *Client) readOnce(ctx context.Context, l listing, size int64) error {
-	var token string
-	for range maxChunks {
+	return c.page(l.begin, func(size int64, token string) (string, error) {
 		body, err := c.chunkOf(ctx, l.path, size, token)
 		if err != nil {
-			return err
+			return "", err
 		}
 		// Call continueToken before l.take, because continueToken also checks that the response is a list.
 		next, err := continueToken(body)
-		switch {
-		case err != nil:
-			return fmt.Errorf("%w; check that %s is an API server", err, c.host)
-		case next != "" && next == token:
-			return fmt.Errorf("the list is incomplete: %s repeated a continue token; try again", c.host)
+		if err != nil {
+			return "", fmt.Errorf("%w; check that %s is an API server", err, c.host)
 		}
-		if err := l.take(body); err != nil || next == "" {
+		return next, l.take(body)
+	})
+}
+
+// chunkReader takes one chunk of a list, and returns the token for the next. A size of 0 disables chunking.
+type chunkReader func(size int64, token string) (next string, err error)
+
+// page reads all chunks of a list. It calls begin and starts again if the continue token expires.
+func (c *Client) page(begin func(), read chunkReader) error {
+	for range maxRestarts {
+		begin()
+		err := c.pageOnce(read, c.chunk)
+		if !apierrors.IsResourceExpired(err) && !apierrors.IsGone(err) {
 			return err
+		}
+	}
+	begin()
+	return c.pageOnce(read, 0)
+}
+
+func (c *Client) pageOnce(read chunkReader, size int64) error {
+	var token string
+	for range maxChunks {
+		next, err := read(size, token)
+		if err != nil || next == "" {
+			return err
+		}
+		if next == token {
+			return fmt.Errorf("the list is incomplete: %s repeated a continue token; try again", c.host)
 		}
 		token = next
 	}
@@ -107,24 +116,17 @@ func (t *keyPresent) UnmarshalJSON([]byte) error {
 // chunkFunc requests one chunk of a typed list, and returns the continue token.
 type chunkFunc[T any] func(ctx context.Context, options metav1.ListOptions) (items []T, next string, err error)
 
-// listAll reads a typed list, with a timeout for each chunk. It starts again if the continue token expires.
+// listAll reads a typed list, with a timeout for each chunk.
 func listAll[T any](ctx context.Context, c *Client, what call, chunk chunkFunc[T]) (all []T, _ error) {
-	token, restarts := "", 0
-	for range maxChunks {
+	err := c.page(func() { all = nil }, func(size int64, token string) (string, error) {
 		ctx, cancel := c.request(ctx)
-		items, next, err := chunk(ctx, metav1.ListOptions{Limit: c.chunk, Continue: token})
-		explained := c.explain(ctx, what, err)
-		cancel()
-		switch all, token = append(all, items...), next; {
-		case apierrors.IsResourceExpired(err), apierrors.IsGone(err):
-			if all, token, restarts = nil, "", restarts+1; restarts == maxRestarts {
-				return nil, fmt.Errorf("%s: the list expired %d times; retry when the cluster is less busy", what, restarts)
-			}
-		case err != nil:
-			return nil, explained
-		case next == "":
-			return all, nil
-		}
+		defer cancel()
+		items, next, err := chunk(ctx, metav1.ListOptions{Limit: size, Continue: token})
+		all = append(all, items...)
+		return next, err
+	})
+	if err != nil {
+		return nil, c.explain(ctx, what, err)
 	}
-	return nil, fmt.Errorf("%s: the list is incomplete after %d requests", what, maxChunks)
+	return all, nil
 }

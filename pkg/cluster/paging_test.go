@@ -70,14 +70,16 @@ func TestPaging(t *testing.T) {
 }
 
 func TestPagingOfTypedLists(t *testing.T) {
-	for expiries, want := range []int{2, 2, 2, 0} {
+	for expiries, want := range []int{2, 2, 2, 1} { // After three expired tokens, one request asks for all.
 		tries := 0
 		host := serve(t, func(w http.ResponseWriter, r *http.Request) {
 			const chunk = `{"kind":"ConfigMapList","metadata":{"continue":%q},"items":[{}]}`
 			w.Header().Set("Content-Type", "application/json")
 			switch q := r.URL.Query(); {
-			case q.Get("labelSelector") != "a=b" || q.Get("limit") != "500":
+			case q.Get("labelSelector") != "a=b":
 				t.Errorf("asked for %s", r.URL)
+			case q.Get("limit") != "500":
+				fmt.Fprintf(w, chunk, "")
 			case q.Get("continue") == "":
 				tries++
 				fmt.Fprintf(w, chunk, "t1")
@@ -89,7 +91,7 @@ func TestPagingOfTypedLists(t *testing.T) {
 			}
 		})
 		got, err := connect(t, &rest.Config{Host: host}).ConfigMaps(t.Context(), "x", "a=b")
-		if len(got) != want || (err != nil) != (want == 0) {
+		if len(got) != want || err != nil {
 			t.Errorf("%d expired tokens: %d ConfigMaps, want %d; error %v", expiries, len(got), want, err)
 		}
 	}
