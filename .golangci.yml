@@ -51,7 +51,7 @@ linters:
           files:
             - *all
             - "!$test"
-            - "!**/{internal/platform/valuesrepo,pkg/config,pkg/secret,pkg/values}/*.go"
+            - "!**/{internal/platform/valuesrepo,internal/text/plainyaml,pkg/config,pkg/secret,pkg/values}/*.go"
             - "!**/internal/{argo/appset/functions,argo/kustomize/parse,argo/render/directory}.go"
             - "!**/internal/{helm/engine/functions,limit/yaml,overrides/merge/structure}.go"
           deny:

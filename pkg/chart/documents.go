@@ -14,6 +14,7 @@ import (
 	"helm.sh/helm/v3/pkg/releaseutil"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
 )
 
 // documents converts rendered files to Documents. It is like releaseutil.SortManifests, but skips the two slowest
@@ -60,6 +61,9 @@ func document(name, text string, known map[Document]bool) (d Document, keep bool
 	d = Document{Source: name, Text: text}
 	if !strings.Contains(text, release.HookAnnotation) {
 		if known[d] {
+			return d, true, nil
+		}
+		if _, isValid := plainyaml.ReadMap([]byte(text), plainyaml.Digits); isValid {
 			return d, true, nil
 		}
 		if _, err := chartutil.ReadValues([]byte(text)); err != nil { // only checks the syntax, with Helm's parser

@@ -8,6 +8,7 @@ import (
 	yamlv2 "go.yaml.in/yaml/v2"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
 )
 
 // Skim is a fast path for Parse that takes half the time, because it computes positions only when they are first
@@ -27,7 +28,7 @@ func Skim(name string, text []byte) (*Document, bool) {
 	if err := yamlv2.UnmarshalStrict(text, &root); err != nil { // strict mode rejects duplicate keys
 		return nil, false
 	}
-	out, ok := plainJSON(root)
+	out, ok := plainyaml.Convert(root, plainyaml.Digits)
 	tree, isMap := out.(map[string]any)
 	if _, deep := pathBeyond(tree, maxValuesDepth); !ok || !isMap || deep {
 		return nil, false
