@@ -5,15 +5,12 @@ import (
 	"maps"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/applyconfigurations"
-	"k8s.io/client-go/kubernetes/scheme"
-	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/listkeys"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -92,66 +89,53 @@ func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[st
 }
 
 // duplicateKeys returns the list items that server-side apply refuses, because they lack a key or repeat one. The
-// errors of structured-merge-diff quote the values of items, so this takes only the schema from that library.
+// errors of structured-merge-diff quote the values of items, so this does not ask that library.
 func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryrun.Problem {
-	empty := &unstructured.Unstructured{}
-	empty.SetGroupVersionKind(gvk)
-	typed, err := applyconfigurations.NewTypeConverter(scheme.Scheme).ObjectToTyped(empty)
-	if err != nil {
-		return nil
-	}
-	walk := keyWalk{schema: typed.Schema()}
-	walk.visit(manifest, typed.TypeRef(), nil)
-	return walk.problems
+	return duplicatesIn(manifest, listkeys.OfKind(gvk.ToAPIVersionAndKind()), nil)
 }
 
-type keyWalk struct {
-	schema   *smdschema.Schema
-	problems []dryrun.Problem
-}
-
-func (w *keyWalk) visit(value any, ref smdschema.TypeRef, at values.Path) {
-	atom, _ := w.schema.Resolve(ref)
-	if m, ok := value.(map[string]any); ok && atom.Map != nil {
-		for key, child := range m {
-			if field, known := atom.Map.FindField(key); known {
-				w.visit(child, field.Type, at.Key(key))
-			}
+func duplicatesIn(value any, fields map[string]listkeys.Field, at values.Path) (problems []dryrun.Problem) {
+	for name, field := range fields {
+		switch child := kube.Nested[any](value, name); {
+		case child == nil:
+		case field.IsList:
+			problems = append(problems, duplicateItems(kube.Nested[[]any](child), field, at.Key(name))...)
+		default:
+			problems = append(problems, duplicatesIn(child, field.Fields(), at.Key(name))...)
 		}
 	}
-	list, ok := value.([]any)
-	if !ok || atom.List == nil {
-		return
-	}
+	return problems
+}
+
+func duplicateItems(items []any, list listkeys.Field, at values.Path) (problems []dryrun.Problem) {
 	seen := map[string]bool{}
-	for i, item := range list {
-		w.visit(item, atom.List.ElementType, at.Index(i))
-		if atom.List.ElementRelationship != smdschema.Associative {
+	for i, item := range items {
+		problems = append(problems, duplicatesIn(item, list.Fields(), at.Index(i))...)
+		if !list.IsUnique {
 			continue
 		}
-		key := w.keyOf(item, atom.List)
+		key := itemKey(item, list)
 		if key == "" {
-			w.problems = append(w.problems, dryrun.Problem{At: at.Index(i).Key(atom.List.Keys[0]), Message: "required value"})
+			problems = append(problems, dryrun.Problem{At: at.Index(i).Key(list.Keys[0]), Message: "required value"})
 		} else if seen[key] {
-			w.problems = append(w.problems, duplicate(at.Index(i), item, atom.List.Keys))
+			problems = append(problems, duplicate(at.Index(i), item, list.Keys))
 		}
 		seen[key] = true
 	}
+	return problems
 }
 
-// keyOf returns what identifies a list item. A key field that is missing has its default. It is empty if the
+// itemKey returns what identifies a list item. A key field that is missing has its default. It is empty if the
 // item has no key at all.
-func (w *keyWalk) keyOf(item any, list *smdschema.List) string {
-	element, _ := w.schema.Resolve(list.ElementType)
-	if len(list.Keys) == 0 || element.Map == nil {
+func itemKey(item any, list listkeys.Field) string {
+	if len(list.Keys) == 0 {
 		return fmt.Sprintf("%q", fmt.Sprint(item))
 	}
 	key := ""
 	for _, name := range list.Keys {
 		value := kube.Nested[any](item, name)
 		if value == nil {
-			field, _ := element.Map.FindField(name)
-			value = field.Default
+			value = list.Defaults[name]
 		}
 		if value != nil {
 			key += fmt.Sprintf("%s=%q", name, fmt.Sprint(value))

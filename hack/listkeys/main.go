@@ -1,0 +1,117 @@
+// Command listkeys generates the table of package listkeys from client-go's schema for server-side apply.
+// Usage: go run ./hack/listkeys FILE
+package main
+
+//go:generate go run . ../../internal/kube/listkeys/table.json
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/applyconfigurations"
+	"k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/structured-merge-diff/v6/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/listkeys"
+)
+
+func main() {
+	if len(os.Args) != 2 {
+		fmt.Fprintln(os.Stderr, "usage: listkeys FILE")
+		os.Exit(2)
+	}
+	if err := write(os.Args[1], newTable()); err != nil {
+		fmt.Fprintln(os.Stderr, "error:", err)
+		os.Exit(2)
+	}
+}
+
+func newTable() listkeys.Table {
+	table := listkeys.Table{Kinds: map[string]string{}, Types: map[string]map[string]listkeys.Field{}}
+	converter := applyconfigurations.NewTypeConverter(scheme.Scheme)
+	for kind := range scheme.Scheme.AllKnownTypes() {
+		empty := &unstructured.Unstructured{}
+		empty.SetGroupVersionKind(kind)
+		typed, err := converter.ObjectToTyped(empty)
+		if err != nil { // The kind cannot be applied, such as a list.
+			continue
+		}
+		if name := addType(table, typed.Schema(), typed.TypeRef()); name != "" {
+			table.Kinds[empty.GetAPIVersion()+"/"+kind.Kind] = name
+		}
+	}
+	return table
+}
+
+// addType returns the name of a type in the table, or "" if it has no list with keys. No built-in type has itself as a field.
+func addType(table listkeys.Table, all *schema.Schema, ref schema.TypeRef) string {
+	atom, _ := all.Resolve(ref)
+	if atom.Map == nil || ref.NamedType == nil {
+		return ""
+	}
+	fields := map[string]listkeys.Field{}
+	for _, declared := range atom.Map.Fields {
+		if field := fieldOf(table, all, declared.Type); field.Type != "" || field.IsUnique {
+			fields[declared.Name] = field
+		}
+	}
+	if len(fields) == 0 {
+		return ""
+	}
+	name := strings.TrimPrefix(*ref.NamedType, "io.k8s.")
+	table.Types[name] = fields
+	return name
+}
+
+func fieldOf(table listkeys.Table, all *schema.Schema, ref schema.TypeRef) listkeys.Field {
+	atom, _ := all.Resolve(ref)
+	list := atom.List
+	if list == nil {
+		return listkeys.Field{Type: addType(table, all, ref)}
+	}
+	field := listkeys.Field{
+		Type: addType(table, all, list.ElementType), IsList: true, IsUnique: list.ElementRelationship == schema.Associative,
+		Defaults: map[string]any{},
+	}
+	item, _ := all.Resolve(list.ElementType)
+	if item.Map == nil {
+		return field
+	}
+	field.Keys = list.Keys
+	for _, key := range list.Keys {
+		if declared, _ := item.Map.FindField(key); declared.Default != nil {
+			field.Defaults[key] = declared.Default
+		}
+	}
+	return field
+}
+
+// write gives each kind and each type a line, so that an upgrade of client-go has a diff that can be read.
+func write(file string, table listkeys.Table) error {
+	kinds, err := lines(table.Kinds)
+	if err != nil {
+		return err
+	}
+	types, err := lines(table.Types)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, fmt.Appendf(nil, "{\"kinds\": {\n%s\n}, \"types\": {\n%s\n}}\n", kinds, types), 0o644)
+}
+
+func lines[T any](entries map[string]T) (string, error) {
+	var out []string
+	for _, name := range slices.Sorted(maps.Keys(entries)) {
+		value, err := json.Marshal(entries[name])
+		if err != nil {
+			return "", err
+		}
+		out = append(out, fmt.Sprintf("%q: %s", name, value))
+	}
+	return strings.Join(out, ",\n"), nil
+}
