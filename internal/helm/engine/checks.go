@@ -17,15 +17,20 @@ func (r *render) measure(value reflect.Value) (reflect.Value, error) {
 	return value, r.spend(addSize(0, 0, value.Interface()))
 }
 
-func checkCommand(at parse.Pos, args ...parse.Node) *parse.CommandNode {
-	name := parse.NewIdentifier(measure).SetPos(at)
+func callOf(function string, at parse.Pos, args ...parse.Node) *parse.CommandNode {
+	name := parse.NewIdentifier(function).SetPos(at)
 	return &parse.CommandNode{NodeType: parse.NodeCommand, Pos: at, Args: append([]parse.Node{name}, args...)}
 }
 
-func checked(operand parse.Node) parse.Node {
+// through returns an operand that first passes through a function.
+func through(function string, operand parse.Node) parse.Node {
 	at := operand.Position()
-	return &parse.PipeNode{NodeType: parse.NodePipe, Pos: at, Cmds: []*parse.CommandNode{checkCommand(at, operand)}}
+	return &parse.PipeNode{NodeType: parse.NodePipe, Pos: at, Cmds: []*parse.CommandNode{callOf(function, at, operand)}}
 }
+
+func checkCommand(at parse.Pos) *parse.CommandNode { return callOf(measure, at) }
+
+func checked(operand parse.Node) parse.Node { return through(measure, operand) }
 
 // checkOperands guards a comparison of two values that can be maps, because Go prints those in its error. It reports
 // whether the comparison is one.

@@ -38,12 +38,15 @@ type Options struct {
 	Functions template.FuncMap
 	// Parsed lets several renders parse the same templates only once. It may be nil.
 	Parsed *Parsed
+	// Asked records which APIs the templates ask for. It may be nil.
+	Asked *Asked
 }
 
 // render is the state of one call of Render.
 type render struct {
 	*budget
 	called map[string]bool
+	asked  *Asked
 }
 
 // Render runs the templates, which are keyed by name. If a bound is exceeded, the error wraps limit.ErrLimit and quotes
@@ -54,7 +57,7 @@ func Render(ctx context.Context, major helm.Major, files map[string]File, option
 			err = fmt.Errorf("rendering template failed: %v", cause)
 		}
 	}()
-	r := &render{budget: newBudget(ctx), called: map[string]bool{}}
+	r := &render{budget: newBudget(ctx), called: map[string]bool{}, asked: options.Asked}
 	set, err := r.templates(major, files, options)
 	if err != nil {
 		return Result{}, err

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
 )
 
 // guardAll replaces some of the functions, and then gives each its guard. The method bind adds include and tpl.
@@ -28,6 +29,8 @@ func (r *render) guardAll(functions, replaced template.FuncMap) template.FuncMap
 		functions[name] = r.guard(name, function)
 	}
 	functions[measure] = r.measure
+	functions[askFor] = r.asked.one
+	functions[askForAll] = r.asked.whole
 	return functions
 }
 
@@ -46,7 +49,7 @@ func helmFunctions(major helm.Major) template.FuncMap {
 		"toYamlPretty":  orEmpty(toPrettyYAML),
 		"toJson":        orEmpty(toJSON),
 		"toToml":        orMessage(toTOML),
-		"fromYaml":      mapDecoder(fromYAML),
+		"fromYaml":      readMapOr(mapDecoder(fromYAML)),
 		"fromJson":      mapDecoder(json.Unmarshal),
 		"fromToml":      mapDecoder(toml.Unmarshal),
 		"fromYamlArray": listDecoder(fromYAML),
@@ -73,6 +76,9 @@ func required(message string, value any) (any, error) {
 
 // ToYAML is the function toYaml, in the form that reports an error.
 func ToYAML(value any) (string, error) {
+	if data, ok := plainyaml.Write(value); ok {
+		return strings.TrimSuffix(string(data), "\n"), nil
+	}
 	data, err := yaml.Marshal(value)
 	return strings.TrimSuffix(string(data), "\n"), err
 }
@@ -126,6 +132,16 @@ func mapDecoder(decode func([]byte, any) error) func(string) map[string]any {
 			decoded["Error"] = err.Error()
 		}
 		return decoded
+	}
+}
+
+// readMapOr returns a function that reads a plain YAML map without JSON, and leaves any other text to Helm's decoder.
+func readMapOr(decode func(string) map[string]any) func(string) map[string]any {
+	return func(text string) map[string]any {
+		if decoded, ok := plainyaml.ReadMap([]byte(text), plainyaml.Float); ok {
+			return decoded
+		}
+		return decode(text)
 	}
 }
 

@@ -127,6 +127,7 @@ func (w *walker) pipeline(n *parse.PipeNode, depth int) {
 		if (name == "eq" || name == "ne") && checkOperands(command, i > 0) && i > 0 {
 			commands = append(commands, checkCommand(command.Pos))
 		}
+		commands = append(commands, recordQuestions(command, i > 0)...)
 		commands = append(commands, command)
 		if _, method := splitField(command.Args[0]); method == "Get" || method == "Lines" {
 			commands = append(commands, checkCommand(command.Pos)) // these copy a file

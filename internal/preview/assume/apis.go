@@ -140,9 +140,11 @@ func (a APIs) differsWith(ctx context.Context, c *rendered.Comparison, versions 
 }
 
 func (a APIs) render(ctx context.Context, n *graph.Node, versions []string, parsed *engine.Parsed) (texts []manifest.Text, err error) {
+	isAsBefore := func(api string) bool { return slices.Contains(a.present, api) == slices.Contains(versions, api) }
+	changed := slices.DeleteFunc(slices.Concat(a.present, versions), isAsBefore)
 	for _, in := range n.Inputs {
 		output, _ := in.Objects(ctx) // A source that fails is unchanged, and was left out.
-		if loaded := a.charts[in]; loaded != nil {
+		if loaded := a.charts[in]; loaded != nil && in.AsksFor(changed) {
 			other := *loaded
 			other.APIVersions = versions
 			other.Known = helmtemplate.AsKnown(output)

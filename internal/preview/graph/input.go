@@ -31,6 +31,7 @@ type firstRender struct {
 	once   sync.Once
 	output random.Side
 	failed error
+	asked  engine.Asked
 }
 
 // Objects returns the documents that Argo CD applies, with their random parts pinned. It renders once.
@@ -43,7 +44,7 @@ func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, pars
 	first := in.first
 	first.once.Do(func() {
 		first.output, first.failed = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
-			options := render.Options{Engine: engine.Options{Functions: functions, Parsed: parsed}}
+			options := render.Options{Engine: engine.Options{Functions: functions, Parsed: parsed, Asked: &first.asked}}
 			options.Known = helmtemplate.AsKnown(slices.Concat(known, first.output.Texts))
 			documents, err := in.Render(ctx, options)
 			texts, _ := helmtemplate.Applied(documents, in.namespace)
@@ -52,6 +53,9 @@ func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, pars
 	})
 	return first.output.Texts, first.failed
 }
+
+// AsksFor reports whether the chart of the source asked the cluster for one of the APIs, when Objects rendered it.
+func (in *Input) AsksFor(apis []string) bool { return in.first.asked.Any(apis) }
 
 // Reseeded returns the objects with the second seed. It renders again only if they have random parts.
 func (in *Input) Reseeded(ctx context.Context) ([]manifest.Text, error) {
