@@ -312,6 +312,7 @@ func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *overrides.
 
 // searchKeys searches the named app, or all apps.
 func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below merge.Path) error {
+	tuneGCForSmallHeap(o.env)
 	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm}
 	if !o.skipCharts {
 		charts, err := o.charts.withOffer()

@@ -27,6 +27,8 @@ type builder struct {
 	secrets  mask.Secrets
 	// defaults holds the chart's defaults at the paths that a custom file uses.
 	defaults map[string]any
+	// coalesced holds the result of Chart.Defaults.
+	coalesced map[string]any
 	// exactTypes leaves out the types that no schema declares.
 	exactTypes bool
 }
@@ -52,6 +54,7 @@ func (b *builder) addChart(c *chart.Chart) error {
 	if err != nil {
 		return err
 	}
+	b.coalesced = defaults
 	if err := b.addSchemas(b.root, whole); err != nil {
 		return err
 	}

@@ -15,10 +15,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -99,14 +102,7 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 		}
 		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
 		all := layers{values.Plain(b.defaults), cmp.Or(a.Managed, &values.Document{}).Values, cmp.Or(a.Custom, &values.Document{}).Values}
-		s.masker = sync.OnceValue(func() *mask.Masker {
-			m := all.masker(b.detector)
-			if c != nil {
-				found, _ := secretvalues.Find(ctx, a, c, []values.Path{nil})
-				m.AddTexts(secretvalues.Texts(found))
-			}
-			return m
-		})
+		s.maskerFor = all.maskers(ctx, b, a, c)
 		s.walk(nil, b.root, all)
 		result.Keys = append(result.Keys, s.found...)
 	}
@@ -127,12 +123,31 @@ func (l layers) masker(detector *secret.Detector) *mask.Masker {
 	return m
 }
 
+// maskers returns a function that gives the masker for a value and its path. Only a render shows which generated values
+// reach a Secret, so the app is rendered once one of them is to be shown. The chart may be nil.
+func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, c *chart.Chart) func(values.Path, any) *mask.Masker {
+	scanned := sync.OnceValue(func() *mask.Masker { return l.masker(b.detector) })
+	candidates := sync.OnceValue(func() redact.Index { return redact.NewIndex(secretvalues.Candidates(a, b.coalesced)) })
+	trace := sync.OnceFunc(func() {
+		found, _ := secretvalues.Find(ctx, a, c, []values.Path{nil})
+		scanned().AddTexts(secretvalues.Texts(found))
+	})
+	return func(path values.Path, value any) *mask.Masker {
+		isCandidate := func(step values.Step) bool { return candidates().In(step.Key) }
+		if c != nil && (candidates().In(value) || slices.ContainsFunc(path, isCandidate)) {
+			trace()
+		}
+		return scanned()
+	}
+}
+
 type searcher struct {
-	app    string
-	words  []string
-	below  merge.Path
-	masker func() *mask.Masker
-	found  []Key
+	app   string
+	words []string
+	below merge.Path
+	// maskerFor returns a masker that can show a value and its path.
+	maskerFor func(values.Path, any) *mask.Masker
+	found     []Key
 }
 
 // walk searches the keys of the map at a path, whose schema is n.
@@ -209,8 +224,9 @@ func (s *searcher) searchValue(path values.Path, parent layers) match {
 	if value == nil || !slices.ContainsFunc(itempath.Leaves(value, path), matches) {
 		return noMatch
 	}
-	shown := s.masker().Path(path)
-	for _, leaf := range itempath.Leaves(s.masker().Tree(shown, value), shown) {
+	masker := s.maskerFor(path, value)
+	shown := masker.Path(path)
+	for _, leaf := range itempath.Leaves(masker.Tree(shown, value), shown) {
 		if !matches(leaf) {
 			continue
 		}
@@ -226,13 +242,13 @@ func (s *searcher) searchValue(path values.Path, parent layers) match {
 
 // add completes a key with its type and values. The layers are those of the map that has it.
 func (s *searcher) add(path values.Path, n node, parent layers, key Key) {
-	shown := s.masker().Path(path)
+	shown := s.maskerFor(path, nil).Path(path)
 	key.App = s.app
 	key.Path = shown.String()
 	key.Type = strings.Join(declaredTypes(n), " or ")
 	for i, field := range []**any{&key.Default, &key.Managed, &key.Custom} {
 		if value, found := parent[i][path[len(path)-1].Key]; found {
-			*field = new(s.masker().Tree(shown, value))
+			*field = new(s.maskerFor(path, value).Tree(shown, value))
 			key.Type = cmp.Or(key.Type, typeOf(value))
 		}
 	}

@@ -23,6 +23,18 @@ func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []val
 	return append(found, findInDefaults(ctx, a, loaded, paths)...), known
 }
 
+// Candidates returns the texts of all that Find can return for an app with some chart defaults, without rendering it.
+func Candidates(a inventory.App, defaults map[string]any) secret.Texts {
+	var all []marker.Value
+	if a.Managed != nil {
+		all = Generated(a.Managed.Values)
+	}
+	if a.Custom != nil {
+		all = slices.Concat(all, Generated(a.Custom.Values), Suspects(replacedBy(a.Custom.Values, defaults)))
+	}
+	return Texts(all)
+}
+
 // findInDefaults returns the secrets among the chart's defaults that overrides replace. A report shows them beside those.
 func findInDefaults(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) []marker.Value {
 	hasOverrides := a.Custom != nil && len(a.Custom.Values) > 0
