@@ -40,8 +40,17 @@ func IndexObjects(texts, others []manifest.Text, all bool) map[manifest.ID]manif
 
 // OnlyCRDs reports whether a text holds nothing but CRDs, without parsing it.
 func OnlyCRDs(text string) bool {
-	text = "\n" + text
-	return strings.Count(text, "\nkind: "+dryrun.DefinitionKind) == max(strings.Count(text, "\nkind:"), 1)
+	kinds := 0
+	for line := range strings.Lines(text) {
+		if !strings.HasPrefix(line, "kind:") {
+			continue
+		}
+		if !strings.HasPrefix(line, "kind: "+dryrun.DefinitionKind) {
+			return false
+		}
+		kinds++
+	}
+	return kinds > 0
 }
 
 // onlyCurrentCRDs reports false for a version that is no longer served, which a dry run must get to say.

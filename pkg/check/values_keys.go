@@ -17,6 +17,9 @@ import (
 // allowed below an empty or null default, and where a schema allows arbitrary keys. Keys in the managed values are
 // allowed too, because templates can read keys that have no default.
 func (c *valueCheck) unknownKeys(loaded *chart.Chart, managed, custom *values.Document) {
+	if len(custom.Values) == 0 {
+		return
+	}
 	list := keyFindings{check: c, doc: custom, rule: RuleUnknownKey, severity: finding.Warning}
 	list.unknown(custom.Values, managed.Values, c.run.knownOf(loaded), nil)
 	list.close("unknown keys")

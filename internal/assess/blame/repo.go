@@ -49,7 +49,7 @@ type Repo struct {
 	sources             []source
 	found               concurrent.Cache[[2]string, []*dryrun.Definition]
 	files               concurrent.Cache[*chart.Chart, []string]
-	groups              concurrent.Cache[chartGroup, []string]
+	groups              concurrent.Cache[*chart.Chart, map[string][]string]
 
 	mutex   sync.Mutex
 	renders []sharedRender
@@ -59,11 +59,6 @@ type Repo struct {
 type source struct {
 	id    app.ID
 	chart *chart.Chart
-}
-
-type chartGroup struct {
-	chart *chart.Chart
-	group string
 }
 
 type sharedRender struct {
@@ -199,11 +194,17 @@ func (r *Repo) definitionFiles(c *chart.Chart) []string {
 	return r.files.Get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
 }
 
-// groupFiles returns those that name an API group. Most groups have several kinds, and the files are megabytes.
+// groupFiles returns those that name an API group. It searches each file once, because the files are megabytes.
 func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
-	return r.groups.Get(chartGroup{c, group}, func() []string {
-		return slices.DeleteFunc(slices.Clone(r.definitionFiles(c)), func(text string) bool { return !strings.Contains(text, group) })
-	})
+	return r.groups.Get(c, func() map[string][]string {
+		files := map[string][]string{}
+		for _, text := range r.definitionFiles(c) {
+			for named := range dryrun.Groups(text) {
+				files[named] = append(files[named], text)
+			}
+		}
+		return files
+	})[group]
 }
 
 // render renders an app. It keeps the output if the chart has CRDs, because Find may need it too. r may be nil.

@@ -3,6 +3,7 @@ package apicheck
 import (
 	"encoding/json"
 	"errors"
+	"maps"
 	"sync"
 
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
@@ -77,7 +78,7 @@ func decodeSchema(tree map[string]any) (*apiextensions.JSONSchemaProps, error) {
 	if tree == nil {
 		return nil, errors.New("the version has no schema")
 	}
-	data, err := json.Marshal(tree)
+	data, err := json.Marshal(withoutDescriptions(tree))
 	if err != nil {
 		return nil, err
 	}
@@ -88,6 +89,28 @@ func decodeSchema(tree map[string]any) (*apiextensions.JSONSchemaProps, error) {
 	var internal apiextensions.JSONSchemaProps
 	err = apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&versioned, &internal, nil)
 	return &internal, err
+}
+
+// withoutDescriptions returns a copy of a schema without the texts that describe its fields, which are most of its size.
+// It leaves those that can make a CRD invalid, such as one of the field metadata or inside anyOf.
+func withoutDescriptions(tree map[string]any) map[string]any {
+	out := maps.Clone(tree)
+	if _, isText := out["description"].(string); isText {
+		delete(out, "description")
+	}
+	if items, isSchema := tree["items"].(map[string]any); isSchema {
+		out["items"] = withoutDescriptions(items)
+	}
+	if fields, hasFields := tree["properties"].(map[string]any); hasFields {
+		fields = maps.Clone(fields)
+		for name, field := range fields {
+			if inner, isSchema := field.(map[string]any); isSchema && name != "metadata" {
+				fields[name] = withoutDescriptions(inner)
+			}
+		}
+		out["properties"] = fields
+	}
+	return out
 }
 
 func structuralSchema(properties *apiextensions.JSONSchemaProps) (*schema.Structural, error) {

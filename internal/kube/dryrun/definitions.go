@@ -96,6 +96,28 @@ func MayDefine(text, group, kind string) bool {
 	return strings.Contains(text, DefinitionKind) && hasField(text, "group", group) && hasField(text, "kind", kind)
 }
 
+// Groups returns the words for which MayDefine can report true as the group. Some of them can be prose.
+func Groups(text string) map[string]bool {
+	groups := map[string]bool{}
+	for found := true; found; {
+		_, text, found = strings.Cut(text, "group")
+		value := strings.TrimLeft(text, beforeValue)
+		if end := strings.IndexAny(value[:min(len(value), maxGroup+1)], afterValue); end >= 0 {
+			groups[value[:end]] = true
+		} else if len(value) <= maxGroup {
+			groups[value] = true
+		}
+	}
+	return groups
+}
+
+const (
+	// The characters that can stand between a key and its value, and those that can end the value.
+	beforeValue, afterValue = ":\"' \t\r\n", "\"' \t\r\n,}"
+	// maxGroup is the length of the longest API group.
+	maxGroup = 253
+)
+
 // hasField reports whether a key comes before a value, with only a colon, quotes and spaces between them.
 func hasField(text, key, value string) bool {
 	if value == "" {
@@ -106,9 +128,9 @@ func hasField(text, key, value string) bool {
 		if i < 0 {
 			return false
 		}
-		before := strings.TrimRight(text[:from+i], ":\"' \t\r\n")
+		before := strings.TrimRight(text[:from+i], beforeValue)
 		from += i + len(value)
-		ends := from == len(text) || strings.ContainsRune("\"' \t\r\n,}", rune(text[from]))
+		ends := from == len(text) || strings.ContainsRune(afterValue, rune(text[from]))
 		if ends && strings.HasSuffix(before, key) {
 			return true
 		}
