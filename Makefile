@@ -38,10 +38,6 @@ KUBECTL := .cache/bin/kubectl-$(KUBECTL_VERSION)
 HOST_PLATFORM = $(shell $(GO) env GOHOSTOS)/$(shell $(GO) env GOHOSTARCH)
 KREW_PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64
 
-# The program that benchmarks of validate are measured against.
-KUBECONFORM_VERSION := v0.8.0
-KUBECONFORM := .cache/bin/kubeconform-$(KUBECONFORM_VERSION)
-
 # A real API server for the tests, built from the Go modules that hack/controlplane pins. The folder's name holds all that
 # decides on the binaries, so that another version is another folder; internal/test/testcluster looks for the same name.
 CONTROLPLANE_MODULE := hack/controlplane
@@ -71,7 +67,6 @@ RELEASED_APIS := $(addprefix .cache/api/$(CONTROLPLANE_HOST)-$(firstword $(shell
 # The race detector needs a C compiler; without one the tests run without it.
 RACE ?= $(shell command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
 FUZZTIME ?= 20s
-BENCH ?= .
 
 .DEFAULT_GOAL := help
 
@@ -253,11 +248,15 @@ test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, co
 	$(if $(PODS_LOAD),$(PODS_LOAD) bin/pods/image.tar)
 	IMAGE=$(PODS_IMAGE) BUSYBOX=$(PODS_BUSYBOX) PATH='$(CURDIR)/bin:$(CURDIR)/bin/pods':"$$PATH" $(PODS_RUN) sh -c 'cd hack/pods && exec pods.test -test.v -test.parallel 10 -test.timeout 15m'
 
+# Without BENCH, it runs the benchmarks whose comment ends with the line //bench:bound.
+BENCH_FILES = $(shell grep -rl --include='*_test.go' '^$(if $(BENCH),func Benchmark,//bench:bound)' .)
+BOUND_BENCHMARKS = $(shell sed -n '\|^//bench:bound$$|{n;s/^func \([A-Za-z]*\).*/\1/p;}' $(BENCH_FILES) | paste -s -d '|' -)
+
 .PHONY: bench
-bench: build controlplane $(KUBECONFORM) $(KUBECTL) $(ARGOCD)/argocd ## Run all benchmarks, one package after the other (BENCH=regexp)
+bench: build controlplane $(KUBECTL) $(ARGOCD)/argocd ## Run the benchmarks that have a bound, one package after the other (BENCH=regexp for others)
 	@hack/tools.sh kustomize
-	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM='$(CURDIR)/$(ARGOCD)/helm' KUBECONFORM='$(CURDIR)/$(KUBECONFORM)' $(GO) test -tags apiserver -p 1 -run '^$$' -bench '$(BENCH)' -benchmem -timeout 30m \
-		$$(grep -rl --include='*_test.go' '^func Benchmark' . | sed 's|/[^/]*$$||' | sort -u)
+	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -vet=off -tags apiserver -p 1 -run '^$$' \
+		-bench '$(or $(BENCH),^($(BOUND_BENCHMARKS))$$)' -benchmem -timeout 30m $(sort $(dir $(BENCH_FILES)))
 
 # Go fuzzes one target at a time.
 .PHONY: fuzz
@@ -395,11 +394,6 @@ $(KUBECTL):
 	CGO_ENABLED=0 GOOS= GOARCH= $(GO) -C $(KUBECTL_MODULE) build -trimpath -ldflags '-X k8s.io/component-base/version.gitVersion=$(KUBECTL_VERSION)' \
 		-o '$(CURDIR)/$@.tmp' k8s.io/kubernetes/cmd/kubectl
 	@mv '$@.tmp' '$@'
-
-$(KUBECONFORM):
-	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
-	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install github.com/yannh/kubeconform/cmd/kubeconform@$(KUBECONFORM_VERSION)
-	@mv '$@.tmp/kubeconform' '$@' && rmdir '$@.tmp'
 
 $(CONTROLPLANE)/kube-apiserver:
 	@echo "building kube-apiserver and etcd, once; this takes some minutes"

@@ -47,6 +47,8 @@ func upgradeMany(tb testing.TB, dir string, n int) (took time.Duration, megabyte
 func TestChartUpgradeOfManyApps(t *testing.T) { upgradeMany(t, appRepos(t, 200), 200) }
 
 // BenchmarkChartUpgrade compares an upgrade of 200 apps with 400 runs of helm template, and with one of 2,000 apps.
+//
+//bench:bound
 func BenchmarkChartUpgrade(b *testing.B) {
 	helm := os.Getenv("HELM")
 	if helm == "" {

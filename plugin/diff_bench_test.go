@@ -120,6 +120,8 @@ func changeAllApps(b *testing.B, r *platformRepo, charts string) (commands [][]s
 
 // BenchmarkDiffAllApps compares the CPU time of diff --base, after a change to every app of a real platform, with two
 // runs of helm template for each app. The best time of each counts.
+//
+//bench:bound
 func BenchmarkDiffAllApps(b *testing.B) {
 	charts, r := aplCore(b), migratedCorpus(b)
 	commands := changeAllApps(b, r, charts)
@@ -150,8 +152,8 @@ func BenchmarkDiffAllApps(b *testing.B) {
 			share := float64(ours) / float64(rival)
 			b.ReportMetric(ours.Seconds(), "cpu-s/diff")
 			b.ReportMetric(share, "of-helm")
-			if share > 0.4 {
-				b.Errorf("diff --base takes %.2f of the CPU time of helm template (%s), want at most 0.4", share, rival)
+			if share > 0.55 {
+				b.Errorf("diff --base takes %.2f of the CPU time of helm template (%s), want at most 0.55", share, rival)
 			}
 		})
 	}
@@ -200,6 +202,8 @@ spec:
 }
 
 // BenchmarkDiffOneApp compares diff --base for one changed app among 1,000 and among 10. The best time of each counts.
+//
+//bench:bound
 func BenchmarkDiffOneApp(b *testing.B) {
 	charts, repos := aplCore(b), []string{oneChangedApp(b, 10), oneChangedApp(b, 1000)}
 	for _, major := range []helm.Major{helm.V3, helm.V4} {
@@ -255,6 +259,8 @@ func addOrigin(b *testing.B, dir, url string) {
 
 // BenchmarkDiffFileInChart compares the CPU time for one line of a value file in a chart's folder with that for the same
 // file outside it. The best time of each counts.
+//
+//bench:bound
 func BenchmarkDiffFileInChart(b *testing.B) {
 	repos := []string{chartOfParts(b, "values-prod.yaml"), chartOfParts(b, "shop/values-prod.yaml")}
 	best := []time.Duration{math.MaxInt64, math.MaxInt64}

@@ -43,6 +43,8 @@ func writeKustomizedApps(b *testing.B, r *platformRepo, services int, tag string
 
 // BenchmarkDiffKustomize compares the CPU time of diff --base, after a new image for each of 50 Kustomize apps, with
 // kustomize build of both sides. The best time of each counts. The command waits for its workers, so their time is part of its own.
+//
+//bench:bound
 func BenchmarkDiffKustomize(b *testing.B) {
 	const services = 25
 	kustomize, err := exec.LookPath("kustomize")

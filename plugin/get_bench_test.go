@@ -14,6 +14,8 @@ import (
 
 // BenchmarkOverrides compares the CPU time of get --overrides with that of validate, on the recorded platform with 200
 // more overrides. Each app gets its share in a commit of its own.
+//
+//bench:bound
 func BenchmarkOverrides(b *testing.B) {
 	const wanted = 200
 	r := migratedCorpus(b)

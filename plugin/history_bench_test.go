@@ -77,6 +77,8 @@ func timePlugin(b *testing.B, want string, args ...string) float64 {
 }
 
 // BenchmarkHistory compares history for one of 50 apps among 20,000 commits with git log -p on its three files.
+//
+//bench:bound
 func BenchmarkHistory(b *testing.B) {
 	repo := generatedRepo(b, 50, 20_000)
 	id := numberedApp(7)
@@ -94,6 +96,8 @@ func BenchmarkHistory(b *testing.B) {
 }
 
 // BenchmarkGet compares get for 1,000 apps, each last changed by another commit, with Helm's parser on their files.
+//
+//bench:bound
 func BenchmarkGet(b *testing.B) {
 	repo := generatedRepo(b, 1000, 1000)
 	files := strings.Fields(repo.Git(b, "ls-files"))

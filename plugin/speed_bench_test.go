@@ -24,6 +24,7 @@ func cpuTime(b *testing.B, runs int, program string, args ...string) float64 {
 	return best.Seconds()
 }
 
+//bench:bound
 func BenchmarkStartUp(b *testing.B) {
 	for b.Loop() {
 		ratio := cpuTime(b, 40, "../bin/kubectl-apl", "version") / cpuTime(b, 40, os.Getenv("KUBECTL"), "version", "--client")
@@ -60,6 +61,8 @@ func TestValuesRefusesAFileOverItsLimit(t *testing.T) {
 }
 
 // BenchmarkValuesGrowth compares values on a file of 10 MB with one of 1 MB.
+//
+//bench:bound
 func BenchmarkValuesGrowth(b *testing.B) {
 	small, large := largeValues(b, 1e6), largeValues(b, 1e7)
 	for b.Loop() {

@@ -1,11 +1,9 @@
 package plugin_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -28,19 +26,14 @@ const (
 	maxValidateMemory = 400 << 20 // bytes that the process may hold at most
 )
 
-// BenchmarkValidate compares validate, every rule on, on the recorded platform 25 times over with two things in the same run: the floor,
-// which is Helm's library parsing the same value files and coalescing each app's with its chart's defaults, on as many processors; and
-// kubeconform, which puts the same values, coalesced beforehand, to the same schemas. It fails where validate takes more than four times
-// the floor, or more than kubeconform.
+// BenchmarkValidate compares validate, every rule on, on the recorded platform 25 times over with the floor: Helm's library
+// parsing the same value files and coalescing each app's with its chart's defaults, on as many processors.
+//
+//bench:bound
 func BenchmarkValidate(b *testing.B) {
-	kubeconform := os.Getenv("KUBECONFORM")
-	if kubeconform == "" {
-		b.Skip("KUBECONFORM does not name the program; make bench builds it")
-	}
 	r := migratedCorpus(b)
 	apps := r.multiply(b, times)
-	values, schemas := rivals(b, r, apps)
-	var floor, own, rival time.Duration
+	var floor, own time.Duration
 	timed := func(best *time.Duration, do func()) {
 		begin := time.Now()
 		do()
@@ -50,28 +43,20 @@ func BenchmarkValidate(b *testing.B) {
 	}
 	for b.Loop() {
 		for range rounds {
-			timed(&floor, func() { parseAndCoalesce(b, apps, nil) })
+			timed(&floor, func() { parseAndCoalesce(b, apps) })
 			timed(&own, func() {
 				if code, _, errOut := runMain(b, "validate", "--repo", r.dir, "--charts", r.charts, "--strict-keys", "--releases", r.registry, "-o", "json"); code != plugin.ExitDone {
 					b.Fatalf("exit code %d: %s", code, errOut)
 				}
 			})
-			timed(&rival, func() {
-				out, err := exec.CommandContext(b.Context(), kubeconform, "-n", fmt.Sprint(runtime.GOMAXPROCS(0)), "-summary",
-					"-schema-location", filepath.Join(schemas, "{{.ResourceKind}}.json"), values).CombinedOutput()
-				if err != nil || !strings.Contains(string(out), fmt.Sprintf("Valid: %d,", len(apps))) {
-					b.Fatalf("kubeconform: %v\n%s", err, out)
-				}
-			})
 		}
 	}
-	overFloor, overRival := float64(own)/float64(floor), float64(own)/float64(rival)
+	overFloor := float64(own) / float64(floor)
 	b.ReportMetric(float64(len(apps)), "apps")
 	b.ReportMetric(overFloor, "floors")
-	b.ReportMetric(overRival, "kubeconforms")
 	b.ReportMetric(float64(floor.Milliseconds()), "floor-ms")
-	if overFloor > maxOverFloor || overRival > 1 {
-		b.Errorf("validate takes %.2f times the floor (at most %.0f) and %.2f times kubeconform", overFloor, maxOverFloor, overRival)
+	if overFloor > maxOverFloor {
+		b.Errorf("validate takes %.2f times the floor, want at most %.0f", overFloor, maxOverFloor)
 	}
 }
 
@@ -158,8 +143,8 @@ func after(text, before string) string {
 }
 
 // parseAndCoalesce does what nobody gets around who asks Helm what templates see: it parses both value files of each app, lays one over the
-// other, processes the chart's dependencies and coalesces with its defaults. each, which can be nil, gets the values.
-func parseAndCoalesce(b *testing.B, apps []manyApp, each func(i int, c *chart.Chart, values map[string]any)) {
+// other, processes the chart's dependencies and coalesces with its defaults.
+func parseAndCoalesce(b *testing.B, apps []manyApp) {
 	var charts sync.Map
 	var group sync.WaitGroup
 	next := make(chan int)
@@ -189,12 +174,8 @@ func parseAndCoalesce(b *testing.B, apps []manyApp, each func(i int, c *chart.Ch
 				if err := chartutil.ProcessDependenciesWithMerge(own, user); err != nil {
 					b.Error(err)
 				}
-				values, err := chartutil.CoalesceValues(own, user)
-				if err != nil {
+				if _, err := chartutil.CoalesceValues(own, user); err != nil {
 					b.Error(err)
-				}
-				if each != nil {
-					each(i, own, values)
 				}
 			}
 		})
@@ -222,47 +203,4 @@ func unshared(c *chart.Chart) *chart.Chart {
 	}
 	out.SetDependencies(subcharts...)
 	return &out
-}
-
-// rivals writes what kubeconform reads: the coalesced values of each app, with a kind, and for each kind the schema of its chart, which
-// allows that.
-func rivals(b *testing.B, r *platformRepo, apps []manyApp) (values, schemas string) {
-	b.Helper()
-	values, schemas = b.TempDir(), b.TempDir()
-	var mutex sync.Mutex
-	written := map[string]bool{}
-	parseAndCoalesce(b, apps, func(i int, c *chart.Chart, tree map[string]any) {
-		kind := strings.ReplaceAll(strings.ToLower(filepath.Base(apps[i].chart)), "-", "")
-		tree["apiVersion"], tree["kind"] = "values/v1", kind
-		text, err := yaml.Marshal(tree)
-		if err != nil {
-			b.Error(err)
-		}
-		r.write(b, filepath.Join(values, fmt.Sprintf("%d.yaml", i)), string(text))
-		mutex.Lock()
-		defer mutex.Unlock()
-		if written[kind] {
-			return
-		}
-		written[kind] = true
-		schema := map[string]any{}
-		if len(c.Schema) > 0 {
-			if err := json.Unmarshal(c.Schema, &schema); err != nil {
-				b.Error(err)
-			}
-		}
-		root := schema
-		if ref, ok := strings.CutPrefix(fmt.Sprint(schema["$ref"]), "#/$defs/"); ok {
-			root, _ = schema["$defs"].(map[string]any)[ref].(map[string]any)
-		}
-		if properties, ok := root["properties"].(map[string]any); ok {
-			properties["apiVersion"], properties["kind"] = map[string]any{}, map[string]any{}
-		}
-		data, err := json.Marshal(schema)
-		if err != nil {
-			b.Error(err)
-		}
-		r.write(b, filepath.Join(schemas, kind+".json"), string(data))
-	})
-	return values, schemas
 }

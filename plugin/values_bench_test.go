@@ -12,6 +12,8 @@ import (
 
 // BenchmarkValuesSet compares the CPU time of values --set, in the repo of a real platform, with two runs of helm template
 // for that app. The best time of each counts.
+//
+//bench:bound
 func BenchmarkValuesSet(b *testing.B) {
 	charts, r := aplCore(b), migratedCorpus(b)
 	helm := helmProgram(b)
@@ -26,7 +28,7 @@ func BenchmarkValuesSet(b *testing.B) {
 			args = append(args, "--values", custom)
 			ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
 			for b.Loop() {
-				for range 5 {
+				for range 10 {
 					out, took := cpuOf(b, "../bin/kubectl-apl", "values", name, "--set", edit, "--repo", r.dir, "--charts", charts)
 					if !strings.Contains(string(out), "It changes 1 object") {
 						b.Fatalf("want one changed object:\n%s", out)

@@ -17,8 +17,10 @@ import (
 
 const serveHostile = "hostile"
 
-// BenchmarkHostile asks about input that is made to keep the webhook busy, of submitters and of vendors' charts. It fails where an answer takes a second,
-// or where memory does not return.
+// BenchmarkHostile asks about input that is made to keep the webhook busy, of submitters and of vendors' charts. It fails where an answer takes
+// two thirds of the webhook's timeout, or where memory does not return.
+//
+//bench:bound
 func BenchmarkHostile(b *testing.B) {
 	server := startLoadServer(b, serveHostile)
 	server.ask(b, loadReview(1<<10, "first"))
@@ -30,7 +32,7 @@ func BenchmarkHostile(b *testing.B) {
 				slowest = max(slowest, server.ask(b, body))
 			}
 			b.ReportMetric(float64(slowest.Milliseconds()), "slowest-ms")
-			if slowest > time.Second {
+			if slowest > 2*time.Second {
 				b.Errorf("it was answered after %s", slowest)
 			}
 		})

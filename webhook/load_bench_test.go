@@ -22,14 +22,47 @@ const (
 // What the product promises for values of 20 KB, beside parse-and-allow in the same run.
 const (
 	promisedSize    = 20
-	promisedRate    = 100
 	mostLatency     = 2.0 // times its p99
 	leastThroughput = 0.5 // of its throughput
 )
 
-// BenchmarkLoad asks the webhook over the loopback as an API server does, at fixed rates and flat out, about ConfigMaps that are all different. It
-// fails where the promise does not hold.
+// BenchmarkLoad asks the webhook over the loopback as an API server does, about ConfigMaps that are all different. It
+// first finds the rate that the webhook can answer, and takes the p99 at a quarter of that. Nearer to the limit, the p99
+// would measure the queue. The servers answer in turns, so that what else the machine does hits both.
+//
+//bench:bound
 func BenchmarkLoad(b *testing.B) {
+	const rounds, requests = 4, 2_000
+	ours, rival := startLoadServer(b, serveOurs), startLoadServer(b, serveParse)
+	for b.Loop() {
+		var ourRates, rivalRates []float64
+		for range 3 {
+			rivalRates = append(rivalRates, rival.attack(b, promisedSize, 0, 2*time.Second).Throughput)
+			ourRates = append(ourRates, ours.attack(b, promisedSize, 0, 2*time.Second).Throughput)
+		}
+		rate := max(int(median(ourRates)/4), 1)
+		turn := time.Duration(requests/rounds+1) * time.Second / time.Duration(rate)
+		var ourAnswers, rivalAnswers vegeta.Metrics
+		for min(ourAnswers.Requests, rivalAnswers.Requests) < requests {
+			rival.attackInto(b, &rivalAnswers, promisedSize, rate, turn)
+			ours.attackInto(b, &ourAnswers, promisedSize, rate, turn)
+		}
+		latency := float64(ourAnswers.Latencies.P99) / float64(rivalAnswers.Latencies.P99)
+		share := median(ourRates) / median(rivalRates)
+		b.ReportMetric(float64(rate), "requests/s")
+		b.ReportMetric(latency, "x-p99")
+		b.ReportMetric(share, "x-throughput")
+		if latency > mostLatency {
+			b.Errorf("p99 is %.1f times that of %s; %.1f is promised", latency, serveParse, mostLatency)
+		}
+		if share < leastThroughput {
+			b.Errorf("throughput is %.2f of that of %s; %.2f is promised", share, serveParse, leastThroughput)
+		}
+	}
+}
+
+// BenchmarkLoadRates shows the latency and the throughput for other sizes, at fixed rates and flat out.
+func BenchmarkLoadRates(b *testing.B) {
 	servers := map[string]*loadServer{}
 	for _, name := range []string{serveAllow, serveParse, serveOurs} {
 		servers[name] = startLoadServer(b, name)
@@ -66,16 +99,8 @@ func compareLoad(b *testing.B, servers map[string]*loadServer, size, rate int) {
 		b.ReportMetric(median(p99[name]), name+"-p99-ms")
 		b.ReportMetric(median(throughput[name]), name+"-per-s")
 	}
-	latency := median(p99[serveOurs]) / median(p99[serveParse])
-	share := median(throughput[serveOurs]) / median(throughput[serveParse])
-	b.ReportMetric(latency, "x-p99")
-	b.ReportMetric(share, "x-throughput")
-	if size == promisedSize && rate == promisedRate && latency > mostLatency {
-		b.Errorf("p99 is %.1f times that of %s; %.1f is promised", latency, serveParse, mostLatency)
-	}
-	if size == promisedSize && rate == 0 && share < leastThroughput {
-		b.Errorf("throughput is %.2f of that of %s; %.2f is promised", share, serveParse, leastThroughput)
-	}
+	b.ReportMetric(median(p99[serveOurs])/median(p99[serveParse]), "x-p99")
+	b.ReportMetric(median(throughput[serveOurs])/median(throughput[serveParse]), "x-throughput")
 }
 
 func median(list []float64) float64 {
@@ -87,6 +112,14 @@ func median(list []float64) float64 {
 // than any server can read: the metrics tell how many.
 func (s *loadServer) attack(b testing.TB, size, rate int, lasts time.Duration) *vegeta.Metrics {
 	b.Helper()
+	metrics := &vegeta.Metrics{}
+	s.attackInto(b, metrics, size, rate, lasts)
+	return metrics
+}
+
+// attackInto is like attack, but adds to the metrics of earlier attacks.
+func (s *loadServer) attackInto(b testing.TB, metrics *vegeta.Metrics, size, rate int, lasts time.Duration) {
+	b.Helper()
 	client := &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
 		TLSClientConfig: &tls.Config{RootCAs: s.roots, MinVersion: tls.VersionTLS12}, MaxIdleConnsPerHost: 1000,
 	}}
@@ -97,7 +130,6 @@ func (s *loadServer) attack(b testing.TB, size, rate int, lasts time.Duration) *
 		options = append(options, vegeta.Workers(64), vegeta.MaxWorkers(64))
 	}
 	attacker := vegeta.NewAttacker(options...)
-	var metrics vegeta.Metrics
 	refused := 0
 	for result := range attacker.Attack(s.targets(size), pace, lasts, "") {
 		metrics.Add(result)
@@ -109,7 +141,6 @@ func (s *loadServer) attack(b testing.TB, size, rate int, lasts time.Duration) *
 		}
 	}
 	metrics.Close()
-	return &metrics
 }
 
 // targets returns reviews of which no two hold the same values.
@@ -127,6 +158,8 @@ func (s *loadServer) targets(size int) vegeta.Targeter {
 }
 
 // BenchmarkLoadMemory holds that memory stays flat over 200,000 requests that are all different.
+//
+//bench:bound
 func BenchmarkLoadMemory(b *testing.B) {
 	const chunk, chunks = 20_000, 10
 	server := startLoadServer(b, serveOurs)

@@ -14,6 +14,8 @@ import (
 
 // BenchmarkSplit splits a stream of 8 MB, of objects whose namespace has to be written into their text, against its floor: the same
 // parser decoding the same documents, one by one. It fails above twice the floor.
+//
+//bench:bound
 func BenchmarkSplit(b *testing.B) {
 	var documents []string
 	size := 0

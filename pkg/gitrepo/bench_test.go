@@ -10,6 +10,8 @@ import (
 
 // BenchmarkSave commits 13,000 new files into a repo of 13,000. x-git is the ratio to git add and git commit of the
 // same files, which are written before git's clock starts; it should be at most 2.
+//
+//bench:bound
 func BenchmarkSave(b *testing.B) {
 	files := func(kind string) map[string]string {
 		all := map[string]string{}

@@ -19,6 +19,8 @@ import (
 )
 
 // BenchmarkPlanCorpus measures the plan of a real platform beside one parse of its input.
+//
+//bench:bound
 func BenchmarkPlanCorpus(b *testing.B) {
 	if ratio := benchmarkPlan(b, corpus(b)); ratio > 2.5 {
 		b.Errorf("the plan takes %.1f times as long as parsing, want at most 2.5", ratio)

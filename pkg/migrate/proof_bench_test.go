@@ -14,6 +14,8 @@ import (
 
 // BenchmarkProofCorpus measures the proof by manifests of a real platform on its real charts against its rival: the helm
 // binary, run once for each side of each app. Each Helm has its own run.
+//
+//bench:bound
 func BenchmarkProofCorpus(b *testing.B) {
 	recorded, charts := corpus(b), os.Getenv(aplCore)
 	if charts == "" {
@@ -23,6 +25,8 @@ func BenchmarkProofCorpus(b *testing.B) {
 }
 
 // BenchmarkProofPlatform does the same on the project's own recording.
+//
+//bench:bound
 func BenchmarkProofPlatform(b *testing.B) { benchmarkProof(b, platform, platform.path()) }
 
 // benchmarkProof times the whole plan with its proof, and helm template for the live values and for the two files of each

@@ -156,6 +156,8 @@ func peak(work func()) uint64 {
 
 // BenchmarkPlanMany measures the plan of 4,200 Applications of a real platform: its peak of memory, and the time for each
 // of them beside that for each of 84.
+//
+//bench:bound
 func BenchmarkPlanMany(b *testing.B) {
 	const rounds = 10 // of the small plan, whose time varies more
 	r := corpus(b)

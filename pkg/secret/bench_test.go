@@ -16,6 +16,7 @@ import (
 // The benchmarks report their time as a multiple of the floor, "x-floor": Helm's parser reading the same bytes once,
 // measured in the same run. A scan of ordinary values may take three times the floor.
 
+//bench:bound
 func BenchmarkScan(b *testing.B) {
 	for _, size := range []int{10 << 10, 100 << 10, 1 << 20} {
 		b.Run(fmt.Sprintf("%dKB", size>>10), func(b *testing.B) {

@@ -20,6 +20,8 @@ import (
 )
 
 // BenchmarkPlaceholders holds bin/apl-webhook to its bounds. It runs once, whatever b.N is.
+//
+//bench:bound
 func BenchmarkPlaceholders(b *testing.B) {
 	const count, maxRatio, maxMB = 2000, 3, 200
 	w := start(b)

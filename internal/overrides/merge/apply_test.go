@@ -180,6 +180,8 @@ func TestNoEditOfAFieldIsLost(t *testing.T) {
 }
 
 // BenchmarkMerge reports the time for 10,000 items as a multiple of that for 1,000.
+//
+//bench:bound
 func BenchmarkMerge(b *testing.B) {
 	version := func(size, every int, field string) (items []any) {
 		for i := range size {
