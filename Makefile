@@ -80,7 +80,7 @@ LDFLAGS = -X main.version=$(VERSION) -X $(MODULE)/internal/report/rules.Reposito
 
 .PHONY: build
 build: ## Build bin/kubectl-apl, bin/apl-webhook and bin/apl-controller
-	$(GO) build -trimpath -ldflags '$(LDFLAGS)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
+	$(GO) build -trimpath -ldflags '-s -w $(LDFLAGS)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
 
 # Static, since the image holds nothing else; one folder for each platform, as docker names them.
 .PHONY: image-binary
@@ -164,16 +164,22 @@ controlplane: $(CONTROLPLANE)/kube-apiserver $(ENGINES) ## Build the API server 
 # ci-full. CONTRIBUTING.md describes the levels.
 
 # Collecting less often saves tests and API servers CPU time. test-long keeps the default, because it measures memory.
-test test-draws test-apiserver test-race test-install test-release test-argocd test-e2e: export GOGC ?= 400
+test test-all test-draws test-apiserver test-race test-race-all test-install test-release test-argocd test-e2e: export GOGC ?= 400
 
 # Many tests wait for a server, so more of them run at once than there are cores.
 GO_TEST = $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
 MODULE := $(shell sed -n 's/^module //p' go.mod)
 
+QUICK_TESTS := 1
+
 .PHONY: test
-test: ## Run the tests that need only Go and git, with few random draws
-	$(GO_TEST) -short ./...
-	@echo 'Passed. The next level is .ci/run: it adds the checks, an API server, the race detector and Argo CD.'
+test: ## Run the tests that need only Go and git, with few random draws, and a part of the scripts and git cases
+	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./...
+	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server, the race detector and Argo CD.'
+
+.PHONY: test-all
+test-all: ## Run make test with all scripts and git cases
+	@$(MAKE) --no-print-directory test QUICK_TESTS=
 
 .PHONY: test-short
 test-short: test
@@ -183,10 +189,12 @@ test-apiserver: controlplane ## Run the tests that need an API server, which is 
 	$(ASSETS) hack/run-tests.sh apiserver '' $(GO_TEST)
 
 # With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
-.PHONY: test-race
+.PHONY: test-race test-race-all
 test-race: controlplane ## Run the tests that are marked //test:race, with the race detector where there is a C compiler
+test-race-all: controlplane ## Do the same, also for those that are marked //test:race-all
+test-race test-race-all:
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
-	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh race apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
+	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh $(@:test-%=%) apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
 
 .PHONY: test-draws
 test-draws: ## Run the tests of make test with all random draws, as go test ./... does
@@ -278,10 +286,10 @@ fmt: ## Format the code
 check-fmt: ## Fail when a file is not gofmt-ed
 	@files=$$(gofmt -l .) && test -z "$$files" || { echo "not gofmt-ed (make fmt): $$files"; exit 1; }
 
+# The linter runs go vet's checks with all build tags. With the tags of make bench, one package has other files.
 .PHONY: vet
-vet: ## Run go vet
-	$(GO) vet -tags apiserver,e2e,long ./...
-	$(GO) vet -tags apiserver ./internal/test/e2e # as make bench builds it
+vet: ## Run go vet on what the linter does not see
+	$(GO) vet -tags apiserver ./internal/test/e2e
 
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
@@ -320,10 +328,10 @@ check-generated: ## Fail when a generated file is not current
 CHECKS := check-fmt check-mod lint vet check-generated check-api
 
 # Cheap steps come first. check-readme runs the demo.
-CI_STEPS := $(CHECKS) check-readme test test-apiserver test-install test-race test-argocd
+CI_STEPS := $(CHECKS) check-readme test-all test-apiserver test-install test-race test-argocd
 
-# test-draws, test-release and test-e2e run all that test, test-install and test-argocd do.
-FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race test-long check-krew test-e2e test-pods
+# test-draws, test-release, test-race-all and test-e2e run all that test-all, test-install, test-race and test-argocd do.
+FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race-all test-long check-krew test-e2e test-pods
 
 # Makes the targets $1 in turn, stops at the first that fails, and ends with the time of each.
 define steps

@@ -16,7 +16,7 @@ import (
 // TestInterruptedPush holds that whoever interrupts a push is told that the commit stands: that goes for every commit
 // that is not pushed.
 //
-//test:race
+//test:race-all
 func TestInterruptedPush(t *testing.T) {
 	platform, dir := filepath.Join("..", "testdata", "platform"), t.TempDir()
 	repo, remote, begun := filepath.Join(dir, "values"), filepath.Join(dir, "remote.git"), filepath.Join(dir, "begun")

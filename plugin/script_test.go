@@ -26,6 +26,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -121,7 +122,8 @@ func runScripts(t *testing.T, scripts []string, prepare func(*testscript.Env) er
 // concurrentScript matches the scripts whose commands work on several apps at once.
 var concurrentScript = regexp.MustCompile(`^(diff_base.*|chart_upgrade|get|history|validate|verify_manifests)\.txtar$`)
 
-// scriptFiles returns the scripts of testdata/script. With the race detector, it returns only the concurrent ones.
+// scriptFiles returns the scripts of testdata/script. With the race detector, it returns only the concurrent ones,
+// and for make test only the quick part.
 func scriptFiles(t *testing.T) []string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("..", "testdata", "script", "*.txtar"))
@@ -130,6 +132,9 @@ func scriptFiles(t *testing.T) []string {
 	}
 	if raceDetector {
 		files = slices.DeleteFunc(files, func(file string) bool { return !concurrentScript.MatchString(filepath.Base(file)) })
+	}
+	if part.IsQuick() {
+		files = quickScripts(t, files)
 	}
 	if len(files) == 0 {
 		t.Fatal("found no script")

@@ -161,7 +161,7 @@ error: not every cluster could be read.*
 
 // No cluster answers until all have been asked, so reading one after the other would fail.
 //
-//test:race
+//test:race-all
 func TestFleetAsksClustersAtOnce(t *testing.T) {
 	names := []string{"west", "east", "south", "north"}
 	f, all := newFleet(t), make(chan struct{})
@@ -193,7 +193,7 @@ func TestFleetAsksClustersAtOnce(t *testing.T) {
 
 // An auth-provider saves new tokens in the kubeconfig. The issuer accepts each refresh token once, as Dex does.
 //
-//test:race
+//test:race-all
 func TestFleetRefreshesOIDCTokensTogether(t *testing.T) {
 	f := newFleet(t)
 	var refreshes atomic.Int32

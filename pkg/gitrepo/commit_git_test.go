@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // hook installs a hook that runs a script.
@@ -198,6 +199,7 @@ func TestPartialClone(t *testing.T) {
 
 // What git or a hook refuses leaves everything as it was, and its words are shown.
 func TestDelegatedSaveRejected(t *testing.T) {
+	part.LeaveToGate(t)
 	const secret = "S3cr3tTok"
 	for name, test := range map[string]struct {
 		reason string
@@ -350,6 +352,7 @@ func untilSlowHook(t *testing.T, repo gittest.Repo) context.Context {
 
 // A hook that outlives git, or does not end, does not hold us up for ever; ctx ends it, and all is as before.
 func TestDelegatedSaveEnds(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel() // it waits
 	repo := gittest.New(t)
 	repo.Commit(t, map[string]string{"a": "1"})

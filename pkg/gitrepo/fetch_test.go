@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -80,8 +81,9 @@ func tree(t *testing.T, dir string) []string {
 	return list
 }
 
-//test:race
+//test:race-all
 func TestFetch(t *testing.T) {
+	part.LeaveToGate(t)
 	repo, ids := upstream(t)
 	tip := strings.TrimSpace(repo.Git(t, "rev-parse", "main"))
 	urls := map[string]string{"File": "file://" + repo.Dir, "HTTP": served(t, repo, nil), "NoGit": served(t, repo, nil)}

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // The test binary is the other process too: with GITREPO_TEST_RUN set it does one thing in the repository that
@@ -188,6 +189,7 @@ func testFailureAtEveryStep(t *testing.T, way Option) {
 
 // Issue 3: twenty runs at once make one commit; the others find that there is nothing to do.
 func TestTwentyRunsAtOnce(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel() // as above
 	for _, what := range []string{"go-git", "hooks"} {
 		t.Run(what, func(t *testing.T) {

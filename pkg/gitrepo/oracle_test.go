@@ -14,11 +14,13 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // Whatever a person has staged, changed and left lying around: the commit is what git commit --only would make of the same
 // files, and everything else is as before.
 func TestSaveLikeGitCommitOnly(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel() // it waits for the disk and for git most of the time
 	root := gittest.New(t)
 	count := 0

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 type readyCase struct {
@@ -150,6 +151,7 @@ func TestReadyRecoded(t *testing.T) {
 // Every mix of what decides on line ends is asked of git itself: CRLF is refused where git would commit other bytes, and LF
 // where git would write CRLF into the work tree.
 func TestLineEndsLikeGit(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel() // it waits for git most of the time
 	repo := gittest.New(t)
 	var paths []string
@@ -239,6 +241,7 @@ func TestRuleFilesBehindLinks(t *testing.T) {
 
 // Case H3, and what else is half done.
 func TestReadyInProgress(t *testing.T) {
+	part.LeaveToGate(t)
 	conflict := func(command ...string) func(*testing.T, gittest.Repo) {
 		return func(t *testing.T, repo gittest.Repo) {
 			repo.Commit(t, map[string]string{"f.yaml": "1"})

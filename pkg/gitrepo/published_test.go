@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 func TestHeadFiles(t *testing.T) {
@@ -55,6 +56,7 @@ func TestUnpushedForeign(t *testing.T) {
 }
 
 func TestUnpushed(t *testing.T) {
+	part.LeaveToGate(t)
 	for name, test := range map[string]struct {
 		reason string
 		setup  func(*testing.T, remote)

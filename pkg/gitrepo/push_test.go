@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 const token = "S3cr3tTok"
@@ -107,6 +108,7 @@ func TestPush(t *testing.T) {
 
 // The remote has moved on between our commit and the push.
 func TestPushOnTop(t *testing.T) {
+	part.LeaveToGate(t)
 	for name, test := range map[string]struct {
 		reason string
 		theirs map[string]string
@@ -300,6 +302,7 @@ func setupConfig(pairs ...string) func(*testing.T, remote) {
 
 // Case H11: a token in the URL is in no output, whatever the server answers, and in no file but where it was.
 func TestPushHoldsNoCredentials(t *testing.T) {
+	part.LeaveToGate(t)
 	answer := func(code int) func(*testing.T, remote) {
 		return func(t *testing.T, r remote) {
 			serve(t, r, func(w http.ResponseWriter, req *http.Request) {
@@ -401,7 +404,7 @@ func serve(t *testing.T, r remote, answer http.HandlerFunc) {
 
 // Runs at once that all push: one commit arrives, and nobody fails.
 //
-//test:race
+//test:race-all
 func TestPushesAtOnce(t *testing.T) {
 	r := newRemote(t)
 	var all sync.WaitGroup

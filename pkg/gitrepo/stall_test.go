@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // linked is a clone whose server is behind a link.
@@ -76,6 +77,7 @@ func TestSilentServerStalls(t *testing.T) {
 }
 
 func TestSilentHookIsNoStall(t *testing.T) {
+	part.LeaveToGate(t)
 	l := newLinked(t)
 	hook("pre-push", "sleep 2")(t, l.Repo)
 	repo := openTest(t, l.Repo, stallAfter(time.Second))

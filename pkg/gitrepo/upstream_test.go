@@ -3,10 +3,13 @@ package gitrepo
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // TestPushRefspecs lets git say whether a plain git push updates the upstream, and demands that Push does so only then.
 func TestPushRefspecs(t *testing.T) {
+	part.LeaveToGate(t)
 	for _, specs := range []string{
 		"refs/heads/*:refs/for/*", "HEAD:refs/for/main", "main:refs/heads/review", "refs/heads/*:refs/heads/ada/*", "refs/tags/*:refs/tags/*",
 		"refs/heads/*:refs/heads/* ^refs/heads/main", "refs/heads/*:refs/heads/* ^refs/heads/wip/*", "+refs/*:refs/*",
