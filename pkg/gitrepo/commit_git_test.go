@@ -40,6 +40,7 @@ func signing(t *testing.T, repo gittest.Repo) {
 
 // Cases H1, H9, H13 by the git binary: it does what git does beyond a commit, and the commit holds our paths alone.
 func TestDelegatedSave(t *testing.T) {
+	part.LeaveToGate(t)
 	rot := setConfig("filter.enc.clean", "tr a-z n-za-m", "filter.enc.smudge", "tr a-z n-za-m")
 	for name, test := range map[string]struct {
 		reason string

@@ -23,6 +23,14 @@ func TestLastChangeAgreesWithGit(t *testing.T) {
 		}
 	}
 
+	// Unlike git log, it goes by content alone.
+	edited := strings.TrimSpace(r.Git(t, "log", "-1", "--format=%H", "--", "env/edited"))
+	r.Git(t, "update-index", "--chmod=+x", "env/edited")
+	r.Git(t, "commit", "-q", "-m", "Change a mode")
+	if got, err := openTest(t, r).LastChange(t.Context(), "env/edited"); err != nil || got != edited {
+		t.Errorf("after a new mode: got %q, %v; want %q", got, err, edited)
+	}
+
 	// Without its parent, the newest commit is the end of the history.
 	repo := openTest(t, r)
 	ids := strings.Fields(r.Git(t, "rev-parse", "HEAD", "HEAD^"))

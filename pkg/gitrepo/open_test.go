@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 func TestOpenFindsTheWorkTree(t *testing.T) {
@@ -167,7 +168,10 @@ func TestOpenLooksAtTheEnvironment(t *testing.T) {
 }
 
 // The forms of a repository that must work, each proved by a commit that git itself finds in order.
-func TestSaveInEveryForm(t *testing.T) { bothWays(t, testSaveInEveryForm) }
+func TestSaveInEveryForm(t *testing.T) {
+	part.LeaveToGate(t)
+	bothWays(t, testSaveInEveryForm)
+}
 
 func testSaveInEveryForm(t *testing.T, way Option) {
 	for name, test := range map[string]struct {

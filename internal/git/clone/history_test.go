@@ -10,6 +10,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // addCommits adds commits to the server, each of which changes one of the files apps/N/values.yaml.
@@ -61,6 +62,7 @@ func TestLastChangeAgreesWithGit(t *testing.T) {
 }
 
 func TestLongHistory(t *testing.T) {
+	part.LeaveToGate(t)
 	f := start(t, gitserver.Options{})
 	addCommits(t, f.server, depth+10, 3)
 	f.roundTrip("mine", "1")

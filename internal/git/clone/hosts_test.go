@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // behind puts a handler in front of the fixture's server.
@@ -28,6 +29,7 @@ func (f *fixture) mustFetch() {
 }
 
 func TestServerNeedsMultiACK(t *testing.T) {
+	part.LeaveToGate(t)
 	f := start(t, gitserver.Options{NeedsMultiACK: true})
 	addCommits(t, f.server, depth+10, 3)
 	// git sends a new version of this file as a delta on the old one, if the client asks for a thin pack.

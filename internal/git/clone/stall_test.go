@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 const stallLimit = 3 * time.Second
@@ -106,6 +107,7 @@ func TestPushStalls(t *testing.T) {
 
 // Over SSH, the client gets the keepalive packets that git sends while it waits for its own processes.
 func TestKeepaliveIsNoProgress(t *testing.T) {
+	part.LeaveToGate(t)
 	f := start(t, gitserver.Options{})
 	f.useSSH(t)
 	f.mustSync()

@@ -52,6 +52,11 @@ type search struct {
 	firstParents bool
 }
 
+// isSame reports whether a path is unchanged. Only the search along all parents counts a new mode as a change.
+func (s search) isSame(a, b object.TreeEntry) bool {
+	return a.Hash == b.Hash && (s.firstParents || a.Mode == b.Mode)
+}
+
 // New returns the log of a repository whose objects the function decodes.
 func New(head string, decode func(id string, into object.Object) error) *Log {
 	return &Log{
@@ -118,7 +123,7 @@ func (l *Log) step(s search, paths []string, content []object.TreeEntry) (found 
 			found.IsCut = true
 		case err != nil:
 			return Commit{}, "", err
-		case slices.Equal(earlier, content):
+		case slices.EqualFunc(earlier, content, s.isSame):
 			return Commit{}, id.String(), nil
 		default:
 			found.Parents = append(found.Parents, id.String())
