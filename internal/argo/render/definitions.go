@@ -18,8 +18,8 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
 	fileDefines := func(f File) bool { return textDefines(f.Text) }
 	chartDefines := func(c Chart) bool {
-		texts := l.definitions.Get(c.Key, func() []string { return definitionTexts(c) })
-		return slices.ContainsFunc(texts, defines)
+		texts := l.definitions.Get(c.Key, func() map[string][]string { return dryrun.ByGroup(definitionTexts(c)) })
+		return slices.ContainsFunc(texts[group], defines)
 	}
 	switch r := s.renderer.(type) {
 	case *helmSource:

@@ -72,10 +72,10 @@ type Loader struct {
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 
-	scanned     concurrent.Cache[string, words]    // by the key of a chart
-	chartTexts  concurrent.Cache[string, []byte]   // what Mentions searches of each chart
-	mentioned   concurrent.Cache[[2]string, bool]  // by the key of a chart and a word
-	definitions concurrent.Cache[string, []string] // the files of each chart that can have a CRD
+	scanned     concurrent.Cache[string, words]               // by the key of a chart
+	chartTexts  concurrent.Cache[string, []byte]              // what Mentions searches of each chart
+	mentioned   concurrent.Cache[[2]string, bool]             // by the key of a chart and a word
+	definitions concurrent.Cache[string, map[string][]string] // the files of each chart that can have a CRD, by API group
 }
 
 // Source is a source of an Application, with the files that it reads.

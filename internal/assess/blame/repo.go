@@ -194,17 +194,9 @@ func (r *Repo) definitionFiles(c *chart.Chart) []string {
 	return r.files.Get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
 }
 
-// groupFiles returns those that name an API group. It searches each file once, because the files are megabytes.
+// groupFiles returns those that name an API group.
 func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
-	return r.groups.Get(c, func() map[string][]string {
-		files := map[string][]string{}
-		for _, text := range r.definitionFiles(c) {
-			for named := range dryrun.Groups(text) {
-				files[named] = append(files[named], text)
-			}
-		}
-		return files
-	})[group]
+	return r.groups.Get(c, func() map[string][]string { return dryrun.ByGroup(r.definitionFiles(c)) })[group]
 }
 
 // render renders an app. It keeps the output if the chart has CRDs, because Find may need it too. r may be nil.

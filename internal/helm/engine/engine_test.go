@@ -71,3 +71,14 @@ func TestReusedTemplatesRunWithTheirOwnTextFunctionsAndBounds(t *testing.T) {
 		t.Errorf("got %v, want the limit of steps", err)
 	}
 }
+
+func TestFromYAMLGivesEachCallItsOwnMap(t *testing.T) {
+	const text = `{{ range 2 }}{{ $m := fromYaml "a: {b: [1]}" }}{{ toJson $m }}{{ $_ := set $m.a "b" "changed" }}{{ end }}`
+	options := engine.Options{Parsed: &engine.Parsed{}}
+	for range 2 {
+		result, err := engine.Render(t.Context(), helm.V3, map[string]engine.File{"a": file(text)}, options)
+		if want := `{"a":{"b":[1]}}{"a":{"b":[1]}}`; err != nil || result.Files["a"] != want {
+			t.Errorf("got %s and %v, want %s", result.Files["a"], err, want)
+		}
+	}
+}

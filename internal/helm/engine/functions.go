@@ -35,7 +35,7 @@ func (r *render) guardAll(functions, replaced template.FuncMap) template.FuncMap
 }
 
 // helmFunctions returns the functions that helm template has.
-func helmFunctions(major helm.Major) template.FuncMap {
+func helmFunctions(major helm.Major, read *yamlMaps) template.FuncMap {
 	functions := sprig.TxtFuncMap()
 	delete(functions, "env")
 	delete(functions, "expandenv")
@@ -49,7 +49,7 @@ func helmFunctions(major helm.Major) template.FuncMap {
 		"toYamlPretty":  orEmpty(toPrettyYAML),
 		"toJson":        orEmpty(toJSON),
 		"toToml":        orMessage(toTOML),
-		"fromYaml":      readMapOr(mapDecoder(fromYAML)),
+		"fromYaml":      read.readOr(mapDecoder(fromYAML)),
 		"fromJson":      mapDecoder(json.Unmarshal),
 		"fromToml":      mapDecoder(toml.Unmarshal),
 		"fromYamlArray": listDecoder(fromYAML),
@@ -132,16 +132,6 @@ func mapDecoder(decode func([]byte, any) error) func(string) map[string]any {
 			decoded["Error"] = err.Error()
 		}
 		return decoded
-	}
-}
-
-// readMapOr returns a function that reads a plain YAML map without JSON, and leaves any other text to Helm's decoder.
-func readMapOr(decode func(string) map[string]any) func(string) map[string]any {
-	return func(text string) map[string]any {
-		if decoded, ok := plainyaml.ReadMap([]byte(text), plainyaml.Float); ok {
-			return decoded
-		}
-		return decode(text)
 	}
 }
 

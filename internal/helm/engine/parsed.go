@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"sync"
@@ -9,11 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// Parsed keeps instrumented templates, which nothing changes any more. They are large, so make one for the renders of a
-// single app. The zero value is empty, and a nil pointer keeps nothing.
+// Parsed keeps instrumented templates, which nothing changes any more, and the results of fromYaml. They are large, so
+// make one for the renders of a single app. The zero value is empty, and a nil pointer keeps nothing.
 type Parsed struct {
 	mutex sync.Mutex
 	sets  []parsedSet
+	read  *yamlMaps
 }
 
 type parsedSet struct {
@@ -44,11 +46,23 @@ func (p *Parsed) keep(set parsedSet) {
 	p.sets = append(p.sets, set)
 }
 
-// Clear drops the templates.
+// yamlMaps returns where fromYaml keeps its results. For a nil pointer, they serve only one render.
+func (p *Parsed) yamlMaps() *yamlMaps {
+	if p == nil {
+		return &yamlMaps{}
+	}
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	p.read = cmp.Or(p.read, &yamlMaps{})
+	return p.read
+}
+
+// Clear drops all that is kept.
 func (p *Parsed) Clear() {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	p.sets = nil
+	p.read = nil
 }
 
 // templates returns the files as a set that is parsed, instrumented, and has the functions of this render.
@@ -57,15 +71,16 @@ func (r *render) templates(major helm.Major, files map[string]File, options Opti
 	for name, file := range files {
 		texts[name] = file.Text
 	}
+	functions := r.guardAll(helmFunctions(major, options.Parsed.yamlMaps()), options.Functions)
 	if earlier := options.Parsed.find(major, texts); earlier != nil {
 		set, err := earlier.Clone()
 		if err != nil {
 			return nil, err
 		}
-		r.bind(set.Option(missingKey).Funcs(r.guardAll(helmFunctions(major), options.Functions)))
+		r.bind(set.Option(missingKey).Funcs(functions))
 		return set, nil
 	}
-	set := template.New("gotpl").Option(missingKey).Funcs(r.guardAll(helmFunctions(major), options.Functions))
+	set := template.New("gotpl").Option(missingKey).Funcs(functions)
 	r.bind(set)
 	for _, name := range slices.SortedFunc(maps.Keys(texts), deepestFirst) {
 		err := r.parse(set.New(name), texts[name])

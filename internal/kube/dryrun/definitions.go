@@ -96,8 +96,19 @@ func MayDefine(text, group, kind string) bool {
 	return strings.Contains(text, DefinitionKind) && hasField(text, "group", group) && hasField(text, "kind", kind)
 }
 
-// Groups returns the words for which MayDefine can report true as the group. Some of them can be prose.
-func Groups(text string) map[string]bool {
+// ByGroup lists each text under the API groups whose CRDs it may have. That saves searching megabytes for each kind.
+func ByGroup(texts []string) map[string][]string {
+	index := map[string][]string{}
+	for _, text := range texts {
+		for group := range groupsIn(text) {
+			index[group] = append(index[group], text)
+		}
+	}
+	return index
+}
+
+// groupsIn returns the words for which MayDefine can report true as the group. Some of them can be prose.
+func groupsIn(text string) map[string]bool {
 	groups := map[string]bool{}
 	for found := true; found; {
 		_, text, found = strings.Cut(text, "group")

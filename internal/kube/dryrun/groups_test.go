@@ -2,8 +2,8 @@ package dryrun
 
 import "testing"
 
-// A search through Groups must not miss a CRD that MayDefine finds.
-func TestGroupsAgreesWithMayDefine(t *testing.T) {
+// A search through ByGroup must not miss a CRD that MayDefine finds.
+func TestByGroupAgreesWithMayDefine(t *testing.T) {
 	for field, want := range map[string]bool{
 		"group: acme.test\n":           true,
 		"group: acme.test":             true,
@@ -15,8 +15,8 @@ func TestGroupsAgreesWithMayDefine(t *testing.T) {
 		"group: other\nx: acme.test\n": false,
 	} {
 		text := "kind: " + DefinitionKind + "\nkind: Widget\n" + field
-		if mayDefine, isNamed := MayDefine(text, "acme.test", "Widget"), Groups(text)["acme.test"]; mayDefine != want || isNamed != want {
-			t.Errorf("%q: MayDefine reports %t and Groups %t, want %t", field, mayDefine, isNamed, want)
+		if mayDefine, isNamed := MayDefine(text, "acme.test", "Widget"), len(ByGroup([]string{text})["acme.test"]) == 1; mayDefine != want || isNamed != want {
+			t.Errorf("%q: MayDefine reports %t and ByGroup %t, want %t", field, mayDefine, isNamed, want)
 		}
 	}
 }

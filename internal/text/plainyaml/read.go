@@ -72,10 +72,11 @@ func (number Number) convert(parsed any, depth int) (any, bool) {
 	case []any:
 		out := make([]any, len(x))
 		for i, item := range x {
-			var ok bool
-			if out[i], ok = number.convert(item, depth+1); !ok {
+			value, ok := number.convert(item, depth+1)
+			if !ok {
 				return nil, false
 			}
+			out[i] = value
 		}
 		return out, true
 	case map[any]any:

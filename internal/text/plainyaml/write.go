@@ -56,10 +56,11 @@ func rereadList(list []any, depth int) (any, bool) {
 	}
 	out := make([]any, len(list))
 	for i, item := range list {
-		var ok bool
-		if out[i], ok = asReread(item, depth+1); !ok {
+		value, ok := asReread(item, depth+1)
+		if !ok {
 			return nil, false
 		}
+		out[i] = value
 	}
 	return out, true
 }
