@@ -173,12 +173,12 @@ MODULE := $(shell sed -n 's/^module //p' go.mod)
 QUICK_TESTS := 1
 
 .PHONY: test
-test: ## Run the tests that need only Go and git, with few random draws, and a part of the scripts and git cases
+test: ## Run the tests that need only Go and git, with few random draws, and without most scripts and the dearest tests
 	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./...
 	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server, the race detector and Argo CD.'
 
 .PHONY: test-all
-test-all: ## Run make test with all scripts and git cases
+test-all: ## Run make test with all scripts and the dearest tests
 	@$(MAKE) --no-print-directory test QUICK_TESTS=
 
 .PHONY: test-short
@@ -192,6 +192,7 @@ test-apiserver: controlplane ## Run the tests that need an API server, which is 
 .PHONY: test-race test-race-all
 test-race: controlplane ## Run the tests that are marked //test:race, with the race detector where there is a C compiler
 test-race-all: controlplane ## Do the same, also for those that are marked //test:race-all
+test-race: export QUICK_TESTS := 1
 test-race test-race-all:
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh $(@:test-%=%) apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)

@@ -6,12 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
 // TestCorpusWithoutInputs moves the recorded platform from its Applications alone. helmfile's output spells every app's
 // values differently, but means something else only for the seven whose live values were edited.
 func TestCorpusWithoutInputs(t *testing.T) {
+	part.LeaveToGate(t)
 	dir, repo := corpus(t), filepath.Join(t.TempDir(), "values")
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)

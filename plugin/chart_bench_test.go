@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // appRepos returns the samples with n apps in many/. Three of them use the value that v1.1.0 changes.
@@ -44,7 +46,10 @@ func upgradeMany(tb testing.TB, dir string, n int) (took time.Duration, megabyte
 	return took, peak() >> 20
 }
 
-func TestChartUpgradeOfManyApps(t *testing.T) { upgradeMany(t, appRepos(t, 200), 200) }
+func TestChartUpgradeOfManyApps(t *testing.T) {
+	part.LeaveToGate(t)
+	upgradeMany(t, appRepos(t, 200), 200)
+}
 
 // BenchmarkChartUpgrade compares an upgrade of 200 apps with 400 runs of helm template, and with one of 2,000 apps.
 //

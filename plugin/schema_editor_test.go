@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -14,6 +15,7 @@ import (
 // TestEditorSchemasAcceptRealFiles validates each file that the setting names, and each managed file as if it were
 // the custom one.
 func TestEditorSchemasAcceptRealFiles(t *testing.T) {
+	part.LeaveToGate(t)
 	for name, migrated := range map[string]func(*testing.T) *platformRepo{
 		"Testdata": migratedPlatform,
 		"Corpus":   func(t *testing.T) *platformRepo { return migratedCorpus(t) },

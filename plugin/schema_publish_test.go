@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -31,6 +32,7 @@ func publish(t *testing.T, args ...string) (code int, output string) {
 // TestPublishedChartsJudgeAlike holds, for all charts of the recorded platform, that the chart which comes back from the catalog puts the
 // same values to the same schemas as the chart itself: without values, and for those of each app in the corpus.
 func TestPublishedChartsJudgeAlike(t *testing.T) {
+	part.LeaveToGate(t)
 	dir := corpus(t)
 	entries, err := os.ReadDir(filepath.Join(dir, "charts"))
 	if err != nil {

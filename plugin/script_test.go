@@ -122,18 +122,26 @@ func runScripts(t *testing.T, scripts []string, prepare func(*testscript.Env) er
 // concurrentScript matches the scripts whose commands work on several apps at once.
 var concurrentScript = regexp.MustCompile(`^(diff_base.*|chart_upgrade|get|history|validate|verify_manifests)\.txtar$`)
 
-// scriptFiles returns the scripts of testdata/script. With the race detector, it returns only the concurrent ones,
-// and for make test only the quick part.
+// workerScript matches the part of them that the gate runs with the race detector: one for each pool of workers.
+var workerScript = regexp.MustCompile(`^(diff_base(_assumed_tools|_parents|_secrets)?|chart_upgrade|get|history|validate|verify_manifests)\.txtar$`)
+
+// scriptFiles returns the scripts of testdata/script. With the race detector, it returns only the concurrent ones.
+// A quick run gets a part of them.
 func scriptFiles(t *testing.T) []string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("..", "testdata", "script", "*.txtar"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if raceDetector {
-		files = slices.DeleteFunc(files, func(file string) bool { return !concurrentScript.MatchString(filepath.Base(file)) })
+	matching := func(name *regexp.Regexp) []string {
+		return slices.DeleteFunc(files, func(file string) bool { return !name.MatchString(filepath.Base(file)) })
 	}
-	if part.IsQuick() {
+	switch {
+	case raceDetector && part.IsQuick():
+		files = matching(workerScript)
+	case raceDetector:
+		files = matching(concurrentScript)
+	case part.IsQuick():
 		files = quickScripts(t, files)
 	}
 	if len(files) == 0 {

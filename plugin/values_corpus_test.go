@@ -15,6 +15,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -25,6 +26,7 @@ import (
 // TestValuesCorpus holds for each app of the recorded platform, once it has moved, that the leaves are those of Helm's own coalescing, and that each
 // file, line and next value is right: without what stands on that line, Helm has the next value, or none.
 func TestValuesCorpus(t *testing.T) {
+	part.LeaveToGate(t)
 	r := migratedCorpus(t)
 	var files []string
 	if err := filepath.WalkDir(filepath.Join(r.dir, "env"), func(path string, _ os.DirEntry, err error) error {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -47,6 +48,7 @@ func TestDeepValuesAreRefused(t *testing.T) {
 
 // An edit of a large file traces only a part of it. It must show the same, and hide the same secrets.
 func TestEditOfLargeFile(t *testing.T) {
+	part.LeaveToGate(t)
 	const own = "replicas: 2\nlogin:\n  name: DB_PASSWORD\n  value: k7Qw2zR9xLp4\nstorage:\n  size: 1Gi\n  class: fast\n"
 	r := migratedPlatform(t)
 	for _, edit := range []string{"--set=replicas=5", "--set=storage.size=2Gi", "--unset=storage.size", "--set=login.value=Zx9", "--set=other=k7Qw2zR9xLp4"} {

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // releases are the released commits that have the chart.
@@ -60,7 +61,10 @@ func eachLeaf(values object, path []string, visit func(parents []string, key str
 }
 
 // Each value of the released chart has its default, and still changes what is installed.
-func TestReleasedValues(t *testing.T) { eachRelease(t, testReleasedValues) }
+func TestReleasedValues(t *testing.T) {
+	part.LeaveToGate(t)
+	eachRelease(t, testReleasedValues)
+}
 
 func testReleasedValues(t *testing.T, releasedDir string) {
 	defaults := readValues(t, chartDir+"/values.yaml")

@@ -6,9 +6,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 func TestAllThatIsLinkedHasALicense(t *testing.T) {
+	part.LeaveToGate(t)
 	file := filepath.Join(t.TempDir(), "licenses", "all")
 	if err := write(t.Context(), file, []string{"../../cmd/..."}); err != nil {
 		t.Fatal(err)

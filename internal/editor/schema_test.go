@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -245,6 +246,7 @@ func TestSecretsAreMasked(t *testing.T) {
 }
 
 func TestRefsThatMultiplyAreCut(t *testing.T) {
+	part.LeaveToGate(t)
 	definitions := []string{`"d40": {}`}
 	for i := range 40 {
 		definitions = append(definitions, fmt.Sprintf(`"d%d": {"properties": {"a": {"$ref": "#/$defs/d%d"}, "b": {"$ref": "#/$defs/d%[2]d"}}}`, i, i+1))

@@ -3,6 +3,7 @@ package catalog_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -103,8 +105,8 @@ func TestRoundTrip(t *testing.T) {
 		t.Error("the config is lost")
 	}
 	in.Charts[0], in.Charts[1] = in.Charts[1], in.Charts[0]
-	if diff := cmp.Diff(objects, encode(t, in)); diff != "" {
-		t.Errorf("the order of the input shows (-want +got)\n%s", diff)
+	if !reflect.DeepEqual(objects, encode(t, in)) {
+		t.Error("the objects depend on the order of the input")
 	}
 	for _, o := range objects {
 		store.Delete(o.Name)
@@ -164,6 +166,7 @@ func TestLastGoodStays(t *testing.T) {
 
 // TestNeverAMixture holds that in whatever order the parts of two generations come, the catalog has one of both, whole.
 func TestNeverAMixture(t *testing.T) {
+	part.LeaveToGate(t)
 	sources := []chart.Source{at("charts/a", "v1"), at("charts/b", "v1")}
 	var generations [2][]*corev1.ConfigMap
 	for i, name := range []string{"old", "newer"} {
@@ -249,6 +252,7 @@ func TestNoCredentials(t *testing.T) {
 }
 
 func TestEncodeRefuses(t *testing.T) {
+	part.LeaveToGate(t)
 	a := app.ID{Namespace: "a", Release: "b"}
 	for name, in := range map[string]catalog.Input{
 		"TwoCharts": {Charts: []catalog.Chart{{Source: at("c", "v1"), Interface: wiki("a", 1)}, {Source: at("./c", "v1"), Interface: wiki("b", 1)}}},

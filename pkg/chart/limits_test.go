@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 func TestRenderStopsAtItsLimits(t *testing.T) {
+	part.LeaveToGate(t)
 	const (
 		recursion = "calls itself without end"
 		steps     = "million loop rounds"

@@ -20,6 +20,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -585,6 +586,7 @@ func TestReadFile(t *testing.T) {
 }
 
 func TestBadArchives(t *testing.T) {
+	part.LeaveToGate(t)
 	chartFile := member{name: "web/Chart.yaml", data: chartYAML("web", "1.0.0")}
 	many := []member{chartFile}
 	for i := range 20_001 {

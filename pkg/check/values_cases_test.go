@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -88,6 +89,7 @@ func TestSchemaCases(t *testing.T) {
 
 // TestSchemaSize is case D13: a schema with a part for each of thousands of keys is compiled once, or refused, in bounded time.
 func TestSchemaSize(t *testing.T) {
+	part.LeaveToGate(t)
 	var keys, parts strings.Builder
 	for i := range 20 {
 		fmt.Fprintf(&keys, `"p%d":{"type":["string","null"],"title":"x"},`, i)

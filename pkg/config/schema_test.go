@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -85,6 +86,7 @@ func TestSchemaDescribesEveryKey(t *testing.T) {
 
 // TestSchemaAgreesWithParser replaces, removes and adds to each part of a complete file.
 func TestSchemaAgreesWithParser(t *testing.T) {
+	part.LeaveToGate(t)
 	const complete = `
 exclude: [{app: a/b, reason: x}]
 secrets: [{app: a/b, path: p, rule: r, reason: x}, {file: env/settings/apps.yaml, path: p, rule: r, reason: x}]

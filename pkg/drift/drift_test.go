@@ -16,6 +16,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
@@ -349,6 +350,7 @@ const corpus = "../../../shared/corpus/charts"
 
 // TestCorpusDiffersNotFromItself compares each chart of the platform with itself. It has no difference, over something.
 func TestCorpusDiffersNotFromItself(t *testing.T) {
+	part.LeaveToGate(t)
 	if _, err := os.Stat(corpus); err != nil {
 		t.Skip("../shared/corpus is not here: no real charts to compare")
 	}

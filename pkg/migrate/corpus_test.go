@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
@@ -41,6 +42,7 @@ func errorsOf(plan *migrate.Plan) map[string][]string {
 }
 
 func TestCorpusPlan(t *testing.T) {
+	part.LeaveToGate(t)
 	r := corpus(t)
 	cases := map[string]struct {
 		reason  string
@@ -172,6 +174,7 @@ func TestCorpusSkipped(t *testing.T) {
 
 // TestCorpusMove carries the move out, in a real repo.
 func TestCorpusMove(t *testing.T) {
+	part.LeaveToGate(t)
 	r := corpus(t)
 	cases := map[string]struct {
 		reason  string

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -182,6 +183,7 @@ func TestNoSecrets(t *testing.T) {
 
 // TestManyRemovable ends soon also where everything can go of a file with very many keys side by side: a copy of the map for each took minutes.
 func TestManyRemovable(t *testing.T) {
+	part.LeaveToGate(t)
 	const many = 40_000
 	tree := map[string]any{}
 	for i := range many {

@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -144,6 +145,7 @@ const corpus = "../../../shared/corpus/charts"
 // TestCorpusAgreesWithHelm holds verdicts on the platform's own schemas to Helm's: with the chart's defaults, and with
 // these changed at random.
 func TestCorpusAgreesWithHelm(t *testing.T) {
+	part.LeaveToGate(t)
 	if _, err := os.Stat(corpus); err != nil {
 		t.Skip("../shared/corpus is not here: no real schemas to compare by")
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -22,6 +23,7 @@ func within(t *testing.T, limit time.Duration) {
 }
 
 func TestReportsAreBounded(t *testing.T) {
+	part.LeaveToGate(t)
 	within(t, 5*time.Minute)
 	s, err := schema.Compile("strict", []byte(`{"additionalProperties":{"type":"integer","pattern":"(a+)+$"},"properties":{"l":{"items":{"anyOf":[
 		{"type":"string","pattern":"^(a+)+$"},{"enum":[`+strings.Repeat(`"`+strings.Repeat("y", 100)+`",`, 999)+`1]}]}}}}`))

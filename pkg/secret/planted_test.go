@@ -12,6 +12,7 @@ import (
 	"github.com/zricethezav/gitleaks/v8/config"
 	"github.com/zricethezav/gitleaks/v8/detect"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -136,6 +137,7 @@ func shadowed() map[string]string {
 // the file as a whole. What it finds we must find: by the same rule, by a structural one, or by another of gitleaks' that
 // it reports as well.
 func TestEveryRuleOfGitleaks(t *testing.T) {
+	part.LeaveToGate(t)
 	oracle, err := detect.NewDetectorDefaultConfig()
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 	yaml "sigs.k8s.io/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // splitAll returns the documents as "line: text", and errors as their text. Text is the document's own.
@@ -69,6 +71,7 @@ func TestSplit(t *testing.T) {
 // TestSplitLong is case C15: a line has no bound below that of a document, and one document that is too large is named and
 // does not hide the next.
 func TestSplitLong(t *testing.T) {
+	part.LeaveToGate(t)
 	long := "a: \"" + strings.Repeat("x", 6_000_000) + "\"\n"
 	got := splitAll(t, long+"---\nb: 2\n")
 	if len(got) != 2 || got[0] != "1: "+long || got[1] != "2: b: 2\n" {

@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // byLibrary is what decodeMap is held to.
@@ -66,6 +68,7 @@ func TestDecodeMap(t *testing.T) {
 
 // TestDecodeMapOfCorpus compares on every file of the recorded platforms.
 func TestDecodeMapOfCorpus(t *testing.T) {
+	part.LeaveToGate(t)
 	quick, all := 0, 0
 	for _, dir := range []string{filepath.Join("..", "..", "testdata"), filepath.Join("..", "..", "..", "shared", "corpus")} {
 		if _, err := os.Stat(dir); err != nil {

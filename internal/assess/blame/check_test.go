@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 func claimOf(size string) string {
@@ -86,6 +87,7 @@ func (s *countingServer) DryRun(ctx context.Context, request dryrun.Request) dry
 }
 
 func TestSearchInATooLargeTable(t *testing.T) {
+	part.LeaveToGate(t)
 	const maxRequests = 2*8 + 4 // two for each halving of 200 entries, and a few to reach the table
 	table := func(entries, size int) string {
 		var text strings.Builder
