@@ -12,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -84,6 +85,7 @@ func plantings() map[string]planting {
 // TestNoCommandShowsASecret plants a made-up secret in each kind of input, commits it, and replaces it by another. No
 // format of any command that works without a cluster may show either (cases XA2 to XA4).
 func TestNoCommandShowsASecret(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	archive, err := txtar.ParseFile(filepath.Join("testdata", "leak.txtar"))
 	if err != nil {

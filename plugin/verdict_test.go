@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -56,6 +57,7 @@ var policies = map[verdict]policy{
 
 // TestOneVerdict takes each change through each command. Every change has an app of its own, in a repo with a recording.
 func TestOneVerdict(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	changes := objectChanges()
 	for name, command := range map[string]struct {
