@@ -118,7 +118,7 @@ func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repo
 	if c.Charts, err = o.charts.store(); err != nil {
 		return in, err
 	}
-	if clone, err := o.openHistory(tree); err != nil {
+	if clone, err := o.openHistory(tree.Dir); err != nil {
 		return in, err
 	} else if clone != nil {
 		c.Commits = clone

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -108,6 +110,7 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	return &openedPreview{repo: repo, request: preview.Request{
 		Cluster: known, Helm: o.helm, Schemas: schemas, Detector: secret.New(), Server: &apicheck.Server{},
 		Ignored: o.ignoredInBase(repo), Worker: o.env.Executable,
+		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(repo.Root) }),
 	}}, nil
 }
 

@@ -7,14 +7,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -81,7 +84,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	if err != nil {
 		return err
 	}
-	d, err := newDraft(o.instructions(subject, original), original)
+	d, err := newDraft(o.instructions(ctx, subject, original), original)
 	if err != nil {
 		return err
 	}
@@ -100,11 +103,11 @@ func (o *editOptions) readDraft(ctx context.Context) (*overrides.AppValues, []by
 	if err != nil {
 		return nil, nil, err
 	}
-	text, err := apps[0].Draft(o.key)
+	text, err := apps[0].Draft(ctx, o.key)
 	return apps[0], text, err
 }
 
-func (o *editOptions) instructions(subject *overrides.AppValues, text []byte) string {
+func (o *editOptions) instructions(ctx context.Context, subject *overrides.AppValues, text []byte) string {
 	const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
 	if len(o.key) == 0 {
 		return fmt.Sprintf("The overrides of %s.\n%s", subject.App.ID, howToEnd)
@@ -112,7 +115,13 @@ func (o *editOptions) instructions(subject *overrides.AppValues, text []byte) st
 	if bytes.Count(text, []byte("\n")) == 1 && bytes.HasSuffix(text, []byte(": null\n")) {
 		return fmt.Sprintf("%s has no value at this path, so check its spelling.\n%s", subject.App.ID, howToEnd)
 	}
-	return fmt.Sprintf("The value that %s has. Only what you change is written, without comments.\n%s", subject.App.ID, howToEnd)
+	lines := []string{fmt.Sprintf("The value that %s has. Only what you change is written, without comments.", subject.App.ID)}
+	for _, f := range subject.OverrideFindings(ctx, "") {
+		if key, _ := values.ParsePath(f.Path); f.Rule == state.RuleConflict && key.HasPrefix(itempath.Key(o.key)) {
+			lines = append(lines, f.Path+": "+f.Message+".", "The text has the platform's changes. What you save answers the conflict.")
+		}
+	}
+	return strings.Join(append(lines, howToEnd), "\n")
 }
 
 // editUntilValid opens the editor again after each error, until the text is accepted or is saved without a change.
@@ -171,7 +180,7 @@ func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edit
 	if !bytes.Equal(current, d.original) {
 		return nil, errOutdatedDraft
 	}
-	request, err := subject.EditFrom(o.key, d.text)
+	request, err := subject.EditFrom(ctx, o.key, d.text)
 	if err != nil {
 		return nil, err
 	}

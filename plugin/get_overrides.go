@@ -23,7 +23,7 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 		}
 	}
 	if len(request.Apps) > 0 {
-		request.History = o.fileLog(tree)
+		request.History = o.fileLog(tree.Dir)
 	}
 	store, err := o.charts.store()
 	if err != nil && o.cmd.Flags().Changed("charts") {

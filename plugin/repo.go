@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -97,14 +96,14 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 const gitIndexFile = "GIT_INDEX_FILE"
 
 // fileLog returns the history of a tree, or nil if it has none that can be read.
-func (c *command) fileLog(t *repotree.Tree) *filelog.Log {
-	clone, _ := c.openHistory(t) // Without a history, the states that need one are unknown.
+func (c *command) fileLog(dir string) *filelog.Log {
+	clone, _ := c.openHistory(dir) // Without a history, the states that need one are unknown.
 	return clone.FileLog()
 }
 
-// openHistory opens the git repository of a tree for reading. It returns nil unless the tree is a repository's root.
-func (c *command) openHistory(t *repotree.Tree) (*gitrepo.Repo, error) {
-	clone, err := gitrepo.Open(t.Dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
+// openHistory opens the git repository of a folder for reading. It returns nil unless the folder is a repository's root.
+func (c *command) openHistory(dir string) (*gitrepo.Repo, error) {
+	clone, err := gitrepo.Open(dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
 		if name == gitIndexFile { // hide the variable: Open refuses a temporary index, although reading is safe
 			return "", false
 		}

@@ -97,7 +97,7 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 		return err
 	}
 	o.in.Comparer = &compare.Comparer{Detector: o.in.Detector}
-	clone, err := o.openHistory(tree)
+	clone, err := o.openHistory(tree.Dir)
 	if clone != nil {
 		o.in.Clone, o.in.Comparer.Commits = clone, clone
 	}

@@ -155,7 +155,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 	if in.Select, err = o.selection(ctx, t, paths); err != nil {
 		return nil, err
 	}
-	in.History = o.fileLog(&repotree.Tree{Dir: o.configDir()}) // With --staged, the tree is a copy.
+	in.History = o.fileLog(o.configDir()) // With --staged, the tree is a copy.
 	return check.Run(ctx, in, o.options)
 }
 
@@ -203,7 +203,7 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 	case o.changedSince == "":
 		return paths, nil
 	default:
-		repo, err := o.openHistory(t)
+		repo, err := o.openHistory(t.Dir)
 		if repo == nil {
 			return nil, fmt.Errorf("--changed-since: %s: %w", t.Dir, cmp.Or(err, errors.New("not the root of a git repository")))
 		}

@@ -8,8 +8,6 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 )
 
 // withStaged wraps the command so that, with --staged, it reads a private copy of the index. The copy must exist before
@@ -20,7 +18,7 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 			return run(cmd, args)
 		}
 		dir := o.configDir()
-		repo, err := o.openHistory(&repotree.Tree{Dir: dir})
+		repo, err := o.openHistory(dir)
 		if repo == nil || !isValuesRepo(dir) {
 			return fmt.Errorf("--staged: %s: %w", dir, cmp.Or(err, errors.New("not the root of a git repository with env/; "+
 				"pass the values repo as --repo, or leave out --staged")))

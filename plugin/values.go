@@ -226,7 +226,7 @@ func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names 
 // read reads the named app, with its chart.
 func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *overrides.AppValues, err error) {
 	request := overrides.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Cluster: o.known, Writes: o.apply}
-	request.History = func() *filelog.Log { return o.fileLog(tree) }
+	request.History = func() *filelog.Log { return o.fileLog(tree.Dir) }
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
 	request.Schemas, err = schemaCache(o.schemaDir)

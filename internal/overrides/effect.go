@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
@@ -94,6 +95,10 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 	for _, a := range e.Override.Apps {
 		before[layout.CustomFile(a.App)] = a.Custom.Before
 		after[layout.CustomFile(a.App)] = a.Custom.After
+		if a.Choices.differ() {
+			before[platform.OverridesFile(a.App)] = a.Choices.Before
+			after[platform.OverridesFile(a.App)] = a.Choices.After
+		}
 	}
 	s := e.Apps[0].of
 	// The charts of the apps are in the cache by now, so nothing is fetched.
@@ -106,6 +111,7 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 	return preview.Run(ctx, repo, preview.Request{
 		Cluster: s.request.Cluster, Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker, KeysChecked: true,
+		History:    sync.OnceValue(s.request.History),
 		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.names(a) },
 	})
 }

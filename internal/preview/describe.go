@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -35,6 +36,8 @@ type describer struct {
 	schemas  *schema.Cache
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
+	// history is that of Request.
+	history func() *filelog.Log
 }
 
 // description is the entry of one app, with what it is made from.

@@ -3,6 +3,7 @@ package preview
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -18,13 +19,15 @@ func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, bef
 		return
 	}
 	managedBefore, customBefore := before.Overrides()
-	a := state.App{
-		Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx),
-		Past: state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: u.Managed.Values},
-	}
+	a := state.App{Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx)}
 	found := u.HiddenDefaults(ctx)
 	if id, err := after.Of.App.ID(); err == nil && after.Managed() > 0 {
 		a.ID = id
+		past := state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: u.Managed.Values}
+		if c.history != nil {
+			past.History = sync.OnceValue(func() state.Past { return state.NewHistory(c.history(), id, after.Chart.Helm(), u.Managed.Values) })
+		}
+		a.Past = past
 		a.Choices, err = state.Read(a.ID, after.Of.Side.Tree.ReadFile)
 		if err != nil {
 			c.Findings = append(c.Findings, state.Unreadable(a.ID, err))

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
@@ -57,6 +58,8 @@ type Request struct {
 	Worker string
 	// Core is the clone of --helmfile, or nil.
 	Core operator.Core
+	// History returns that of the work tree, or nil. It tells what an override's author saw. The function may be nil.
+	History func() *filelog.Log
 	// Server judges the added and changed objects.
 	Server dryrun.Server
 
@@ -145,7 +148,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	// 10. Describe each app without its secrets.
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
-		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked,
+		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
 	}
 	descriptions := make([]*description, len(comparisons))
 	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {

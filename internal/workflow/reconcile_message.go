@@ -162,8 +162,11 @@ func (c appChange) write(body *strings.Builder, findings []finding.Finding, dete
 	}
 	warnings := slices.DeleteFunc(slices.Clone(findings), func(f finding.Finding) bool { return f.Severity != finding.Warning })
 	for _, f := range warnings[:min(len(warnings), maxWarnings)] {
-		if f.Rule == state.RuleStale { // Its message can have values.
+		switch f.Rule { // These messages can have values.
+		case state.RuleStale:
 			f.Message = "the override hides a change of the platform"
+		case state.RuleConflict:
+			f.Message = "the override keeps its last value"
 		}
 		lines = append(lines, "warning ("+f.Rule+"): "+inert(phrase.Join(": ", f.Path, detector.Mask(f.Message))))
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// catchUp adds the platform's changes to each followed key that was edited in part while it was behind its managed value,
-// as after a rebase. Otherwise the platform's old values would count as edits. The text is the unedited custom file.
+// catchUp records the edit of each followed key that was edited in part. If the key was behind its managed value, as after a
+// rebase, it first adds the platform's changes, which would otherwise count as taken back. The text is the unedited file.
 func (e *editor) catchUp(ctx context.Context, text []byte) error {
 	keys := slices.DeleteFunc(slices.Clone(e.Set), func(key values.Path) bool { return !e.request.editsFollowedInPart(key) })
 	if len(keys) == 0 {
@@ -42,21 +42,49 @@ func (r Request) editsFollowedInPart(key values.Path) bool {
 func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Path) error {
 	old := state.Lookup(before.Custom.Values, key)
 	edited := state.Lookup(e.App.Custom.Values, key)
-	if !state.IsMergeable(old) || !state.IsMergeable(edited) {
+	managed := state.Lookup(e.managed.Values, key)
+	if !state.IsMergeable(edited) {
 		return nil
 	}
-	current, fits := before.Replay(ctx, key, state.Lookup(e.managed.Values, key))
-	if !fits || isSame(current, old) { // An edit by hand is one way to answer a conflict.
-		return nil
+	value, isCurrent, err := e.withPlatformChanges(ctx, before, key, old, edited)
+	if err != nil || !isCurrent {
+		return err
 	}
-	value, conflicts := merge.Apply(merge.Diff(old, edited), current)
-	if len(conflicts) > 0 {
-		const format = "the override of %s lacks a change of the platform at the edited place; first run kubectl apl values %s --follow %s --write"
-		return fmt.Errorf(format, e.name(key), before.ID, phrase.ShellQuote(e.name(key)))
+	e.Choices = e.Choices.Following(key, managed, value)
+	if isSame(value, edited) {
+		return nil
 	}
 	e.Clauses.Add("follow", e.name(key))
-	e.Choices = e.Choices.Following(key, state.Lookup(e.managed.Values, key), value)
-	var err error
 	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
 	return err
+}
+
+// withPlatformChanges returns an edited override with the changes that the old one lacks. It reports false for a saved file
+// that leaves a conflict as it is. For a flag, that is an error.
+func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key values.Path, old, edited any) (value any, isCurrent bool, err error) {
+	if !state.IsMergeable(old) {
+		return edited, true, nil
+	}
+	isSavedFile := e.request.Text != nil
+	m, err := before.Merge(ctx, key, state.Lookup(e.managed.Values, key))
+	switch {
+	case err != nil && isSavedFile:
+		return nil, false, nil
+	case err != nil:
+		return nil, false, errWithoutHistory(key, err)
+	case len(m.Conflicts) == 0 && isSame(m.Value, old):
+		return edited, true, nil
+	case len(m.Conflicts) == 0:
+		value, conflicts := merge.Apply(merge.Diff(old, edited), m.Value)
+		if len(conflicts) > 0 {
+			const format = "the override of %s lacks a change of the platform at the edited place; first run kubectl apl values %s --follow %s --write"
+			return nil, false, fmt.Errorf(format, e.name(key), before.ID, phrase.ShellQuote(e.name(key)))
+		}
+		return value, true, nil
+	}
+	value, isAnswer := m.Settled(edited)
+	if !isAnswer && !isSavedFile {
+		return nil, false, e.errUnanswered(key, m.Conflicts[0])
+	}
+	return value, isAnswer, nil
 }

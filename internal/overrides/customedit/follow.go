@@ -38,7 +38,13 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	if err != nil {
 		return err
 	}
-	if edits[0].Operation == Replace {
+	switch first := edits[0]; {
+	case first.Operation != Replace:
+	case a.Choices.Follows(key) && len(first.Path) == len(key): // The editor has shown the platform's changes, and each conflict.
+		e.Shown = append(e.Shown, key)
+		e.Clauses.Add(string(Replace), e.name(key))
+		return e.write(key, first.Value)
+	case !a.Choices.Follows(key):
 		if err := e.requireCurrent(ctx, a, key); err != nil {
 			return err
 		}
@@ -53,7 +59,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	}
 	before := tree
 	var done []ItemEdit
-	for _, edit := range edits {
+	for _, edit := range joinOptions(tree, edits) {
 		if a.Choices.Follows(key) && edit.isRepeatedRemoval(a.Managed.Values, tree) {
 			continue
 		}
@@ -89,32 +95,45 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 // start returns the list that an edit of its items starts from: that which the app has, with the platform's changes.
 func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
 	override, managed := state.Lookup(a.Custom.Values, key), state.Lookup(a.Managed.Values, key)
-	_, isList := override.([]any)
 	switch {
 	case merge.IsAbsent(override) && merge.IsAbsent(managed):
 		return e.defaultList(key), nil, nil
 	case merge.IsAbsent(override):
 		return managed, nil, nil
-	case !isList, merge.IsAbsent(managed) && !a.Choices.Follows(key):
+	case !state.IsMergeable(override), merge.IsAbsent(managed) && !a.Choices.Follows(key):
 		return override, nil, nil
 	}
 	return e.rebase(ctx, a, key)
 }
 
+// rebase returns the override of a key with the platform's changes, in which the user's edits win each conflict.
 func (e *editor) rebase(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
-	value, conflicts, err := a.Rebase(ctx, key)
+	m, err := a.Merge(ctx, key, state.Lookup(a.Managed.Values, key))
 	if err != nil {
-		const format = "the override of %s cannot follow: %w; run git fetch --unshallow, or compare it with the managed value and use --keep first"
-		return nil, nil, fmt.Errorf(format, key, err)
+		return nil, nil, errWithoutHistory(key, err)
 	}
-	if i := slices.IndexFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() }); i >= 0 {
-		const format = "the override cannot follow, because %s; merge the managed value into %s by hand, and then use --follow"
-		return nil, nil, fmt.Errorf(format, state.DescribeConflict(key, conflicts[i], e.detector.MaskPath), e.file)
+	value, isDecided := m.Decided()
+	conflicts := m.Conflicts
+	if !isDecided {
+		const format = "the override cannot follow, because %s; merge both by hand with kubectl apl edit %s --path %s"
+		first := conflicts[slices.IndexFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() })]
+		return nil, nil, fmt.Errorf(format, state.DescribeConflict(key, first, e.detector.MaskPath), a.ID, phrase.ShellQuote(e.name(key)))
 	}
 	for _, c := range conflicts {
-		e.note(finding.Warning, state.RuleConflict, key, "your edit wins where it can: "+state.DescribeConflict(key, c, e.detector.MaskPath), "")
+		if c.Cause != merge.Undone {
+			e.note(finding.Warning, state.RuleConflict, key, "your edit wins where it can: "+state.DescribeConflict(key, c, e.detector.MaskPath), "")
+		}
 	}
 	return value, conflicts, nil
+}
+
+func errWithoutHistory(key values.Path, cause error) error {
+	return fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow, or compare it with the managed value and use --keep first", key, cause)
+}
+
+func (e *editor) errUnanswered(key values.Path, c merge.Conflict) error {
+	const format = "the override has a conflict: %s; answer it first with --follow %s, or with --keep"
+	return fmt.Errorf(format, state.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(e.name(key)))
 }
 
 // requireAnswers returns an error for a conflict that the edits do not answer, since their author may not know of it. The
@@ -135,9 +154,11 @@ func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.
 		if items, isList := now.([]any); isList {
 			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
 		}
+		if c.Cause == merge.Undone { // The edits say that the override is meant as it is.
+			isAnswered = isSame(result, lastGood)
+		}
 		if !isAnswered {
-			const format = "the override has a conflict: %s; answer it first with --follow %s, or with --keep"
-			return fmt.Errorf(format, state.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(key.String()))
+			return e.errUnanswered(key, c)
 		}
 	}
 	return nil
@@ -273,7 +294,7 @@ func (e *editor) keep(path values.Path) error {
 	return nil
 }
 
-// afterSet finds the edits again in the followed keys that --set has changed, and notes the lists that it has copied.
+// afterSet records the edits of the followed keys that --set has replaced whole, and notes the lists that it has copied.
 func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
 	old := sync.OnceValue(func() map[string]any {
 		tree, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
@@ -284,6 +305,7 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 		isFirst := state.IsMergeable(value) && merge.IsAbsent(state.Lookup(old(), key))
 		switch {
 		case !state.IsMergeable(value):
+		case e.request.editsFollowedInPart(key): // catchUp records it.
 		case e.Choices.Follows(key):
 			e.Choices = e.Choices.Following(key, managed, value)
 		case isFirst && state.IsMergeable(managed):

@@ -27,6 +27,11 @@ func TestEditsOfAnOverride(t *testing.T) {
 		return customedit.Request{Set: []values.Assignment{{Name: name, Value: value}}}
 	}
 	text := func(list string) customedit.Request { return customedit.Request{Text: []byte("l: " + list + "\n")} }
+	both := func(a, b customedit.Request) customedit.Request {
+		return customedit.Request{Items: append(a.Items, b.Items...)}
+	}
+	removeJSON := item(customedit.Remove, "l", "b")
+	removeJSON.Items[0].Typed = ""
 	keptText := text("[a, u, v]")
 	keptText.Keep = []values.Path{key}
 	follow := customedit.Request{Follow: []values.Path{key}}
@@ -47,6 +52,18 @@ func TestEditsOfAnOverride(t *testing.T) {
 		"a command line needs a person":  {"[-l, a]", "[-l, a, -v]", "[-l, b]", follow, "by hand"},
 		"an id keeps its digits":         {"[{name: a, v: x}]", "[{name: a, v: x}]", "[{name: a, v: x}]", item(customedit.Set, "l[name=a].v", "3108617"), `[{"name":"a","v":"3108617"}]`},
 		"a list of strings gets strings": {"[a]", "[a]", "[a]", item(customedit.Append, "l", "true"), `["a","true"]`},
+
+		"an index does not answer":          {"[a, b]", "[a]", "[a, b, c]", set("l[0]", "u"), "has a conflict"},
+		"a saved file leaves the conflict":  {"[a, b]", "[a]", "[a, b, c]", text("[u]"), `["u"]`},
+		"unless it has the item":            {"[a, b, d]", "[a, d]", "[a, b, c, e]", text("[a, c, e]"), `["a","c","e"]`},
+		"the words of a line are merged":    {`"x = [old]\ny = old\n"`, `"x = [u, old]\ny = old\n"`, `"x = [new]\ny = new\n"`, follow, `"x = [u, new]\ny = new\n"`},
+		"a saved line answers for its text": {`"x = 1\ny = old\n"`, `"x = 2\ny = old\n"`, `"x = 3\ny = new\n"`, text(`"x = 4\ny = old\n"`), `"x = 4\ny = new\n"`},
+		"an option is appended whole":       {"[-o, a]", "[-o, a]", "[-o, a]", both(item(customedit.Append, "l", "-o"), item(customedit.Append, "l", "b")), `["-o","a","-o","b"]`},
+		"but only once":                     {"[-o, a]", "[-o, a]", "[-o, a]", both(item(customedit.Append, "l", "-o"), item(customedit.Append, "l", "a")), `["-o","a"]`},
+		"a repeated value needs an index":   {"[-o, a, -p, a]", "[-o, a, -p, a]", "[-o, a, -p, a]", item(customedit.Remove, "l", "a"), "--remove 'l[1]'"},
+		"JSON does not name an empty text":  {`["", a, b]`, `["", a, b]`, `["", a, b]`, removeJSON, `["","a"]`},
+		"a list in a text":                  {`"- name: a # why\n  v: x\n"`, `"- name: a # why\n  v: x\n"`, `"- name: a # why\n  v: p\n"`, item(customedit.Set, "l[name=a].w", "u"), `"- name: a # why\n  v: p\n  w: u\n"`},
+		"another text":                      {`"a\nb\n"`, `"a\nb\n"`, `"a\nb\n"`, item(customedit.Append, "l", "u"), "edit APP --path l"},
 
 		"a repeated append catches up":     {"[a]", "[a, u]", "[p]", item(customedit.Append, "l", "u"), `["p","u"]`},
 		"so does a repeated removal":       {"[{name: a, v: x}, {name: b}]", "[{name: a, v: x}]", "[{name: a, v: p}, {name: b}]", item(customedit.Remove, "l", "b"), `[{"name":"a","v":"p"}]`},

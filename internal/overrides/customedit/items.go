@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -37,10 +38,37 @@ type ItemEdit struct {
 	Value     any
 	// Typed is the text that Value was read from, unless that was JSON. A list of strings gets the text.
 	Typed string
+	// following holds the appends that belong to this one: the values of a flag.
+	following []ItemEdit
+}
+
+// joinOptions joins each appended flag with the values that are appended after it. Such an option is added whole, although
+// the list may have its flag or its value already.
+func joinOptions(tree map[string]any, edits []ItemEdit) (joined []ItemEdit) {
+	for _, edit := range edits {
+		if last := len(joined) - 1; last >= 0 && joined[last].takesValue(tree, edit) {
+			joined[last].following = append(joined[last].following, edit)
+			continue
+		}
+		joined = append(joined, edit)
+	}
+	return joined
+}
+
+func (e ItemEdit) takesValue(tree map[string]any, next ItemEdit) bool {
+	list, _ := valueAt(tree, e.Path)
+	nextList, _ := valueAt(tree, next.Path)
+	areAppends := e.Operation == Append && next.Operation == Append && slices.Equal(list, nextList)
+	return areAppends && merge.IsCommandLine([]any{e.Value, next.Value})
 }
 
 // apply returns a tree with the edit, and the path of what has changed. That is nil if the tree has the result already.
 func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed values.Path, err error) {
+	key := itempath.Key(e.Path)
+	isInside := len(key) < len(e.Path) || e.Operation == Append || e.Operation == Remove
+	if text, isText := state.Lookup(tree, key).(string); isText && isInside {
+		return e.applyInText(tree, key, text)
+	}
 	at, err := itempath.Resolve(tree, e.Path)
 	if err != nil {
 		return nil, nil, missingError{err}
@@ -49,7 +77,7 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 	items, isList := old.([]any)
 	isOfList := e.Operation == Append || e.Operation == Remove
 	if isOfList && !isList && old != nil {
-		const format = "%s is %s and not a list; change it with --set or in the custom file, and use --follow for a text"
+		const format = "%s is %s and not a list; change it with --set, or with kubectl apl edit APP --path KEY"
 		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old))
 	}
 	value := e.Value
@@ -58,6 +86,9 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 	case Append:
 		value, err = e.appendTo(items)
 		changed = at.Index(len(items))
+		if len(e.following) > 0 {
+			changed = at
+		}
 	case Remove:
 		value, err = e.removeFrom(items)
 	case Set:
@@ -96,17 +127,31 @@ func (e ItemEdit) isRepeatedRemoval(managed, tree map[string]any) bool {
 // missingError means that the tree lacks what an edit names.
 type missingError struct{ error }
 
-func (e ItemEdit) appendTo(items []any) ([]any, error) {
-	item := e.Value
+// itemFor returns the item that an append adds to a list.
+func (e ItemEdit) itemFor(items []any) any {
 	hasOnlyStrings := len(items) > 0 && !slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) != phrase.Type("") })
 	if e.Typed != "" && hasOnlyStrings {
-		item = e.Typed
+		return e.Typed
 	}
+	return e.Value
+}
+
+func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	if e.Typed != "" && len(items) > 0 && !slices.ContainsFunc(items, func(item any) bool { return !isMap(item) }) {
 		return nil, fmt.Errorf("the items of %s are maps; use --append-json", itempath.String(e.Path))
 	}
-	if slices.ContainsFunc(items, func(other any) bool { return values.Equal(other, item) }) {
-		return items, nil
+	item := e.itemFor(items)
+	added := []any{item}
+	for _, value := range e.following {
+		added = append(added, value.itemFor(append(slices.Clip(items), item)))
+	}
+	for start := range len(items) - len(added) + 1 {
+		if values.Equal(items[start:start+len(added)], added) {
+			return items, nil
+		}
+	}
+	if len(added) > 1 {
+		return slices.Concat(items, added), nil
 	}
 	appended := append(slices.Clip(items), item)
 	own := merge.Steps([]any{item})[0]
@@ -118,8 +163,14 @@ func (e ItemEdit) appendTo(items []any) ([]any, error) {
 }
 
 func (e ItemEdit) removeFrom(items []any) ([]any, error) {
-	left := slices.DeleteFunc(slices.Clone(items), func(item any) bool { return values.Equal(item, e.Value) || item == any(e.Typed) })
-	if len(left) < len(items) {
+	isEqual := func(item any) bool { return values.Equal(item, e.Value) || e.Typed != "" && item == any(e.Typed) }
+	left := slices.DeleteFunc(slices.Clone(items), isEqual)
+	switch removed := len(items) - len(left); {
+	case removed > 1 && merge.IsCommandLine(items):
+		const format = "the value stands %d times in the command line %s; name one by its index, as in --remove %s"
+		first := slices.Concat(e.Path, merge.Path{{Index: slices.IndexFunc(items, isEqual), IsIndex: true}})
+		return nil, fmt.Errorf(format, removed, itempath.String(e.Path), phrase.ShellQuote(itempath.String(first)))
+	case removed > 0:
 		return left, nil
 	}
 	left = slices.DeleteFunc(left, e.names)

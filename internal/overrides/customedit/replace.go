@@ -96,7 +96,7 @@ func isSame(a, b any) bool {
 	return values.Equal(a, b)
 }
 
-// requireCurrent returns an error if the override of a key hides a change of the platform. A value that was edited from
+// requireCurrent returns an error if an override that does not follow hides a change of the platform. A value that was edited from
 // that override lacks the change too, and following would record that its author has removed it.
 func (e *editor) requireCurrent(ctx context.Context, a state.App, key values.Path) error {
 	override := state.Lookup(a.Custom.Values, key)

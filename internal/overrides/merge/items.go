@@ -27,7 +27,7 @@ func diffLists(before, after []any, at Path) (edits []Edit) {
 	pairs := Pair(before, after)
 	oldPlaces, newPlaces := indexByIdentity(before), indexByIdentity(after)
 	items := &Items{}
-	needsLabels := isCommandLine(before) || isCommandLine(after)
+	needsLabels := IsCommandLine(before) || IsCommandLine(after)
 	for i, partner := range pairs {
 		item, id := after[i], identity(after[i])
 		isUnique := len(oldPlaces[id]) == 1 && len(newPlaces[id]) == 1
@@ -65,8 +65,8 @@ func holds(items []any, wanted any) bool {
 	return slices.ContainsFunc(items, func(item any) bool { return equal(item, wanted) })
 }
 
-// isCommandLine reports whether a list has a flag whose value is the next item. No item is the whole of such an option.
-func isCommandLine(items []any) bool {
+// IsCommandLine reports whether a list has a flag whose value is the next item. No item is the whole of such an option.
+func IsCommandLine(items []any) bool {
 	for i := 1; i < len(items); i++ {
 		isBareFlag := FlagName(items[i-1]) != "" && items[i-1] == any(FlagName(items[i-1]))
 		if isBareFlag && FlagName(items[i]) == "" {
@@ -105,7 +105,7 @@ func (a *applier) applyItems(e Edit, value any) any {
 	m.checkNarrowed()
 	merged := m.arrange(added)
 	bothChange := !slices.Equal(m.labels, e.Items.Had) && !equal(merged, now)
-	hasSeparateValues := isCommandLine(now) || isCommandLine(merged)
+	hasSeparateValues := IsCommandLine(now) || IsCommandLine(merged)
 	if bothChange && hasSeparateValues {
 		a.conflict(e.Path, CommandLine)
 	}

@@ -4,8 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/aymanbagabas/go-udiff"
 )
 
 // maxContext limits the lines that a hunk keeps of each side.
@@ -36,12 +34,27 @@ type text struct {
 	places map[string][]int // by line
 }
 
-func newText(content string) text {
-	t := text{lines: strings.Split(strings.TrimSuffix(content, "\n"), "\n"), places: map[string][]int{}}
+func newText(content string) text { return newLines(SplitLines(content)) }
+
+func newLines(lines []string) text {
+	t := text{lines: lines, places: map[string][]int{}}
 	for i, line := range t.lines {
 		t.places[line] = append(t.places[line], i)
 	}
 	return t
+}
+
+// SplitLines returns the lines of a text, without their newlines.
+func SplitLines(content string) []string {
+	return strings.Split(strings.TrimSuffix(content, "\n"), "\n")
+}
+
+// joinLike joins lines, with a final newline if another text has one.
+func joinLike(lines []string, other string) string {
+	if strings.HasSuffix(other, "\n") {
+		return strings.Join(lines, "\n") + "\n"
+	}
+	return strings.Join(lines, "\n")
 }
 
 // find returns the lines at which a block starts. The block must not be empty.
@@ -70,17 +83,12 @@ func diffTexts(before, after string) *Lines {
 		return nil
 	}
 	old := newText(before)
-	whole := func(content string) string { return strings.TrimSuffix(content, "\n") + "\n" }
-	unified, err := udiff.ToUnifiedDiff("", "", whole(before), udiff.Lines(whole(before), whole(after)), 0)
-	if err != nil {
-		return nil
-	}
 	lines := &Lines{Structure: structureDigest(before, after)}
 	if hasNewline := strings.HasSuffix(after, "\n"); hasNewline != strings.HasSuffix(before, "\n") {
 		lines.FinalNewline = &hasNewline
 	}
 	names := settingNames(old.lines)
-	for _, found := range unified.Hunks {
+	for _, found := range spansBetween(old.lines, SplitLines(after)) {
 		hunk := old.hunk(found)
 		hunk.Repeats = lines.Structure == "" && hunk.addsSettingOf(names)
 		lines.Hunks = append(lines.Hunks, hunk)
@@ -91,21 +99,13 @@ func diffTexts(before, after string) *Lines {
 	return lines
 }
 
-func (t text) hunk(found *udiff.Hunk) (h Hunk) {
-	for _, line := range found.Lines {
-		content := strings.TrimSuffix(line.Content, "\n")
-		if line.Kind != udiff.Insert {
-			h.Remove = append(h.Remove, content)
-		}
-		if line.Kind != udiff.Delete {
-			h.Add = append(h.Add, content)
-		}
-	}
+func (t text) hunk(s span) (h Hunk) {
+	h.Remove = append(h.Remove, t.lines[s.start:s.end]...)
+	h.Add = s.lines
 	if len(h.Remove) > 0 && len(t.find(h.Remove)) == 1 {
 		return h
 	}
-	start := found.FromLine - 1
-	end := start + len(h.Remove)
+	start, end := s.start, s.end
 	for size := 1; size <= min(start, maxContext) && (size == 1 || len(t.find(h.After)) > 1); size++ {
 		h.After = t.lines[start-size : start]
 	}

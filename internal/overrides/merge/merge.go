@@ -43,10 +43,19 @@ const (
 	CommandLine Cause = "changes a command line whose flags and values are separate items"
 	SameLines   Cause = "changes the same lines"
 	Structure   Cause = "changes the YAML in the text, so that the edited lines mean something else"
+
+	// Apply never finds these two. They take the history of a value.
+	Dropped Cause = "no longer sets the value"
+	Undone  Cause = "has made a change that the override takes back"
 )
 
 // Decidable reports whether the edit can win such a conflict. Otherwise, a person has to write the result.
-func (c Cause) Decidable() bool { return c == BothChange || c == Removed || c == Narrowed }
+func (c Cause) Decidable() bool { return c != CommandLine && c != SameLines && c != Structure }
+
+// AreDecidable reports whether the result of Apply can be used in spite of its conflicts.
+func AreDecidable(conflicts []Conflict) bool {
+	return !slices.ContainsFunc(conflicts, func(c Conflict) bool { return !c.Cause.Decidable() })
+}
 
 // Diff returns the edits that turn one value into another.
 func Diff(before, after any) []Edit { return diff(before, after, nil) }
@@ -199,6 +208,25 @@ func FieldOf(fields map[string]any, key string) any {
 		return value
 	}
 	return Absent{}
+}
+
+// At returns the part of a value at a path, or Absent.
+func At(value any, path Path) any {
+	for _, step := range path {
+		fields, _ := value.(map[string]any)
+		items, _ := value.([]any)
+		switch found := step.Item.Find(items); {
+		case step.IsIndex && step.Index < len(items):
+			value = items[step.Index]
+		case step.Item != nil && len(found) == 1:
+			value = items[found[0]]
+		case step.IsIndex, step.Item != nil:
+			return Absent{}
+		default:
+			value = FieldOf(fields, step.Key)
+		}
+	}
+	return value
 }
 
 // IsAbsent reports whether a value is Absent.

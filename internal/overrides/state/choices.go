@@ -9,6 +9,7 @@ import (
 	"errors"
 	"io/fs"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -151,9 +152,26 @@ func (c Choices) Text() ([]byte, error) {
 	if len(tree) == 0 {
 		return nil, nil
 	}
-	body, err := values.Marshal(tree)
-	return append([]byte(header), body...), err
+	text := []byte(header)
+	for _, section := range values.Keys(tree, nil) {
+		text = append(text, section+":\n"...)
+		entries, _ := tree[section].(map[string]any)
+		for _, name := range values.Keys(entries, nil) {
+			entry, err := values.Marshal(map[string]any{section: map[string]any{name: entries[name]}})
+			if err != nil {
+				return nil, err
+			}
+			text = append(text, bytes.TrimPrefix(entry, []byte(section+":\n"))...)
+			if !keepsBlankLines.Match(entry) { // git reports a conflict for changes of adjacent lines.
+				text = append(text, '\n')
+			}
+		}
+	}
+	return text, nil
 }
+
+// keepsBlankLines matches the start of a block scalar to which a blank line after it would belong.
+var keepsBlankLines = regexp.MustCompile(`(?m)[|>]\d?\+\d?$`)
 
 // Update returns the text of the file for these choices, given the text that the old ones were read from. If they are
 // the same, so is the text. Otherwise it keeps only its line endings.
@@ -217,9 +235,9 @@ func (c Choices) Answers(key values.Path, managed map[string]any) bool {
 }
 
 // Following returns the choices with a key that follows: its edits are those that lead from the managed value to the
-// override.
+// override, which must have all changes of the platform. A recorded edit that changes nothing today stays.
 func (c Choices) Following(key values.Path, managed, override any) Choices {
-	return c.withEdits(key, editsBetween(managed, override))
+	return c.withEdits(key, merge.Amend(c.follow[key.String()], baseFor(managed, override), override))
 }
 
 func (c Choices) withEdits(key values.Path, edits []merge.Edit) Choices {

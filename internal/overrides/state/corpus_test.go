@@ -55,18 +55,21 @@ func TestRealChanges(t *testing.T) {
 			want, hasPlace := edit.make(platform)
 			outcome := "as by hand"
 			if got.State == state.Conflict {
-				_, conflicts, _ := s.app(t).Rebase(t.Context(), key())
-				outcome = "conflict: the platform " + string(conflicts[0].Cause)
+				merged, _ := s.app(t).Merge(t.Context(), key(), state.Lookup(s.managed, key()))
+				outcome = "conflict: the platform " + string(merged.Conflicts[0].Cause)
 			}
 			counts[edit.kind+", "+outcome]++
 			counts["all, "+outcome]++
 			switch isAppend := strings.HasPrefix(edit.kind, "append an item"); {
+			case c.After == nil && got.State == state.Conflict: // The platform stops setting the key.
 			case got.State != state.Conflict && (!hasPlace || !values.Equal(got.Value, want)):
 				t.Errorf("%s %s, %s: differs from the edit by hand (-want +got):\n%s", c.App, c.Path, edit.kind, gocmp.Diff(want, got.Value))
 			case got.State == state.Conflict && isAppend && hasPlace && !strings.HasSuffix(outcome, string(merge.CommandLine)):
 				t.Errorf("%s %s, %s: %s", c.App, c.Path, edit.kind, got.Why)
 			}
-			if s.reconcile(t, c.Before); !bytes.Equal(s.custom, first) {
+			back := s.reconcile(t, c.Before)
+			keepsLastValue := c.Before == nil && back.State == state.Conflict
+			if !keepsLastValue && !bytes.Equal(s.custom, first) {
 				t.Errorf("%s %s, %s: the reversal does not restore the file", c.App, c.Path, edit.kind)
 			}
 		}

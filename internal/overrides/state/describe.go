@@ -72,32 +72,29 @@ func DescribeConflict(key values.Path, c merge.Conflict, maskPath func(values.Pa
 	return "at " + secretvalues.HideSuspects(place) + ", the platform " + string(c.Cause)
 }
 
-func (j *judge) describeConflicts(key values.Path, conflicts []merge.Conflict) string {
-	var texts []string
-	for _, c := range conflicts {
-		texts = append(texts, DescribeConflict(key, c, j.masker().Path))
+// masked returns versions of a key's value without their secrets, and the masker for their paths. Each can be merge.Absent.
+func (j *judge) masked(key values.Path, versions ...any) (hidden []any, masker *mask.Masker) {
+	var trees []map[string]any
+	for _, value := range slices.DeleteFunc(slices.Clone(versions), merge.IsAbsent) {
+		trees = append(trees, Nested(key, value))
 	}
-	return joinFirst(slices.Compact(texts))
+	masker = j.masker().For(trees...)
+	for _, value := range versions {
+		if !merge.IsAbsent(value) {
+			scanned := masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
+			value = j.secretsIn(key, value).Conceal(scanned)
+		}
+		hidden = append(hidden, value)
+	}
+	return hidden, masker
 }
 
 // describeChanges says what leads from one value of a key to another, as in `adds "grpc"; changes env[name=A].value`.
 func (j *judge) describeChanges(leaf values.Leaf, before, after any) string {
-	key := leaf.Path
-	var trees []map[string]any
-	for _, value := range slices.DeleteFunc([]any{before, after}, merge.IsAbsent) {
-		trees = append(trees, Nested(key, value))
-	}
-	masker := j.masker().For(trees...)
-	hide := func(value any) any {
-		if merge.IsAbsent(value) {
-			return value
-		}
-		scanned := masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
-		return j.secretsIn(key, value).Conceal(scanned)
-	}
+	hidden, masker := j.masked(leaf.Path, before, after)
 	shown := j.shownKey(leaf)
 	var texts []string
-	for _, c := range merge.Changes(hide(before), hide(after)) {
+	for _, c := range merge.Changes(hidden[0], hidden[1]) {
 		texts = append(texts, describeChange(shown, c, masker))
 	}
 	if len(texts) == 0 {

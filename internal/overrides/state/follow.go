@@ -20,72 +20,98 @@ func IsMergeable(override any) bool {
 	return isList || strings.Contains(text, "\n")
 }
 
-// editsBetween takes a list that the platform does not set for an empty one.
-func editsBetween(managed, override any) []merge.Edit {
-	return merge.Diff(baseFor(managed, override), override)
-}
-
+// baseFor takes a list that the platform does not set for an empty one.
 func baseFor(managed, override any) any {
-	if _, isList := override.([]any); isList && (managed == nil || merge.IsAbsent(managed)) {
+	if _, isList := override.([]any); isList && isUnset(managed) {
 		return []any{}
 	}
 	return managed
 }
 
-// replay makes edits on a managed value. A result of another type than the override is a conflict.
+func isUnset(managed any) bool { return managed == nil || merge.IsAbsent(managed) }
+
+// replay makes edits on a managed value. A result of another type than the override is a conflict. So is any other result
+// than the override if the platform does not set the key: the user's items alone would replace the default of the chart.
 func replay(edits []merge.Edit, managed, override any) (result any, conflicts []merge.Conflict) {
 	result, conflicts = merge.Apply(edits, baseFor(managed, override))
 	_, wasList := override.([]any)
 	_, isList := result.([]any)
-	if len(conflicts) == 0 && (!IsMergeable(result) || wasList != isList) {
+	hasOtherType := !IsMergeable(result) || wasList != isList
+	switch {
+	case isUnset(managed) && hasOtherType:
+		return override, []merge.Conflict{{Cause: merge.Dropped}}
+	case isUnset(managed) && !same(result, override):
+		return result, []merge.Conflict{{Cause: merge.Dropped}}
+	case len(conflicts) == 0 && hasOtherType:
 		return override, []merge.Conflict{{Cause: merge.BothChange}}
 	}
 	return result, conflicts
 }
 
-// edits returns the edits in the override of a key. They are the recorded ones, unless someone has edited the override
-// since, or the key does not follow. The error is ErrNoHistory.
-func (a App) edits(ctx context.Context, key values.Path) ([]merge.Edit, error) {
-	override, managed := Lookup(a.Custom.Values, key), Lookup(a.Managed.Values, key)
-	recorded, isFollowed := a.Choices.follow[key.String()]
-	fits := func(managed any) bool {
-		result, conflicts := replay(recorded, managed, override)
-		return len(conflicts) == 0 && same(result, override)
-	}
-	if fits(managed) {
-		return recorded, nil
-	}
-	if a.Choices.keep[key.String()] == digestOf(managed) {
-		return editsBetween(managed, override), nil
-	}
-	origin := a.Past.Origin(ctx, key, override)
-	// Edits that have answered a conflict are newer than the override, so they can conflict with its managed value.
-	result, _ := replay(recorded, origin.Managed, override)
-	if isFollowed && same(result, override) && !same(origin.Managed, managed) {
-		return recorded, nil
-	}
-	if isFollowed && origin.Older != nil {
-		for older := range origin.Older {
-			if fits(older) {
-				return recorded, nil
-			}
-		}
-	}
-	if !origin.IsExact {
-		return recorded, ErrNoHistory
-	}
-	return editsBetween(origin.Managed, override), nil
+// Merged is the override of a key as it would be if it had followed the platform.
+type Merged struct {
+	// Value has the edits, made on Managed. See merge.Apply for the value after a conflict.
+	Value, Managed any
+	Conflicts      []merge.Conflict
+	// Base is the managed value that the edits were last known to fit, and Last is their result on it.
+	Base, Last any
+
+	edits []merge.Edit
 }
 
-// Rebase returns the override of a key as it would be if it had followed the platform until now. See merge.Apply for the
-// result after a conflict. The error is ErrNoHistory.
-func (a App) Rebase(ctx context.Context, key values.Path) (result any, conflicts []merge.Conflict, err error) {
-	edits, err := a.edits(ctx, key)
-	if err != nil {
-		return nil, nil, err
+// Merge makes the edits in the override of a key on a managed value. After the error, which is ErrNoHistory, the result is
+// that of the recorded edits.
+func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
+	override := Lookup(a.Custom.Values, key)
+	found, err := a.edits(ctx, key)
+	m := Merged{Managed: baseFor(managed, override), Base: baseFor(found.base, override), edits: found.edits}
+	m.Last, _ = merge.Apply(m.edits, m.Base)
+	m.Value, m.Conflicts = replay(m.edits, managed, override)
+	if found.isInDoubt && !same(m.Value, override) {
+		m.Conflicts = append(m.Conflicts, merge.Conflict{Cause: merge.Undone})
 	}
-	result, conflicts = replay(edits, Lookup(a.Managed.Values, key), Lookup(a.Custom.Values, key))
-	return result, conflicts, nil
+	return m, err
+}
+
+// Has reports whether one of the conflicts has a cause.
+func (m Merged) Has(cause merge.Cause) bool {
+	return slices.ContainsFunc(m.Conflicts, func(c merge.Conflict) bool { return c.Cause == cause })
+}
+
+// Decided returns the value in which the user's edits win each conflict. It reports false if a person has to write that.
+func (m Merged) Decided() (any, bool) {
+	if merge.AreDecidable(m.Conflicts) {
+		return m.Value, true
+	}
+	base, hasBase := m.Base.(string)
+	last, hasLast := m.Last.(string)
+	managed, isText := m.Managed.(string)
+	if !hasBase || !hasLast || !isText || base == managed {
+		return nil, false
+	}
+	return merge.PreferOurs(base, last, managed)
+}
+
+// Shown returns the versions that an editor merges. If the platform has none, they give the override. If the edits are in
+// doubt, they give the merged value.
+func (m Merged) Shown(override any) Merged {
+	switch {
+	case m.Has(merge.Dropped):
+		m.Base, m.Last, m.Managed = override, override, override
+	case m.Has(merge.Undone) && merge.AreDecidable(m.Conflicts):
+		m.Base, m.Last, m.Managed = override, override, m.Value
+	}
+	return m
+}
+
+// Settled takes an edit of an override that is in conflict. If that edit answers the conflicts, it returns the edited value
+// with the other changes of the platform.
+func (m Merged) Settled(edited any) (value any, isAnswer bool) {
+	if m.Has(merge.Undone) || m.Has(merge.Dropped) || !merge.Answers(m.edits, m.Base, m.Managed, edited) {
+		return nil, false
+	}
+	old, now := withEdits(m.edits, m.Base, m.Managed)
+	return merge.CatchUp(edited, old, now, func(merge.Addition) bool { return true }), true
 }
 
 // Follow makes the followed edits on new managed values. It returns the overrides that change, and the choices with what
@@ -93,14 +119,13 @@ func (a App) Rebase(ctx context.Context, key values.Path) (result any, conflicts
 func (a App) Follow(ctx context.Context, managed map[string]any) (updates []values.Leaf, choices Choices) {
 	choices = a.Choices.For(a.Custom.Values)
 	for _, key := range choices.Followed() {
-		edits, err := a.edits(ctx, key)
-		if err != nil {
+		m, err := a.Merge(ctx, key, Lookup(managed, key))
+		if err != nil || len(m.Conflicts) > 0 { // The next run finds an edit by hand again.
 			continue
 		}
-		choices = choices.withEdits(key, edits)
-		override := Lookup(a.Custom.Values, key)
-		if result, conflicts := replay(edits, Lookup(managed, key), override); len(conflicts) == 0 && !same(result, override) {
-			updates = append(updates, values.Leaf{Path: key, Value: result})
+		choices = choices.withEdits(key, m.edits)
+		if !same(m.Value, Lookup(a.Custom.Values, key)) {
+			updates = append(updates, values.Leaf{Path: key, Value: m.Value})
 		}
 	}
 	return updates, choices
@@ -147,7 +172,6 @@ func Nested(key values.Path, value any) map[string]any {
 
 // Replay returns the edits in the override of a key, made on another managed value, and reports whether they fit.
 func (a App) Replay(ctx context.Context, key values.Path, managed any) (result any, fits bool) {
-	edits, err := a.edits(ctx, key)
-	result, conflicts := replay(edits, managed, Lookup(a.Custom.Values, key))
-	return result, err == nil && len(conflicts) == 0
+	m, err := a.Merge(ctx, key, managed)
+	return m.Value, err == nil && len(m.Conflicts) == 0
 }

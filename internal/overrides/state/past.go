@@ -3,6 +3,8 @@ package state
 import (
 	"context"
 	"iter"
+	"slices"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
@@ -28,9 +30,19 @@ type Origin struct {
 	IsExact bool
 	// Commit is nil if the override is not committed, or if there is no history.
 	Commit *filelog.Commit
-	// Older yields the managed values before Managed, newest first. It is nil unless Commit has changed overrides.yaml
-	// too. Such a commit can have been made for one of them, and then been rebased or squashed.
-	Older iter.Seq[any]
+	// IsWithChoices is true if Commit has changed overrides.yaml too. It can then be a squash, or a merge.
+	IsWithChoices bool
+	// Older yields the versions before that moment, newest first. It may be nil.
+	Older iter.Seq[Version]
+}
+
+// Version is a key after a commit that has changed one of the value files. Each value can be merge.Absent.
+type Version struct {
+	Managed, Override any
+	// IsWithChoices is true if the commit has changed the override and overrides.yaml.
+	IsWithChoices bool
+	// Written is the date of the commit's author, which a rebase keeps. Committed is that of its committer.
+	Written, Committed time.Time
 }
 
 // Lookup returns the value at a path, or merge.Absent.
@@ -52,14 +64,22 @@ func same(a, b any) bool {
 type Change struct {
 	// ManagedBefore and CustomBefore are the values before the change. Managed is what its author has left.
 	ManagedBefore, CustomBefore, Managed map[string]any
+	// History tells more about the overrides that the change writes. It may be nil.
+	History func() Past
 }
 
 // Origin implements Past.
-func (c Change) Origin(_ context.Context, key values.Path, override any) Origin {
-	if same(Lookup(c.CustomBefore, key), override) {
-		return Origin{Managed: Lookup(c.ManagedBefore, key)}
+func (c Change) Origin(ctx context.Context, key values.Path, override any) Origin {
+	before := Version{Managed: Lookup(c.ManagedBefore, key), Override: Lookup(c.CustomBefore, key)}
+	if same(before.Override, override) {
+		return Origin{Managed: before.Managed}
 	}
-	return Origin{Managed: Lookup(c.Managed, key), IsExact: true}
+	if c.History != nil && IsMergeable(override) {
+		if origin := c.History().Origin(ctx, key, override); origin.IsExact {
+			return origin
+		}
+	}
+	return Origin{Managed: Lookup(c.Managed, key), IsExact: true, Older: slices.Values([]Version{before})}
 }
 
 // History is the past of one app in git. It is not safe for concurrent use.
@@ -92,6 +112,7 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 	if !same(committed, override) { // If both files are edited, nothing tells which was first.
 		managed, err := h.valueAt(h.log.Head, layout.ManagedFile(h.id), key)
 		today.IsExact = err == nil && (same(managed, today.Managed) || merge.IsAbsent(committed))
+		today.Older = h.versions(ctx, h.log.Head, key)
 		return today
 	}
 	commit, err := h.written(ctx, h.log.Head, key, override)
@@ -104,29 +125,61 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 		return today
 	}
 	origin := Origin{Managed: managed, IsExact: !commit.IsCut, Commit: &commit}
-	if choices, err := h.log.LastChange(ctx, commit.ID, platform.OverridesFile(h.id)); err == nil && choices.ID == commit.ID {
-		origin.Older = h.olderManaged(ctx, commit.ID, key)
+	if len(commit.Parents) > 0 {
+		origin.IsWithChoices = h.changesChoices(commit)
+		origin.Older = h.versions(ctx, commit.Parents[0], key)
 	}
 	return origin
 }
 
-// maxOlder limits the versions of the managed file that a branch is taken to have missed.
-const maxOlder = 50
+// changesChoices reports whether a commit, which must have a parent, changes overrides.yaml.
+func (h *History) changesChoices(commit filelog.Commit) bool {
+	return !h.log.SameAt(commit.ID, commit.Parents[0], platform.OverridesFile(h.id))
+}
 
-func (h *History) olderManaged(ctx context.Context, from string, key values.Path) iter.Seq[any] {
-	file := layout.ManagedFile(h.id)
-	return func(yield func(any) bool) {
-		for at, n := from, 0; n < maxOlder; n++ {
-			commit, err := h.log.LastChange(ctx, at, file)
-			if err != nil || len(commit.Parents) == 0 {
+// maxVersions limits the commits of the value files in which an earlier value of the platform is looked for.
+const maxVersions = 50
+
+// versions yields the versions of a key from a commit on. It skips those that cannot be read.
+func (h *History) versions(ctx context.Context, from string, key values.Path) iter.Seq[Version] {
+	return func(yield func(Version) bool) {
+		for at, n := from, 0; at != "" && n < maxVersions; n++ {
+			commit, err := h.log.LastChangeBelow(ctx, at, layout.ManagedFile(h.id), layout.CustomFile(h.id))
+			if err != nil || commit.ID == "" {
 				return
 			}
-			at = commit.Parents[0]
-			if managed, err := h.valueAt(at, file, key); err == nil && !yield(managed) {
+			var version *Version
+			version, at = h.version(ctx, commit, key)
+			if version != nil && !yield(*version) {
 				return
 			}
 		}
 	}
+}
+
+// version returns a key after a commit, or nil, and the commit that has the version before, or "". That is the first parent,
+// unless the commit merges the override from another branch.
+func (h *History) version(ctx context.Context, commit filelog.Commit, key values.Path) (version *Version, earlier string) {
+	if len(commit.Parents) > 0 {
+		earlier = commit.Parents[0]
+	}
+	managed, errManaged := h.valueAt(commit.ID, layout.ManagedFile(h.id), key)
+	override, errOverride := h.valueAt(commit.ID, layout.CustomFile(h.id), key)
+	if errManaged != nil || errOverride != nil {
+		return nil, earlier
+	}
+	version = &Version{Managed: managed, Override: override, Written: commit.Date, Committed: commit.Committed}
+	if earlier == "" {
+		return version, ""
+	}
+	if before, err := h.valueAt(earlier, layout.CustomFile(h.id), key); err != nil || same(before, override) {
+		return version, earlier
+	}
+	version.IsWithChoices = h.changesChoices(commit)
+	if source, err := h.written(ctx, commit.ID, key, override); err == nil && source.ID != commit.ID && !merge.IsAbsent(override) {
+		earlier = source.ID
+	}
+	return version, earlier
 }
 
 // Earlier returns the commit that gave a key the override that the given commit has changed, or nil.

@@ -3,7 +3,6 @@ package state
 import (
 	"cmp"
 	"context"
-	"slices"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -143,6 +142,11 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	case !origin.IsExact:
 		return j.withoutHistory(leaf)
 	}
+	if IsMergeable(leaf.Value) && !same(managed, leaf.Value) {
+		if before, hides := j.hiddenSince(key, origin); hides {
+			return j.stale(leaf, "the platform", before, managed)
+		}
+	}
 	return j.unlessChartIsMissing(Override{State: OK})
 }
 
@@ -194,21 +198,18 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 }
 
 func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
-	edits, err := j.edits(ctx, leaf.Path)
-	result, conflicts := replay(edits, Lookup(j.Managed.Values, leaf.Path), leaf.Value)
+	m, err := j.Merge(ctx, leaf.Path, Lookup(j.Managed.Values, leaf.Path))
 	shown := j.shownKey(leaf)
-	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--follow", shown) + " to prefer your edits, or --keep to stop following"}
+	o := Override{State: Conflict, Severity: finding.Warning}
 	switch {
-	case len(conflicts) > 0:
-		o.Why = "the override keeps its last value, because " + j.describeConflicts(leaf.Path, conflicts)
-		if slices.ContainsFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() }) {
-			o.Next = "merge the managed value into the custom file by hand, or stop following: " + j.command("--keep", shown)
-		}
+	case len(m.Conflicts) > 0:
+		o.Why = "the override keeps its last value, because " + j.describeConflicts(leaf, m)
+		o.Next = j.answers(shown, m)
 	case err != nil:
 		o = j.withoutHistory(leaf)
 		o.Severity = finding.Warning
 		o.Why = "it does not follow: it differs from its recorded edits, and " + err.Error()
-	case !same(result, leaf.Value):
+	case !same(m.Value, leaf.Value):
 		o.Why = "its edits are not made on today's managed value: a check has refused the result, or reconcile has not run"
 		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
 	default:

@@ -390,11 +390,12 @@ rules:
   severity: warning
   meaning: a followed edit no longer fits the managed value
   cause: >-
-    The platform has changed what an edit of a followed list or text changes, or a check has refused the merged value.
+    The platform has changed what an edit of a followed list or text changes, or has stopped setting it. Or the override takes
+    back a change of the platform, as after a squash, or a check has refused the merged value.
     The key keeps its last good value, and gets no change of the platform until you answer. `status` exits 1.
   fix: >-
     Use `--follow` to prefer your edits and take the rest, set the value in question, or use `--keep` to stop following.
-    A conflict in a text or a command line is answered by editing the custom file.
+    `edit --path` opens both sides between git's conflict markers, which is the way for a command line.
   example: |-
     kubectl apl values shop/web --follow env --write
 

@@ -1,0 +1,52 @@
+package customedit
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// applyInText is like apply for a key whose text is a YAML list, such as a chart's extraEnv. It changes only the lines of the
+// edited item.
+func (e ItemEdit) applyInText(tree map[string]any, key values.Path, text string) (edited map[string]any, changed values.Path, err error) {
+	const holder = "items:\n" // A file is a map, so the list becomes the value of a key.
+	items, isList := listIn(holder + text)
+	isBlank := strings.TrimSpace(text) == ""
+	if !isList && !isBlank {
+		return nil, nil, errNotEditable(key, "is a text, and no YAML list")
+	}
+	withList := values.Merge(tree, state.Nested(key, items))
+	withList, changed, err = e.apply(withList)
+	if err != nil || changed == nil {
+		return tree, nil, err
+	}
+	wanted := map[string]any{"items": state.Lookup(withList, key)}
+	revised, err := values.Marshal(wanted)
+	if !isBlank {
+		revised, err = values.Revise("", []byte(holder+text), wanted)
+	}
+	lines, keepsHolder := strings.CutPrefix(string(revised), holder)
+	if err != nil || !keepsHolder {
+		return nil, nil, errNotEditable(key, "is a text whose lines cannot be changed for this edit alone")
+	}
+	return values.Merge(tree, state.Nested(key, lines)), key, nil
+}
+
+// listIn returns the list that is the only value of a YAML document. It returns an empty list if there is none.
+func listIn(document string) (items []any, isList bool) {
+	doc, err := values.Parse("", []byte(document))
+	if err != nil || len(doc.Values) != 1 || len(doc.Warnings) > 0 || doc.MoreDocuments {
+		return []any{}, false
+	}
+	items, isList = doc.Values["items"].([]any)
+	return append([]any{}, items...), isList
+}
+
+func errNotEditable(key values.Path, why string) error {
+	name := itempath.String(itempath.Of(key))
+	return fmt.Errorf("%s %s; change it with kubectl apl edit APP --path %s", name, why, phrase.ShellQuote(name))
+}

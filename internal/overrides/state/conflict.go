@@ -1,0 +1,148 @@
+package state
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// answers returns the commands that end the conflicts of a key.
+func (j *judge) answers(key values.Path, m Merged) string {
+	_, isDecidable := m.Decided()
+	edit := "kubectl apl edit " + j.ID.String() + j.Flags + " --path " + phrase.ShellQuote(key.String())
+	switch {
+	case m.Has(merge.Dropped):
+		return j.command("--keep", key) + " to keep the last value, or --unset for the chart's default"
+	case m.Has(merge.Undone):
+		return j.command("--follow", key) + " to take the platform's change; if yours is meant, make it with --set, --append or --remove"
+	case !isDecidable:
+		return edit + " to merge both by hand"
+	case !merge.AreDecidable(m.Conflicts):
+		return j.command("--follow", key) + " to merge both and prefer your words, or " + edit
+	}
+	return j.command("--follow", key) + " to prefer your edits, or --keep to stop following"
+}
+
+// sides holds what the platform and the user have changed, as phrases without secrets.
+type sides struct {
+	// theirs and ours are in conflict, and heldBack are the other changes of the platform.
+	theirs, ours, heldBack []string
+}
+
+// describeConflicts names the conflicts of a key, with what each side has there, and the changes that they hold back.
+func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
+	var causes []string
+	for _, c := range m.Conflicts {
+		causes = append(causes, DescribeConflict(leaf.Path, c, j.masker().Path))
+	}
+	text := joinFirst(slices.Compact(causes))
+	if m.Has(merge.Dropped) {
+		return text
+	}
+	s := j.sidesOf(leaf, m)
+	for _, part := range []struct {
+		intro   string
+		phrases []string
+	}{{"The platform ", s.theirs}, {"The override ", s.ours}, {"Also held back: the platform ", s.heldBack}} {
+		if len(part.phrases) > 0 {
+			text += ". " + part.intro + joinFirst(part.phrases)
+		}
+	}
+	return text
+}
+
+func (j *judge) sidesOf(leaf values.Leaf, m Merged) (s sides) {
+	if m.Has(merge.Undone) {
+		hidden, masker := j.masked(leaf.Path, leaf.Value, m.Value)
+		return sides{theirs: changePhrases(j.shownKey(leaf), nil, hidden[0], hidden[1], masker)}
+	}
+	hidden, masker := j.masked(leaf.Path, m.Base, m.Last, m.Managed)
+	between := func(at merge.Path, before, after any) []string {
+		return changePhrases(j.shownKey(leaf), at, merge.At(before, at), merge.At(after, at), masker)
+	}
+	base, last, managed := hidden[0], hidden[1], hidden[2]
+	for _, c := range m.Conflicts {
+		theirs, ours := linesInConflict(merge.At(base, c.Path), merge.At(last, c.Path), merge.At(managed, c.Path))
+		if theirs == nil {
+			theirs = between(c.Path, base, managed)
+			ours = between(c.Path, base, last)
+		}
+		s.theirs = appendNew(s.theirs, theirs)
+		s.ours = appendNew(s.ours, ours)
+	}
+	s.heldBack = slices.DeleteFunc(between(nil, base, managed), func(text string) bool { return slices.Contains(s.theirs, text) })
+	return s
+}
+
+func appendNew(texts, more []string) []string {
+	return append(texts, slices.DeleteFunc(more, func(text string) bool { return slices.Contains(texts, text) })...)
+}
+
+// linesInConflict says what each side does to the lines that both change. It returns nil for other values than texts.
+func linesInConflict(base, ours, theirs any) (theirPhrases, ourPhrases []string) {
+	var lines [3][]string
+	for i, value := range []any{base, ours, theirs} {
+		content, isText := value.(string)
+		if !isText || !IsMergeable(content) {
+			return nil, nil
+		}
+		lines[i] = merge.SplitLines(content)
+	}
+	for _, c := range merge.Chunks(lines[0], lines[1], lines[2]) {
+		if c.IsConflict() {
+			theirPhrases = append(theirPhrases, linePhrase(c.Base, c.Theirs))
+			ourPhrases = append(ourPhrases, linePhrase(c.Base, c.Ours))
+		}
+	}
+	return theirPhrases, ourPhrases
+}
+
+// changePhrases describes each change of the part of a key at a path, with the old value and the new one.
+func changePhrases(key values.Path, at merge.Path, before, after any, masker *mask.Masker) (phrases []string) {
+	for _, c := range merge.Changes(before, after) {
+		c.Path = slices.Concat(at, c.Path)
+		old, wasText := c.Before.(string)
+		now, isText := c.After.(string)
+		switch {
+		case wasText && isText && IsMergeable(old):
+			for _, chunk := range merge.Chunks(merge.SplitLines(old), merge.SplitLines(old), merge.SplitLines(now)) {
+				if chunk.IsTheirs() {
+					phrases = append(phrases, linePhrase(chunk.Base, chunk.Theirs))
+				}
+			}
+		case merge.IsAbsent(c.Before), merge.IsAbsent(c.After):
+			phrases = append(phrases, describeChange(key, c, masker))
+		default:
+			from, to := mask.Shorten(c.Before, c.After)
+			place := itempath.String(itempath.Mask(pathBelow(key, c.Path), masker.Path))
+			phrases = append(phrases, "changes "+place+" from "+from+" to "+to)
+		}
+	}
+	return phrases
+}
+
+// linePhrase describes the replacement of some lines. It quotes them with backticks, since they often have quotes.
+func linePhrase(before, after []string) string {
+	quote := func(lines []string) string {
+		trimmed := make([]string, len(lines))
+		for i, line := range lines {
+			trimmed[i] = strings.TrimSpace(line)
+		}
+		return "`" + phrase.Cut(strings.Join(trimmed, " ⏎ "), maxQuoted) + "`"
+	}
+	switch {
+	case len(before) == 0:
+		return "adds " + quote(after)
+	case len(after) == 0:
+		return "removes " + quote(before)
+	}
+	return "changes " + quote(before) + " to " + quote(after)
+}
+
+// maxQuoted limits the characters of the lines that a message quotes at once.
+const maxQuoted = 160
