@@ -23,15 +23,15 @@ import (
 
 const benchKubernetes = "1.34.0"
 
-func aplCore(b *testing.B) string {
-	b.Helper()
+func aplCore(tb testing.TB) string {
+	tb.Helper()
 	if os.Getenv("APL_CORE") == "" {
-		b.Skip("APL_CORE names no folder with the charts of apl-core, which are not part of the project")
+		tb.Skip("APL_CORE names no folder with the charts of apl-core, which are not part of the project")
 	}
 	// Without its git folder, the checkout stands for every revision.
-	dir := b.TempDir()
+	dir := tb.TempDir()
 	if err := os.CopyFS(filepath.Join(dir, "charts"), os.DirFS(filepath.Join(os.Getenv("APL_CORE"), "charts"))); err != nil {
-		b.Fatal(err)
+		tb.Fatal(err)
 	}
 	return dir
 }

@@ -11,8 +11,10 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -62,6 +64,11 @@ func plantings() map[string]planting {
 			file: shopManaged, text: "hooks: [{name: SECRET, to: a}]\n", custom: "hooks: [{name: SECRET, to: b}]\n",
 			choices: "version: 1\nfollow:\n  hooks[name=SECRET].to: {set: b, was: a}\n",
 		},
+		"a line in conflict": {
+			file: shopManaged, text: "hooks: |\n  a\n  id SECRET\n", custom: "hooks: |\n  a\n  id SECRET mine\n",
+			choices: "version: 1\nfollow:\n  hooks: {lines: [{remove: [id SECRET], add: [id SECRET mine]}]}\n",
+		},
+		"a removed key":                    {file: shopManaged, text: "smtp: {login: SECRET}\n", custom: "smtp: {host: mine}\n", choices: "version: 2\nremove: [smtp.login]\n"},
 		"an overridden default":            {file: "core/charts/shop/values.yaml", text: "hooks: [SECRET]\n", custom: "hooks: [mine]\n"},
 		"a Secret":                         {file: "web/secret.yaml", text: "stringData: {login: SECRET}\n"},
 		"a patch":                          {file: "apps/web.yaml", text: patch},
@@ -105,6 +112,10 @@ func TestNoCommandShowsASecret(t *testing.T) {
 				text := string(original) + strings.ReplaceAll(p.text, "SECRET", secret)
 				if p.file == shopManaged {
 					text = managedFile(t, strings.ReplaceAll(p.text, "SECRET", secret))
+				}
+				if choices, _ := state.Parse(app.ID{}, []byte(p.choices)); choices.Removed() != nil {
+					without, _ := choices.ManagedFile([]byte(text)) // The file is intact.
+					text = string(without)
 				}
 				repo.Write(t, p.file, text)
 			}

@@ -40,7 +40,7 @@ func newCmdReconcile(streams Streams, env Env, connection *connection) *cobra.Co
 	f := o.define(o.run, &cobra.Command{
 		Use:   "reconcile [--check | --push [--wait] | --restore]",
 		Short: "Update managed values and chart versions in git",
-		Long: `Commits what apl-operator has computed since; custom values are never touched.
+		Long: `Commits what apl-operator has computed since, and updates followed overrides.
 Exits 1 if an app is blocked or --check finds a change.`,
 		Example: `  # After a change in the console, or an upgrade
   kubectl apl reconcile --repo values --push --wait

@@ -79,7 +79,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	f.StringArrayVar(&o.unset, "unset", nil, "remove the override at PATH")
 	f.StringArrayVar(&o.append, "append", nil, "PATH=VALUE: add an item to a list, and follow")
 	f.StringArrayVar(&o.appendJSON, "append-json", nil, "like --append, but the item is JSON")
-	f.StringArrayVar(&o.remove, "remove", nil, "PATH=VALUE: remove an item from a list, and follow")
+	f.StringArrayVar(&o.remove, "remove", nil, "remove the key PATH, or with PATH=VALUE an item")
 	f.StringArrayVar(&o.removeJSON, "remove-json", nil, "like --remove, with fields of the item as JSON")
 	f.StringArrayVar(&o.follow, "follow", nil, "merge the platform's changes into PATH")
 	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at PATH is meant")

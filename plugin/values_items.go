@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// parseItems adds the edits inside lists to a request, but for those of the --set flags.
+// parseItems adds the removals and the edits inside lists to a request, but for those of the --set flags.
 func (o *valuesOptions) parseItems(request *customedit.Request) error {
 	for _, flag := range []struct {
 		name      string
@@ -24,6 +24,10 @@ func (o *valuesOptions) parseItems(request *customedit.Request) error {
 			edit, err := parseItem(flag.name, flag.operation, text)
 			if err != nil {
 				return err
+			}
+			if key := itempath.Key(edit.Path); edit.Operation == customedit.Delete && len(key) == len(edit.Path) {
+				request.Remove = append(request.Remove, key)
+				continue
 			}
 			request.Items = append(request.Items, edit)
 		}
@@ -48,7 +52,7 @@ func parseItem(flag string, operation customedit.Operation, text string) (edit c
 	}
 	key := itempath.Key(edit.Path)
 	switch {
-	case flag == "remove" && !hasValue && len(key) > 0 && len(key) < len(edit.Path):
+	case flag == "remove" && !hasValue && len(key) > 0:
 		edit.Operation = customedit.Delete
 	case !hasValue || len(key) == 0:
 		return edit, fmt.Errorf("--%s takes PATH=VALUE, in which PATH is such as hosts or env[name=LEVEL].value", flag)

@@ -118,7 +118,7 @@ func (e *Edits) message(reason string) string {
 // preview sets the effect, unless there can be none, and judges the edit by it.
 func (e *Edits) preview(ctx context.Context, request EditRequest) error {
 	base, err := e.previewBase(ctx, request.Write)
-	changesValues := slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.Custom.differ() })
+	changesValues := slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.changeValues() })
 	if err != nil || e.Refused() || !changesValues && base == "" {
 		return err
 	}

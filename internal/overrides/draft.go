@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -118,7 +119,7 @@ func (s *AppValues) layers(ctx context.Context, path merge.Path) (layers custome
 	if err != nil {
 		return layers, nil, err
 	}
-	layers.Below, err = s.overDefaults(a.Managed.Values)
+	layers.Below, err = s.overDefaults(omitted.Computed(a.Managed))
 	return layers, conflicts, err
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
@@ -65,6 +66,8 @@ type ChoicesChange struct {
 	File string `json:"file"`
 	// Followed holds all keys that follow the platform after the edit.
 	Followed []string `json:"followed"`
+	// Removed holds all keys that the managed file leaves out after the edit.
+	Removed []string `json:"removed,omitempty"`
 }
 
 // edit makes an edit of the custom file in memory, and validates it.
@@ -88,12 +91,13 @@ func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult,
 	if err != nil {
 		return nil, err
 	}
+	managedBefore := s.App.Managed
 	s.App = edit.App
 	newSecrets := s.hideEdited(ctx, slices.Concat(edit.Paths, edit.Shown, request.Paths()))
 	if err := s.checkReason(request.Reason); err != nil {
 		return nil, err
 	}
-	checked, err := s.check(ctx, request.Request, edit)
+	checked, err := s.check(ctx, request.Request, edit, managedBefore)
 	if err != nil {
 		return nil, err
 	}
@@ -102,13 +106,14 @@ func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult,
 		Report: checked, Sets: request.Sets() || len(edit.Set) > 0, of: s, clauses: edit.Clauses, isForUpgrade: isForUpgrade,
 		files: AppFiles{App: s.App.ID, Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices}},
 	}
-	result.Changes = !refused && (result.files.Custom.differ() || result.files.Choices.differ())
+	result.files.Managed = Texts{Before: s.managed, After: edit.Managed}
+	result.Changes = !refused && (result.files.changeValues() || result.files.Choices.differ())
 	if result.Changes {
 		result.NewSecrets = newSecrets
 	}
 	if result.files.Choices.differ() {
 		file := platform.OverridesFile(s.App.ID)
-		result.Choices = &ChoicesChange{File: file, Followed: s.keyNames(edit.Choices.Followed())}
+		result.Choices = &ChoicesChange{File: file, Followed: s.keyNames(edit.Choices.Followed()), Removed: s.keyNames(edit.Choices.Removed())}
 	}
 	return result, nil
 }
@@ -131,11 +136,13 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err erro
 	request.Chart = s.chart
 	request.Choices = a.Choices
 	request.Past = a.Past
+	s.managed, _ = s.request.Tree.Read(layout.ManagedFile(s.App.ID)) // ReadValues has warned of a missing file.
+	request.Managed = s.managed
 	s.keepDigits(request.Set)
 	if !request.Write.DryRun && !request.Write.NoCommit {
 		s.resume(ctx, &request.Request)
 	}
-	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset))
+	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	s.releaseCustom()
 	return nil
 }
@@ -156,7 +163,7 @@ func (s *AppValues) keyNames(paths []values.Path) (names []string) {
 }
 
 // check validates an edit, and reports its lines and the values that it leads to. It frees the parsed custom file.
-func (s *AppValues) check(ctx context.Context, request customedit.Request, edit *customedit.Edit) (*origin.Report, error) {
+func (s *AppValues) check(ctx context.Context, request customedit.Request, edit *customedit.Edit, managedBefore *values.Document) (*origin.Report, error) {
 	edit.App.Custom = nil
 	paths := edit.Set
 	if len(paths) == 0 { // The values are set already, so the report tells where they come from.
@@ -179,7 +186,7 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 	file := layout.CustomFile(s.App.ID)
 	checked.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
-		s.validateEdit(ctx, &edit.Override, checked.Change)
+		s.validateEdit(ctx, edit, managedBefore, checked.Change)
 	}
 	if !checked.Change.Refused {
 		checked.Change.Findings = slices.Concat(checked.Change.Findings, edit.Findings, notes)
@@ -197,22 +204,34 @@ func (s *AppValues) resume(ctx context.Context, request *customedit.Request) {
 	}
 	custom, hasCustom, errCustom := repo.HeadFile(file)
 	choices, _, errChoices := repo.HeadFile(choicesFile)
-	isCommitted := charset.SameText(custom, s.custom) && charset.SameText(choices, s.choices)
-	if errCustom != nil || errChoices != nil || !hasCustom || isCommitted {
+	managed, _, errManaged := repo.HeadFile(layout.ManagedFile(s.App.ID))
+	if slices.EqualFunc(omitted.Keys(string(managed)), omitted.Keys(string(s.managed)), slices.Equal) {
+		managed = s.managed // No edit has changed the file.
+	}
+	isCommitted := charset.SameText(custom, s.custom) && charset.SameText(choices, s.choices) && charset.SameText(managed, s.managed)
+	if errors.Join(errCustom, errChoices, errManaged) != nil || !hasCustom || isCommitted {
 		return
 	}
+	committed := s.App
+	if !charset.SameText(managed, s.managed) {
+		committed.Managed, _ = valuesinput.For(request.Helm).Parse(layout.ManagedFile(s.App.ID), managed) // The edit then gives another file.
+	}
 	fromHead := *request
+	fromHead.Managed = managed
 	fromHead.Choices, err = state.Parse(s.App.ID, choices)
 	if err != nil {
 		return
 	}
-	edit, err := fromHead.Apply(ctx, s.App, custom)
+	edit, err := fromHead.Apply(ctx, committed, custom)
 	if err != nil {
 		return
 	}
 	editedChoices, err := edit.Choices.Update(fromHead.Choices, choices)
-	if err == nil && (Texts{custom, edit.Text}).has(s.custom) && (Texts{choices, editedChoices}).has(s.choices) {
+	hasOnlyThisEdit := Texts{custom, edit.Text}.has(s.custom) && Texts{choices, editedChoices}.has(s.choices) && Texts{managed, edit.Managed}.has(s.managed)
+	if err == nil && hasOnlyThisEdit {
 		*request = fromHead
+		s.App = committed
+		s.managed = managed
 		s.custom = custom
 		s.choices = choices
 		s.App.Custom, _ = valuesinput.Parse(file, custom) // Apply has parsed it without an error.

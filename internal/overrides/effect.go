@@ -95,9 +95,11 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 	for _, a := range e.Override.Apps {
 		before[layout.CustomFile(a.App)] = a.Custom.Before
 		after[layout.CustomFile(a.App)] = a.Custom.After
-		if a.Choices.differ() {
-			before[platform.OverridesFile(a.App)] = a.Choices.Before
-			after[platform.OverridesFile(a.App)] = a.Choices.After
+		for file, texts := range map[string]Texts{platform.OverridesFile(a.App): a.Choices, layout.ManagedFile(a.App): a.Managed} {
+			if texts.differ() {
+				before[file] = texts.Before
+				after[file] = texts.After
+			}
 		}
 	}
 	s := e.Apps[0].of

@@ -45,14 +45,16 @@ type OverrideList struct {
 	Findings []finding.Finding `json:"findings,omitempty"`
 }
 
-// ListedOverride is a key of a custom file.
+// ListedOverride is a key of a custom file, or a removed key.
 type ListedOverride struct {
-	APIVersion string      `json:"apiVersion"`
-	Kind       string      `json:"kind"`
-	App        string      `json:"app"`
-	Path       string      `json:"path"`
-	Value      any         `json:"value"`
-	State      state.State `json:"state"`
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	App        string `json:"app"`
+	Path       string `json:"path"`
+	Value      any    `json:"value"`
+	// Removed is true for a key that overrides.yaml removes. Its value is null.
+	Removed bool        `json:"removed,omitempty"`
+	State   state.State `json:"state"`
 	// NeedsAttention is true for a state that is a warning. Why explains the state, and Next answers it.
 	NeedsAttention bool   `json:"needsAttention"`
 	Why            string `json:"why,omitempty"`
@@ -99,21 +101,22 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 	if !l.WarningsOnly {
 		a.Trace = tracerOf(ctx, files, loaded)
 	}
-	for _, o := range a.Overrides(ctx, l.detector) {
+	overrides := a.Overrides(ctx, l.detector)
+	for _, o := range overrides {
 		items = append(items, ListedOverride{
 			APIVersion: "kubectl-apl/v1", Kind: "Override", App: id.String(), State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
 		})
 	}
 	if !l.WarningsOnly {
 		found, _ := secretvalues.Find(ctx, files, loaded, nil)
-		l.describe(ctx, a, items, secretvalues.Texts(found))
+		l.describe(ctx, a, overrides, items, secretvalues.Texts(found))
 	}
 	return items, nil
 }
 
 // load returns nil if the app has no overrides, or if its chart cannot be loaded.
 func (l *overrideLister) load(ctx context.Context, files inventory.App, a state.App) *chart.Chart {
-	if l.Charts == nil || files.Application == nil || len(a.Custom.Values) == 0 {
+	if l.Charts == nil || files.Application == nil || len(a.Custom.Values)+len(a.Choices.Removed()) == 0 {
 		return nil
 	}
 	source, err := files.Application.ChartSource()
@@ -143,14 +146,21 @@ func (l *overrideLister) chart(ctx context.Context, files inventory.App, a state
 }
 
 // describe adds the key, the value and the author to each of an app's overrides.
-func (l *overrideLister) describe(ctx context.Context, a state.App, items []ListedOverride, hidden secret.Texts) {
+func (l *overrideLister) describe(ctx context.Context, a state.App, overrides []state.Override, items []ListedOverride, hidden secret.Texts) {
 	masker := mask.New(l.detector, a.Managed.Values, a.Custom.Values, values.Merge(a.Managed.Values, a.Custom.Values))
 	masker.AddTexts(hidden)
 	past, _ := a.Past.(*state.History) // Load makes no other.
 	describer := history.NewDescriber(masker)
-	for i, leaf := range values.Leaves(a.Custom.Values, nil)[:len(items)] {
+	for i, leaf := range overrides {
 		shown := masker.Path(leaf.Path)
 		items[i].Path = shown.String()
+		items[i].Removed = leaf.IsRemoval
+		if leaf.IsRemoval {
+			if commit := past.Removal(ctx, leaf.Path); commit != nil {
+				items[i].LastChange = describer.Describe(*commit, a.ID)
+			}
+			continue
+		}
 		items[i].Value = masker.Tree(shown, leaf.Value)
 		for commit := past.Origin(ctx, leaf.Path, leaf.Value).Commit; commit != nil; commit = past.Earlier(ctx, commit, leaf.Path) {
 			items[i].LastChange = describer.Describe(*commit, a.ID)

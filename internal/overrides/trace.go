@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -92,7 +94,33 @@ func (s *AppValues) trace(a inventory.App, unknown []finding.Finding) (*origin.R
 	if s.chart != nil {
 		in.Folder = cmp.Or(s.source.Path, s.chart.Name())
 	}
-	return origin.New(in)
+	report, err := origin.New(in)
+	if err != nil {
+		return nil, err
+	}
+	report.Removed = append(report.Removed, s.omittedLeaves(a)...)
+	return report, nil
+}
+
+// omittedLeaves reports the keys that the managed file leaves out. No render shows whether their values are secret, so those
+// that look generated are masked.
+func (s *AppValues) omittedLeaves(a inventory.App) (leaves []origin.Leaf) {
+	if a.Managed == nil || len(omitted.In(a.Managed.Text())) == 0 {
+		return nil
+	}
+	computed := omitted.Computed(a.Managed)
+	masker := mask.New(s.detector, computed)
+	masker.AddTexts(slices.Concat(s.hidden, secretvalues.Texts(secretvalues.Suspects(computed))))
+	lines := omitted.Lines(a.Managed.Text())
+	for i, leaf := range omitted.In(a.Managed.Text()) {
+		shown := masker.Path(leaf.Path)
+		platforms := origin.Overridden{Origin: origin.Origin{Layer: origin.Managed, File: a.Managed.Name, Line: lines[i]}, Value: masker.Tree(shown, leaf.Value)}
+		leaves = append(leaves, origin.Leaf{
+			At: leaf.Path, Shown: shown, Path: shown.String(), Origin: origin.Origin{Layer: origin.Custom, File: platform.OverridesFile(a.ID)},
+			Overrides: []origin.Overridden{platforms},
+		})
+	}
+	return leaves
 }
 
 // pruned returns the parts of a tree at or below the given paths. It also keeps the key "global" of each parent map.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -14,8 +15,8 @@ import (
 
 // validateEdit puts into a change the warnings and errors that the edit adds, as far as they need no render. An error
 // refuses the edit.
-func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, change *origin.Change) {
-	before, old := s.findings(ctx, change.File, s.custom)
+func (s *AppValues) validateEdit(ctx context.Context, set *customedit.Edit, managedBefore *values.Document, change *origin.Change) {
+	before, old := s.findings(ctx, change.File, s.custom, managedBefore)
 	if before != nil {
 		before = &values.Document{Values: before.Values} // The positions of a large file take much memory.
 	}
@@ -25,11 +26,17 @@ func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, chan
 	}
 	edited := s.App
 	var found []finding.Finding
-	edited.Custom, found = s.findings(ctx, change.File, set.Text)
+	edited.Custom, found = s.findings(ctx, change.File, set.Text, s.App.Managed)
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
 	found = append(found, s.newlyReverted(before, edited.Custom)...)
+	if edited.Custom != nil {
+		unedited := s.App
+		unedited.Managed = managedBefore
+		unedited.Custom = before
+		found = append(found, s.checkIntent(ctx, unedited, edited, set)...)
+	}
 	change.Findings = withoutNotes(found)
 	change.Refused = finding.HasError(found)
 	if edited.Custom != nil && !change.Refused {
@@ -54,11 +61,11 @@ func (s *AppValues) concerns(f finding.Finding, paths []values.Path) bool {
 }
 
 // findings parses a custom file, and checks it without rendering. The document is nil if Helm cannot parse it.
-func (s *AppValues) findings(ctx context.Context, file string, text []byte) (*values.Document, []finding.Finding) {
+func (s *AppValues) findings(ctx context.Context, file string, text []byte, managed *values.Document) (*values.Document, []finding.Finding) {
 	a := s.App
 	custom, out := s.rules.Text(a.ID, file, text)
 	if custom == nil {
 		return nil, out
 	}
-	return custom, append(out, s.rules.Chart(ctx, a.Application, s.source, s.chart, a.ID, a.Managed, custom)...)
+	return custom, append(out, s.rules.Chart(ctx, a.Application, s.source, s.chart, a.ID, managed, custom)...)
 }

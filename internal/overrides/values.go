@@ -64,6 +64,7 @@ type AppValues struct {
 	request  ValuesRequest
 	custom   []byte // the text of the app's custom file
 	choices  []byte // the text of its overrides.yaml, once it is edited
+	managed  []byte // the text of its managed file, once it is edited
 	source   argocd.Source
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom

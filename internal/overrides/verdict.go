@@ -36,7 +36,7 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits bool) {
 	for _, a := range e.Apps {
 		entry := e.entryOf(a)
 		switch {
-		case a.of.valid == nil, !a.files.Custom.differ():
+		case a.of.valid == nil, !a.files.changeValues():
 		case a.isForUpgrade, entry == nil && e.Effect.Uncertain(), entry != nil && hasProblem(*entry):
 			a.search(ctx)
 		case entry != nil:

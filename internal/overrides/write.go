@@ -29,11 +29,15 @@ type OverrideRequest struct {
 	RootApp string
 }
 
-// AppFiles holds the two files of an app that an edit can change: the custom file, and overrides.yaml.
+// AppFiles holds the files of an app that an edit can change: the custom file, overrides.yaml, and the managed file for the
+// removal of a key.
 type AppFiles struct {
-	App             app.ID
-	Custom, Choices Texts
+	App                      app.ID
+	Custom, Choices, Managed Texts
 }
+
+// changeValues reports whether Argo CD gets other value files.
+func (a AppFiles) changeValues() bool { return a.Custom.differ() || a.Managed.differ() }
 
 // Texts is a file before and after an edit. A file that does not exist is nil.
 type Texts struct{ Before, After []byte }
@@ -76,6 +80,12 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 		custom, choices := layout.CustomFile(a.App), platform.OverridesFile(a.App)
 		plan.Inputs = append(plan.Inputs, custom, choices, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
 		if err := errors.Join(planEdit(repo, &plan, custom, a.Custom), planEdit(repo, &plan, choices, a.Choices)); err != nil {
+			return git.Plan{}, err
+		}
+		if !a.Managed.differ() {
+			continue
+		}
+		if err := planEdit(repo, &plan, layout.ManagedFile(a.App), a.Managed); err != nil {
 			return git.Plan{}, err
 		}
 	}

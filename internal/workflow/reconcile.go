@@ -84,7 +84,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
 		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout, newCluster: request.Restore}
 	if deps.Charts != nil {
-		in.Repo = reviewedRepo{r.repo, review}
+		in.Repo = chartedRepo{reviewedRepo{r.repo, review}, review}
 	}
 	var controller *unattended // nil if a person runs the command
 	if fromOperator && request.History != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -61,6 +62,12 @@ type reviewedRepo struct {
 	repofiles.Reviewer
 }
 
+// chartedRepo is a reviewedRepo whose plans can also load the charts of an app.
+type chartedRepo struct {
+	reviewedRepo
+	repofiles.ChartLoader
+}
+
 // change is an app in HEAD, and after a plan.
 type change struct {
 	id            app.ID
@@ -72,7 +79,8 @@ type change struct {
 // Review implements repofiles.Reviewer.
 func (r *reviewer) Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error) {
 	after := r.readApp(id, r.base(), changes)
-	if !r.submitted && (len(after.custom.Values) == 0 || after.application == nil) {
+	hasOverrides := len(after.custom.Values)+len(omitted.In(after.managed.Text())) > 0
+	if !r.submitted && (!hasOverrides || after.application == nil) {
 		return nil, nil
 	}
 	c := r.readChange(ctx, id, changes)

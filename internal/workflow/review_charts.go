@@ -8,8 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -40,6 +42,20 @@ func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart
 	ctx, stop := r.within(ctx, fetchBudget, &r.fetching)
 	defer stop()
 	return r.cache.Chart(ctx, source)
+}
+
+// AppCharts implements repofiles.ChartLoader.
+func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.Change) (before, after *chart.Chart) {
+	c := r.readChange(ctx, id, changes)
+	if c.after.application == nil {
+		return nil, nil
+	}
+	source := live.ChartSource(c.after.source)
+	if r.cache == nil && r.prepare(ctx, source) != nil {
+		return nil, nil
+	}
+	after, _ = r.Chart(ctx, source) // Review reports the error.
+	return r.oldChart(ctx, c), after
 }
 
 // oldChart returns the chart from before a change, or nil. Without it, every failure counts as new. A checkout that

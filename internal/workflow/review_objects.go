@@ -10,6 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -68,10 +70,34 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	case ctx.Err() == nil:
 		return nil, err
 	}
+	r.blameRemovals(ctx, c, loaded, found)
 	if ctx.Err() != nil { // A search that was cut short cannot tell who causes a problem.
 		return nil, errors.New("the charts take more than " + judgeBudget.String() + " to render")
 	}
 	return r.configured(c, found), nil
+}
+
+// blameRemovals turns the warnings that an app will not sync into errors, if it would sync with its removed keys.
+func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Chart, found []finding.Finding) {
+	failsSync := func(f finding.Finding) bool {
+		return f.Severity == finding.Warning && (f.Rule == ruleRender || f.Rule == blame.RuleChart)
+	}
+	if len(omitted.In(c.after.managed.Text())) == 0 || !slices.ContainsFunc(found, failsSync) {
+		return
+	}
+	restored := c.after
+	restored.managed = &values.Document{Values: omitted.Computed(c.after.managed)}
+	result, err := r.checker.Check(ctx, r.state(c, restored, loaded))
+	if err != nil || len(result.Refusals()) > 0 {
+		return
+	}
+	for i := range found {
+		if f := &found[i]; failsSync(*f) {
+			f.Severity = finding.Error
+			f.File = platform.OverridesFile(c.id)
+			f.Next = "the chart needs a key that is removed; kubectl apl get --overrides " + c.id.String() + " lists those, and --unset restores one"
+		}
+	}
 }
 
 func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) blame.App {

@@ -25,7 +25,7 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 		return
 	}
 	c.findings = append(c.findings, a.Secrets(c.run.in.Detector)...)
-	if len(custom.Values) == 0 || !c.unit.managed {
+	if len(custom.Values)+len(a.Choices.Removed()) == 0 || !c.unit.managed {
 		return
 	}
 	if c.loaded != nil {

@@ -42,6 +42,13 @@ func (d *decision) followOverrides(ctx context.Context) error {
 	if err := f.planCustomFile(ctx, updates); err != nil {
 		return err
 	}
+	choices, err := f.changeForms(ctx, choices)
+	if err != nil {
+		return err
+	}
+	if err := f.planRemovals(choices); err != nil {
+		return err
+	}
 	if err := f.planChoices(choices); err != nil {
 		return err
 	}

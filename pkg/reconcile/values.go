@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
@@ -22,7 +23,6 @@ func (d *decision) planValues(ctx context.Context) error {
 		d.add(problem)
 		return nil
 	}
-	d.managed = doc
 	inputs := valuefile.Inputs{Version: d.version, Settings: d.settings}
 	if d.applied == nil {
 		inputs.Release = valuefile.Digest(d.release.Entry())
@@ -33,7 +33,7 @@ func (d *decision) planValues(ctx context.Context) error {
 	return d.planCustom()
 }
 
-// planCustom makes sure that the custom file exists and is committed. It never changes an existing file.
+// planCustom makes sure that the custom file exists and is committed. Only followOverrides changes an existing file.
 func (d *decision) planCustom() error {
 	path := layout.CustomFile(d.id)
 	existing, found, err := d.readOrFollow(path)
@@ -68,8 +68,13 @@ func (d *decision) newCustom(file string) error {
 }
 
 // planManaged writes the managed file if its values differ from those in the repo.
-func (d *decision) planManaged(ctx context.Context, doc *values.Document, inputs valuefile.Inputs) error {
+func (d *decision) planManaged(ctx context.Context, computed *values.Document, inputs valuefile.Inputs) error {
 	path := layout.ManagedFile(d.id)
+	doc, err := d.withoutRemoved(computed)
+	if err != nil {
+		return err
+	}
+	d.managed = doc
 	existing, found, err := d.in.Repo.ReadFile(path)
 	if err != nil {
 		return &readError{path, err}
@@ -80,7 +85,8 @@ func (d *decision) planManaged(ctx context.Context, doc *values.Document, inputs
 	}
 	text := []byte(doc.Text())
 	file, above := valuefile.Managed(text, inputs)
-	if intact && (charset.SameText(body, text) || valuesinput.SameMeaning(body, text)) {
+	omitsTheSame := omitted.Text(omitted.In(string(body))) == omitted.Text(omitted.In(doc.Text()))
+	if intact && (charset.SameText(body, text) || omitsTheSame && valuesinput.SameMeaning(body, text)) {
 		d.scanManaged(doc, existing, above)
 		return d.planUncommittedValues(path, existing)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -107,9 +108,10 @@ func (a *App) keepAdvice() string {
 }
 
 // changedKeys returns the keys that differ between the value files in HEAD and the inline values. A key counts as
-// custom if the custom file sets it, and as managed otherwise.
+// custom if the custom file sets it or overrides.yaml removes it, and as managed otherwise.
 func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []string, err error) {
 	var files []map[string]any
+	var overrides []values.Leaf
 	for _, path := range a.valueFiles() {
 		text, found, err := p.in.Repo.HeadFile(path)
 		if err == nil && !found {
@@ -123,6 +125,7 @@ func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []strin
 			return nil, nil, err
 		}
 		files = append(files, file.Values)
+		overrides = append(overrides, omitted.In(file.Text())...)
 	}
 	reader := live.Reader{Application: a.target.app, ID: a.id, Add: func(finding.Finding) {},
 		File: func(context.Context, argocd.ValueFile) ([]byte, string, error) { return nil, "", errors.ErrUnsupported }}
@@ -130,9 +133,8 @@ func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []strin
 	if inline == nil {
 		return nil, nil, errors.New("the values of spec.source cannot be read from the Application alone")
 	}
-	var overrides []values.Leaf
 	if len(files[1]) > 0 {
-		overrides = values.Leaves(files[1], nil)
+		overrides = append(overrides, values.Leaves(files[1], nil)...)
 	}
 	for _, path := range values.Differences(values.Merge(files[0], files[1]), inline.Values, math.MaxInt) {
 		i := slices.IndexFunc(overrides, func(leaf values.Leaf) bool {

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -67,7 +68,12 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 	if above == 0 && file == layout.ManagedFile(id) {
 		r.moves = excepted.ReadMoves(doc.Text())
 	}
-	hits := s.detector.Scan(doc.Values)
+	tree, comments := doc.Values, doc.Comments
+	if file == layout.ManagedFile(id) { // The value of a removed key is scanned in its place, where its exception applies.
+		tree = omitted.Computed(doc)
+		comments = func(visit func(int, string)) { omitted.OtherComments(doc, visit) }
+	}
+	hits := s.detector.Scan(tree)
 	r.add(hits, func(h secret.Hit, f *finding.Finding) {
 		if f.Severity == finding.Error && file == layout.ManagedFile(id) { // users cannot edit a managed file
 			f.Next = "in the platform's values, " + f.Next
@@ -76,7 +82,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 			f.Line, f.Column = line+above, column
 		}
 	})
-	doc.Comments(func(line int, comment string) {
+	comments(func(line int, comment string) {
 		r.add(s.detector.ScanText(comment), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column = line+h.Line-1+above, 1
 			f.Message = "in a comment: " + f.Message

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
@@ -71,7 +72,11 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 // them, for example because there is no repo, or because the Application comes from a masked recording.
 func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 	text, err := written.Values()
-	return err == nil && inGit.Managed != nil && !valuesinput.SameMeaning(text, []byte(inGit.Managed.Text()))
+	if err != nil || inGit.Managed == nil {
+		return false
+	}
+	computed, err := state.Computed([]byte(inGit.Managed.Text()))
+	return err == nil && !valuesinput.SameMeaning(text, computed)
 }
 
 // newer reports whether revision a is a later version than revision b. Branches and commits have no order. For them,

@@ -18,7 +18,7 @@ const (
 	versionIntro = " from platform version "
 	inputsIntro  = "# inputs: "
 	digestIntro  = "# sha256 of the rest: "
-	customIntro  = "# Custom values: they win over values.managed.yaml. Yours to edit; kubectl apl leaves them alone.\n"
+	customIntro  = "# Custom values: they win over values.managed.yaml. Yours to edit; keys in overrides.yaml follow the platform.\n"
 )
 
 // Inputs identifies the inputs of managed values. An empty field means unknown.

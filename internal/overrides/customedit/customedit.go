@@ -32,6 +32,8 @@ type Request struct {
 	Rename []Rename
 	Unset  []values.Path
 	Set    []values.Assignment
+	// Remove holds the keys that the templates must not see, whoever sets them.
+	Remove []values.Path
 	Follow []values.Path
 	Items  []ItemEdit
 	Keep   []values.Path
@@ -42,6 +44,8 @@ type Request struct {
 	// Choices and Past are those of the app before the edit. Only Rename, Follow, Items and followed keys need the past.
 	Choices state.Choices
 	Past    state.Past
+	// Managed is the text of the managed file, which leaves out removed keys.
+	Managed []byte
 }
 
 // Edit is an edited custom file. Its Paths are those of Set and Unset, which hold only what has changed.
@@ -49,6 +53,9 @@ type Edit struct {
 	origin.Override
 	Set, Unset []values.Path
 	Choices    state.Choices
+	// Removed holds the keys of Request.Remove. Managed is the managed file after the edit.
+	Removed []values.Path
+	Managed []byte
 	// Shown holds the paths of the values to report, which can lead into a list.
 	Shown []values.Path
 	// Clauses says what the edit does, for the commit message.
@@ -85,7 +92,9 @@ func (c *Clauses) Add(verb string, keys ...string) {
 func (r Request) Sets() bool { return r.Writes() || len(r.Keep) > 0 }
 
 // Writes reports whether the request can add values to the custom file.
-func (r Request) Writes() bool { return len(r.Rename)+len(r.Set)+len(r.Follow)+len(r.Items) > 0 }
+func (r Request) Writes() bool {
+	return len(r.Rename)+len(r.Set)+len(r.Remove)+len(r.Follow)+len(r.Items) > 0
+}
 
 // Paths returns the leaves that the assignments name.
 func (r Request) Paths() (paths []values.Path) {
@@ -110,7 +119,7 @@ func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 // Apply edits the text of an app's custom file. It ignores the app's parsed custom file.
 func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit, error) {
 	e := &editor{
-		Edit: &Edit{Override: origin.Override{App: a, Text: text}, Choices: r.Choices}, request: r,
+		Edit: &Edit{Override: origin.Override{App: a, Text: text}, Choices: r.Choices, Managed: r.Managed}, request: r,
 		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: layout.CustomFile(a.ID), detector: secret.New(),
 	}
 	e.App.Custom = nil
@@ -125,13 +134,20 @@ func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit
 	if err := e.unsetAndSet(); err != nil {
 		return nil, err
 	}
+	for _, key := range r.Remove {
+		if err := e.remove(key); err != nil {
+			return nil, err
+		}
+	}
 	if err := e.catchUp(ctx, text); err != nil {
 		return nil, err
 	}
 	if err := e.followAndKeep(ctx); err != nil {
 		return nil, err
 	}
-	e.Choices = e.Choices.For(e.App.Custom.Values)
+	if err := e.choose(e.Choices.For(e.App.Custom.Values)); err != nil {
+		return nil, err
+	}
 	if !bytes.Equal(e.Text, text) {
 		e.Paths = slices.Concat(e.Set, e.Unset)
 	}
@@ -151,6 +167,9 @@ func (e *editor) unsetAndSet() error {
 	renamed := len(e.Unset)
 	for _, path := range e.request.Unset {
 		if err := e.unset(path); err != nil {
+			return err
+		}
+		if err := e.restore(path); err != nil {
 			return err
 		}
 	}

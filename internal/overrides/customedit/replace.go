@@ -79,8 +79,8 @@ func (l Layers) addChanges(r *Request, key values.Path, value any) {
 		for _, name := range values.Keys(oldFields, fields) {
 			l.addChanges(r, key.Key(name), state.Lookup(fields, values.Path{}.Key(name)))
 		}
-	case merge.IsAbsent(value): // Only a null removes what the platform or the chart sets.
-		r.Set = append(r.Set, values.Assignment{Name: key.Name(), Value: "null", JSON: true})
+	case merge.IsAbsent(value):
+		r.Remove = append(r.Remove, key)
 	case state.IsMergeable(value) && isSameType && !isEmptyList:
 		r.Items = append(r.Items, ItemEdit{Operation: Replace, Path: itempath.Of(key), Value: value})
 	default:

@@ -35,7 +35,7 @@ func (h *History) Blame(report *origin.Report, workTree inventory.App, dir strin
 	if len(h.nodes) > 0 && h.nodes[0].state.hasValues {
 		head = h.nodes[0].state.snapshot
 	}
-	uncommitted := changedPaths(head, newSnapshot(valuesOf(workTree.Managed), valuesOf(workTree.Custom)))
+	uncommitted := changedPaths(head, snapshotOf(versionOf(workTree.Managed), versionOf(workTree.Custom)))
 	blameAll := func(leaves []origin.Leaf) []BlamedLeaf {
 		blamed := []BlamedLeaf{}
 		for _, leaf := range leaves {

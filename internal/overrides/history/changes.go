@@ -13,7 +13,25 @@ import (
 )
 
 // snapshot holds an app's values at one commit. Snapshots share subtrees, so none is ever modified.
-type snapshot struct{ managed, custom, merged map[string]any }
+type snapshot struct {
+	managed, custom, merged map[string]any
+	// removed holds the keys that the managed file leaves out. Each is a null in custom.
+	removed []values.Path
+}
+
+// snapshotOf returns the values of the two files.
+func snapshotOf(managed, custom version) snapshot {
+	nulls := map[string]any{}
+	for _, key := range managed.removed {
+		values.Put(nulls, key, nil)
+	}
+	if len(nulls) > 0 {
+		custom.values = values.Merge(nulls, custom.values)
+	}
+	s := newSnapshot(managed.values, custom.values)
+	s.removed = managed.removed
+	return s
+}
 
 func newSnapshot(managed, custom map[string]any) snapshot {
 	return snapshot{managed: managed, custom: custom, merged: values.Merge(managed, custom)}

@@ -13,6 +13,8 @@ type inverse struct {
 	path  values.Path // It has no index, because a list is set whole.
 	value any
 	unset bool
+	// removes is true if the key was left out of the managed file.
+	removes bool
 	// pins is true if the edit overrides a change of the managed values.
 	pins bool
 	// repeats is true if the key has that value already, so that values --set would not write the override.
@@ -32,6 +34,7 @@ func invert(path values.Path, before, after snapshot) inverse {
 	edit := inverse{path: path, before: before.at(path), after: after.at(path)}
 	if override, found := values.Lookup(before.custom, path); found {
 		edit.value = override
+		edit.removes = override == nil && slices.ContainsFunc(before.removed, path.HasPrefix)
 		edit.repeats = edit.after != nil && values.Equal(edit.after.Value, override)
 		return edit
 	}

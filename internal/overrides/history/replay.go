@@ -151,7 +151,7 @@ func (p *player) apply(n *node, versions map[fileChange]*version) {
 	custom := s.versions[layout.CustomFile(p.App)]
 	s.hasValues = managed != nil || custom != nil
 	if s.hasValues {
-		s.snapshot = newSnapshot(cmp.Or(managed, &version{}).values, cmp.Or(custom, &version{}).values)
+		s.snapshot = snapshotOf(*cmp.Or(managed, &version{}), *cmp.Or(custom, &version{}))
 	}
 	n.state = &s
 }

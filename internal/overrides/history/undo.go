@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"unicode/utf16"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -96,26 +94,14 @@ func (e inverse) flag() string {
 	if e.unset {
 		return "--unset " + phrase.ShellQuote(e.path.String())
 	}
+	if e.removes {
+		return "--remove " + phrase.ShellQuote(e.path.String())
+	}
 	encoded := phrase.JSON(e.value)
 	plain := strings.Trim(encoded, `"`)
 	read, err := (&values.Document{}).Set([]values.Assignment{{Name: "key", Value: plain}})
 	if err == nil && plainValue.MatchString(plain) && !argo.PrintsOtherwise(plain) && values.Equal(read.Values["key"], e.value) {
 		return "--set " + phrase.ShellQuote(e.path.Name()+"="+plain)
 	}
-	return "--set-json " + phrase.ShellQuote(e.path.Name()+"="+escapeInvisible(encoded))
-}
-
-// escapeInvisible escapes the invisible characters of compact JSON, which a report would replace.
-func escapeInvisible(encoded string) string {
-	var b strings.Builder
-	for _, r := range encoded {
-		if strconv.IsPrint(r) {
-			b.WriteRune(r)
-			continue
-		}
-		for _, unit := range utf16.AppendRune(nil, r) {
-			fmt.Fprintf(&b, `\u%04x`, unit)
-		}
-	}
-	return b.String()
+	return "--set-json " + phrase.ShellQuote(e.path.Name()+"="+phrase.EscapeInvisible(encoded))
 }

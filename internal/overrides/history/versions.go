@@ -12,9 +12,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // maxFile limits the size of one version of a file, in bytes.
@@ -26,8 +28,10 @@ const batchSize = 256 << 10
 // version is a value file or an Application file, as one commit has it.
 type version struct {
 	values map[string]any
-	chart  *argocd.Source
-	err    error // why the file cannot be read; it names the file, and quotes no value
+	// removed holds the keys that a managed file leaves out. Its values have them.
+	removed []values.Path
+	chart   *argocd.Source
+	err     error // why the file cannot be read; it names the file, and quotes no value
 }
 
 // load parses the app's files for the oldest of some commits, which are sorted newest first. It returns the versions by
@@ -68,10 +72,21 @@ func (p *player) load(ctx context.Context, commits []*node) (versions map[fileCh
 	return versions, covered, nil
 }
 
+// versionOf takes nil for a file without values.
+func versionOf(doc *values.Document) version {
+	if doc == nil {
+		return version{}
+	}
+	return version{values: omitted.Computed(doc), removed: omitted.Keys(doc.Text())}
+}
+
 func (p *player) parse(file string, text []byte) version {
 	if strings.HasPrefix(file, layout.ValuesDir+"/") {
 		doc, err := valuesinput.For(p.Helm).Skim(file, text)
-		return version{values: valuesOf(doc), err: err}
+		if err != nil {
+			return version{err: err}
+		}
+		return versionOf(doc)
 	}
 	applications, err := inventory.Repo{Read: func(string) ([]byte, error) { return text, nil }}.Applications(file)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"context"
 	_ "embed"
 	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"regexp"
@@ -27,8 +28,10 @@ import (
 
 const header = `# Written by kubectl apl. Argo CD does not read this file.
 # follow: edits that are made again on each new managed value. keep: overrides that are meant whole.
-version: 1
 `
+
+// removalsHeader is added if the file has a removal. An older release refuses version 2, and so never brings a key back.
+const removalsHeader = "# remove: keys that values.managed.yaml leaves out.\nversion: 2\n"
 
 //go:embed overrides.schema.json
 var schemaText []byte
@@ -42,6 +45,7 @@ type Choices struct {
 	// follow has the edits by key, and keep the digests of the managed values. Keys are the texts of paths.
 	follow map[string][]merge.Edit
 	keep   map[string]string
+	remove map[string]bool
 	// doc is the file that was parsed, or nil.
 	doc *values.Document
 }
@@ -67,7 +71,16 @@ func Parse(id app.ID, text []byte) (Choices, error) {
 	if err := validate(doc); err != nil {
 		return Choices{}, err
 	}
-	c := Choices{follow: map[string][]merge.Edit{}, keep: map[string]string{}, doc: doc}
+	c := Choices{}.clone()
+	c.doc = doc
+	removals, _ := doc.Values["remove"].([]any)
+	for i, name := range removals {
+		path, err := itempath.Parse(fmt.Sprint(name))
+		if err != nil || len(path) == 0 || len(itempath.Key(path)) < len(path) {
+			return Choices{}, errorAt(doc, values.Path{}.Key("remove").Index(i), "expected the path of a key, such as resources.limits.cpu")
+		}
+		c.remove[itempath.Key(path).String()] = true
+	}
 	for _, section := range []string{"follow", "keep"} {
 		entries, _ := doc.Values[section].(map[string]any)
 		for _, name := range values.Keys(entries, nil) {
@@ -94,8 +107,8 @@ func validate(doc *values.Document) error {
 	if len(doc.Values) == 0 {
 		return nil
 	}
-	if version, found := doc.Values["version"]; found && !values.Equal(version, 1) {
-		return errorAt(doc, values.Path{}.Key("version"), "the version is not 1; a newer kubectl apl may have written the file")
+	if version, found := doc.Values["version"]; found && !values.Equal(version, 1) && !values.Equal(version, 2) {
+		return errorAt(doc, values.Path{}.Key("version"), "the version is not 1 or 2; a newer kubectl apl may have written the file")
 	}
 	compiled, err := schema.Compile("overrides.schema.json", schemaText)
 	if err != nil {
@@ -152,12 +165,14 @@ func (c Choices) Text() ([]byte, error) {
 	if len(tree) == 0 {
 		return nil, nil
 	}
-	text := []byte(header)
+	text := []byte(header + "version: 1\n")
+	if len(c.remove) > 0 {
+		text = []byte(header + removalsHeader)
+	}
 	for _, section := range values.Keys(tree, nil) {
 		text = append(text, section+":\n"...)
-		entries, _ := tree[section].(map[string]any)
-		for _, name := range values.Keys(entries, nil) {
-			entry, err := values.Marshal(map[string]any{section: map[string]any{name: entries[name]}})
+		for _, one := range entriesOf(tree[section]) {
+			entry, err := values.Marshal(map[string]any{section: one})
 			if err != nil {
 				return nil, err
 			}
@@ -168,6 +183,19 @@ func (c Choices) Text() ([]byte, error) {
 		}
 	}
 	return text, nil
+}
+
+// entriesOf splits a list or a map into those of one entry each.
+func entriesOf(section any) (entries []any) {
+	items, _ := section.([]any)
+	for _, item := range items {
+		entries = append(entries, []any{item})
+	}
+	fields, _ := section.(map[string]any)
+	for _, name := range values.Keys(fields, nil) {
+		entries = append(entries, map[string]any{name: fields[name]})
+	}
+	return entries
 }
 
 // keepsBlankLines matches the start of a block scalar to which a blank line after it would belong.
@@ -204,6 +232,9 @@ func (c Choices) tree() map[string]any {
 		if len(section) > 0 {
 			tree[name] = section
 		}
+	}
+	for _, key := range c.Removed() {
+		record(tree).add("remove", key.String())
 	}
 	return tree
 }
@@ -260,18 +291,31 @@ func digestOf(managed any) string {
 	return "sha256:" + merge.Digest(managed)
 }
 
-// Without returns the choices without that for a key.
-func (c Choices) Without(key values.Path) Choices {
-	out := Choices{follow: map[string][]merge.Edit{}, keep: map[string]string{}}
+func (c Choices) clone() Choices {
+	out := Choices{follow: map[string][]merge.Edit{}, keep: map[string]string{}, remove: map[string]bool{}}
 	maps.Copy(out.follow, c.follow)
 	maps.Copy(out.keep, c.keep)
+	maps.Copy(out.remove, c.remove)
+	return out
+}
+
+// Without returns the choices with a key that neither follows nor is kept.
+func (c Choices) Without(key values.Path) Choices {
+	out := c.clone()
 	delete(out.follow, key.String())
 	delete(out.keep, key.String())
 	return out
 }
 
 // For returns the choices without those for overrides that the custom values lack, or that cannot follow.
+// A removal ends where the custom values set its key to a scalar. A map or a list there may be meant without the platform's.
 func (c Choices) For(custom map[string]any) Choices {
+	for _, key := range c.Removed() {
+		value := Lookup(custom, key)
+		if _, isMap := value.(map[string]any); !merge.IsAbsent(value) && !isMap && !IsMergeable(value) {
+			c = c.Restoring(key)
+		}
+	}
 	for key := range c.follow {
 		if !IsMergeable(Lookup(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))

@@ -17,7 +17,8 @@ func TestParse(t *testing.T) {
 		"version: 1\nfollow:\n": "",
 		"\ufeffversion: 1\r\nfollow:\r\n  a: {}\r\n": "",
 
-		"version: 2\n":                                                  ":1:1: the version is not 1",
+		"version: 2\nremove: ['a[0]']\n":                                ":2:10: expected the path of a key",
+		"version: 3\n":                                                  ":1:1: the version is not 1",
 		"follow: {}\n":                                                  "version",
 		"version: 1\nfollow:\n\ta: {}\n":                                ":3:",
 		"version: 1\nfollow:\n  a: {}\n  a: {}\n":                       ":4:3:",

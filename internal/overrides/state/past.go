@@ -198,6 +198,30 @@ func (h *History) Earlier(ctx context.Context, commit *filelog.Commit, key value
 	return &earlier
 }
 
+// Removal returns the commit that added the removal of a key to overrides.yaml, or nil.
+func (h *History) Removal(ctx context.Context, key values.Path) (added *filelog.Commit) {
+	file := platform.OverridesFile(h.id)
+	if h.log == nil {
+		return nil
+	}
+	for from := h.log.Head; from != ""; {
+		commit, err := h.log.LastChange(ctx, from, file)
+		if err != nil {
+			return nil
+		}
+		removals, _ := h.valueAt(commit.ID, file, values.Path{}.Key("remove")) // A file that cannot be read removes nothing.
+		if names, _ := removals.([]any); !slices.Contains(names, any(key.String())) {
+			return added
+		}
+		added = &commit
+		from = ""
+		if len(commit.Parents) > 0 {
+			from = commit.Parents[0]
+		}
+	}
+	return added
+}
+
 // written returns the commit that gave a key the override that it has in another commit. It passes over versions of the
 // custom file that cannot be read, so that repairing a typo does not renew every override.
 func (h *History) written(ctx context.Context, from string, key values.Path, override any) (written filelog.Commit, err error) {

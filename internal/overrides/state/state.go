@@ -3,9 +3,11 @@ package state
 import (
 	"cmp"
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -68,10 +70,12 @@ type Chart struct {
 	Unread []finding.Finding
 }
 
-// Override is a leaf of a custom file, with its state. Why and Next are free of secrets.
+// Override is a leaf of a custom file or a removed key, with its state. Why and Next are free of secrets.
 type Override struct {
 	values.Leaf
-	State State
+	// IsRemoval is true for a key that overrides.yaml removes. It has no value.
+	IsRemoval bool
+	State     State
 	// Why explains the state, and Next is the command that answers it.
 	Why, Next string
 	// Severity is that of its finding, or "" if there is nothing to report.
@@ -110,6 +114,13 @@ func (j *judge) overrides(ctx context.Context) (all []Override) {
 			all = append(all, o)
 		}
 	}
+	for _, key := range j.Choices.For(j.Custom.Values).Removed() {
+		o := j.removal(key)
+		o.Path = key
+		o.IsRemoval = true
+		all = append(all, o)
+	}
+	slices.SortStableFunc(all, func(a, b Override) int { return a.Path.Compare(b.Path) })
 	return all
 }
 
@@ -257,6 +268,9 @@ func (j *judge) finding(o Override) finding.Finding {
 		Message: o.Why, Next: o.Next,
 	}
 	f.Line, f.Column = j.Custom.Position(o.Path)
+	if o.IsRemoval {
+		f.File, f.Line, f.Column = platform.OverridesFile(j.ID), 0, 0
+	}
 	return f
 }
 

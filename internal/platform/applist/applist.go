@@ -213,6 +213,13 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 			a.Overrides = append(a.Overrides, state.ShownKey(detector, leaf.Path).String())
 		}
 	}
+	if a.Files.Overrides == "" {
+		return nil
+	}
+	choices, _ := state.Read(a.ID(), repo.Read) // The states of the overrides report this error.
+	for _, key := range choices.For(custom.Values).Removed() {
+		a.Overrides = append(a.Overrides, state.ShownKey(detector, key).String())
+	}
 	return nil
 }
 

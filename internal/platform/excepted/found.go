@@ -3,6 +3,7 @@ package excepted
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -33,10 +34,11 @@ func find(detector *secret.Detector, text []byte, object string) (all []found) {
 	}
 	doc, err := values.Parse("", text)
 	if err == nil {
-		for _, hit := range detector.Scan(doc.Values) {
-			all = append(all, found{hit, prefix + hit.Place(), valueOf(detector, doc.Values, hit)})
+		tree := omitted.Computed(doc)
+		for _, hit := range detector.Scan(tree) {
+			all = append(all, found{hit, prefix + hit.Place(), valueOf(detector, tree, hit)})
 		}
-		doc.Comments(func(_ int, comment string) {
+		omitted.OtherComments(doc, func(_ int, comment string) {
 			for _, hit := range detector.ScanText(comment) {
 				all = append(all, found{hit, prefix + hit.Place(), comment})
 			}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -14,4 +15,10 @@ type Reviewer interface {
 	// Review checks the changes to an app's files. A finding that is an error holds back all of them, and an error ends
 	// the run.
 	Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error)
+}
+
+// ChartLoader is a values repo that can load the charts of an app.
+type ChartLoader interface {
+	// AppCharts returns an app's chart before and after some changes. Each is nil if it is not available.
+	AppCharts(ctx context.Context, id app.ID, changes []gitrepo.Change) (before, after *chart.Chart)
 }

@@ -48,3 +48,14 @@ func (r *round) valuesIn(name string) map[string]any {
 	tree, _ := values.DecodeObject(name, text)
 	return tree
 }
+
+// managedText returns the computed values of an app without its removed keys, as apl-controller writes them.
+func (r *round) managedText(id app.ID) []byte {
+	computed := r.releases[id].text
+	choices, _ := state.Read(id, func(name string) ([]byte, error) { return fs.ReadFile(r.fs, name) }) // The comparison reports it.
+	text, err := choices.ManagedBody(computed)
+	if err != nil {
+		return computed
+	}
+	return text
+}

@@ -115,7 +115,7 @@ func (a *applier) restore(id app.ID) bool {
 		return false
 	}
 	a.Work.Files[layout.ApplicationFile(id)] = text
-	a.Work.Files[layout.ManagedFile(id)] = now.text
+	a.Work.Files[layout.ManagedFile(id)] = a.after.managedText(id)
 	a.follow(id)
 	return true
 }
@@ -162,6 +162,8 @@ func (a *applier) skip(file, reason string) {
 
 func (a *applier) overlayManaged(id app.ID) {
 	was, now := a.before.releases[id], a.after.releases[id]
+	was.text = a.before.managedText(id)
+	now.text = a.after.managedText(id)
 	name := layout.ManagedFile(id)
 	textBefore, _ := fs.ReadFile(a.before.fs, name) // A missing file differs from any computed values.
 	textAfter, _ := fs.ReadFile(a.after.fs, name)

@@ -44,7 +44,11 @@ func (v View) OverrideTable(list *overrides.OverrideList) report.Group {
 			author = cmp.Or(c.Submitter, c.Author)
 			reason = reasonOf(*c, o.App)
 		}
-		table.Row(o.App, o.Path, v.value(o.Value), string(o.State), author, v.pick(phrase.Cut(reason, maxValue), reason))
+		value := v.value(o.Value)
+		if o.Removed {
+			value = "(removed)"
+		}
+		table.Row(o.App, o.Path, value, string(o.State), author, v.pick(phrase.Cut(reason, maxValue), reason))
 	}
 	return table
 }

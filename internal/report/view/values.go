@@ -23,7 +23,7 @@ func (v View) Values(o *origin.Report) *report.Report { return v.ValuesWith(o, n
 // ValuesWith is like Values, and starts with findings about the overrides.
 func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.Report {
 	table := report.Table("", "PATH", "VALUE", "FROM").With(report.Key, report.Prose)
-	removed := report.Table("REMOVED BY A NULL")
+	removed := report.Table("REMOVED")
 	for _, l := range o.Values {
 		v.valueRows(&table, l)
 	}

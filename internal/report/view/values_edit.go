@@ -34,7 +34,14 @@ func (v View) choices(a *overrides.EditResult) report.Group {
 	if a.Choices == nil || a.Change.Refused {
 		return report.Group{}
 	}
-	return report.Group{Title: a.Choices.File, Lines: []string{"Follows the platform: " + cmp.Or(v.list(a.Choices.Followed), "no key") + "."}}
+	g := report.Group{Title: a.Choices.File}
+	if a.Choices.Followed != nil || a.Choices.Removed == nil {
+		g.Line("Follows the platform: %s.", cmp.Or(v.list(a.Choices.Followed), "no key"))
+	}
+	if a.Choices.Removed != nil {
+		g.Line("Left out of the managed file: %s.", v.list(a.Choices.Removed))
+	}
+	return g
 }
 
 // editOfSeveral lists the lines of each app, and the apps that are left alone.

@@ -5,6 +5,7 @@ package e2e
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -65,23 +66,25 @@ func (u *unattended) platformSets(domain, service string, variables ...string) {
 	})
 }
 
+// editRelease changes the values that the operator computes for a release.
+func (u *unattended) editRelease(name string, change func(map[string]any)) {
+	helm := kube.NestedMap(u.operator.release(name).Object, "spec", "source", "helm")
+	tree, err := values.DecodeObject(name, []byte(kube.NestedString(helm, "values")))
+	u.check(err)
+	change(tree)
+	text, err := values.Marshal(tree)
+	u.check(err)
+	helm["values"] = string(text)
+}
+
 func (u *unattended) setReleases(domain, service string, variables ...string) {
-	edit := func(name string, change func(map[string]any)) {
-		helm := kube.NestedMap(u.operator.release(name).Object, "spec", "source", "helm")
-		tree, err := values.DecodeObject(name, []byte(kube.NestedString(helm, "values")))
-		u.check(err)
-		change(tree)
-		text, err := values.Marshal(tree)
-		u.check(err)
-		helm["values"] = string(text)
-	}
 	var env []any
 	for _, variable := range append([]string{"HOST=" + domain}, variables...) {
 		name, value, _ := strings.Cut(variable, "=")
 		env = append(env, map[string]any{"name": name, "value": value})
 	}
-	edit("observe-telemetry", func(tree map[string]any) { values.Put(tree, values.Path{}.Key("collector").Key("env"), env) })
-	edit(routerArtifacts, func(tree map[string]any) {
+	u.editRelease("observe-telemetry", func(tree map[string]any) { values.Put(tree, values.Path{}.Key("collector").Key("env"), env) })
+	u.editRelease(routerArtifacts, func(tree map[string]any) {
 		route := kube.NestedMap(kube.Nested[[]any](tree, "resources")[1], "spec")
 		route["host"] = "console." + domain
 		route["service"] = "platform/" + service
@@ -125,5 +128,73 @@ func (u *unattended) conflictsAre(want int) {
 		out, _ := command.CombinedOutput()
 		got := fmt.Sprintf("metric %s, apps %d, exit %d", u.metric("override_conflicts"), strings.Count(string(out), `"OverrideConflict"`), command.ProcessState.ExitCode())
 		return contains(got, fmt.Sprintf("metric %d, apps %[1]d, exit %d", want, min(want, 1)))
+	})
+}
+
+// TestRemovedKey has an owner remove a limit and edit a line of a text. The platform then changes both, and upgrades.
+func TestRemovedKey(t *testing.T) {
+	inParallel(t)
+	u := startUnattended(t)
+	defer u.logControllerIfFailed()
+	edit := func(arguments string) {
+		u.run("cd values; git pull -q; kubectl-apl values telemetry " + arguments + " --charts ../platform --push --wait")
+	}
+	u.platformSetsCollector("1", "apl.example.test")
+	u.collectorConfigHas("allow: [apl.example.test]")
+	edit("--remove collector.resources.limits.cpu")
+	edit(`--set-json 'collector.extraConfig="allow: [mine.test, apl.example.test]\nissuer: apl.example.test\n"' --follow collector.extraConfig`)
+	u.limitsAre("memory=1Gi")
+
+	u.platformSetsCollector("2", "new.example.test")
+	u.conflictsAre(1)
+	edit("--follow collector.extraConfig")
+	u.collectorConfigHas("allow: [mine.test, new.example.test]\nissuer: new.example.test")
+	u.conflictsAre(0)
+	u.limitsAre("memory=1Gi")
+
+	u.upgradeTo(firstVersion, "v6.3.0")
+	u.conflictsAre(0)
+	u.eventually(func() error { return u.command("cd values; git pull -q; kubectl-apl status telemetry").Run() })
+	u.limitsAre("memory=1Gi")
+	edit("--unset collector.resources.limits.cpu")
+	u.limitsAre("cpu=2 memory=1Gi")
+}
+
+// platformSetsCollector has the operator compute another CPU limit and another text, as after a change in the console.
+func (u *unattended) platformSetsCollector(cpu, domain string) {
+	u.operator.change(func() {
+		u.editRelease("observe-telemetry", func(tree map[string]any) {
+			collector := kube.NestedMap(tree, "collector")
+			kube.NestedMap(collector, "resources", "limits")["cpu"] = cpu
+			collector["extraConfig"] = fmt.Sprintf("allow: [%s]\nissuer: %[1]s\n", domain)
+		})
+		u.operator.lastRound = time.Time{}
+	})
+}
+
+func (u *unattended) collectorConfigHas(want string) {
+	u.t.Helper()
+	u.eventually(func() error {
+		config, err := u.Client.CoreV1().ConfigMaps("observe").Get(u.t.Context(), "telemetry", metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		return contains(config.Data["collector.yaml"], want)
+	})
+}
+
+func (u *unattended) limitsAre(want string) {
+	u.t.Helper()
+	u.eventually(func() error {
+		deployment, err := u.Client.AppsV1().Deployments("observe").Get(u.t.Context(), "telemetry", metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		var limits []string
+		for name, amount := range deployment.Spec.Template.Spec.Containers[0].Resources.Limits {
+			limits = append(limits, string(name)+"="+amount.String())
+		}
+		slices.Sort(limits)
+		return contains("["+strings.Join(limits, " ")+"]", "["+want+"]")
 	})
 }

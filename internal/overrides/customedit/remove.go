@@ -1,0 +1,115 @@
+package customedit
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// remove makes a key absent from what the templates see. It leaves the parsed custom file current.
+func (e *editor) remove(key values.Path) (err error) {
+	if e.request.Chart == nil {
+		return errors.New("--remove needs the chart; pass --charts DIR, or --fetch")
+	}
+	user := values.Merge(e.managed.Values, e.App.Custom.Values)
+	if err := e.requireKey(key, user); err != nil {
+		return err
+	}
+	choices := e.Choices
+	switch state.FormFor(key, user, e.request.Chart.Effective) {
+	case state.Impossible:
+		return fmt.Errorf("--remove %s: Helm passes this key on even after a null, as it does for a global; remove it where it comes from", e.name(key))
+	case state.ByNull:
+		choices = choices.Restoring(key)
+		err = e.writeNull(key)
+	case state.ByOmission:
+		if !merge.IsAbsent(state.Lookup(omitted.Computed(e.managed), key)) {
+			choices = choices.Removing(key)
+		}
+		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
+	}
+	if err != nil {
+		return err
+	}
+	e.App.Custom, err = e.parser.Parse(e.file, e.Text)
+	if err != nil {
+		return err
+	}
+	e.Removed = append(e.Removed, key)
+	e.Shown = append(e.Shown, key)
+	e.Clauses.Add(string(Delete), e.name(key))
+	e.Choices = choices
+	return e.writeManaged()
+}
+
+// requireKey returns an error unless the app has a key, or an override removes it already.
+func (e *editor) requireKey(key values.Path, user map[string]any) error {
+	effective, err := e.request.Chart.Effective(user)
+	if err != nil {
+		return err
+	}
+	_, isSeen := values.Lookup(effective, key)
+	_, isSet := values.Lookup(user, key)
+	if isSeen || isSet || slices.ContainsFunc(e.Choices.Removed(), key.HasPrefix) {
+		return nil
+	}
+	siblings, _ := state.Lookup(effective, key[:len(key)-1]).(map[string]any)
+	hint := phrase.Suggest(key[len(key)-1].Key, values.Keys(siblings, nil))
+	return fmt.Errorf("--remove %s: the app has no such key%s", e.name(key), cmp.Or(hint, "; find it with --search"))
+}
+
+// writeNull replaces what the custom file has at a key by a null.
+func (e *editor) writeNull(key values.Path) (err error) {
+	if _, isMap := state.Lookup(e.App.Custom.Values, key).(map[string]any); isMap {
+		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
+		if err != nil {
+			return err
+		}
+	}
+	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key})
+	return err
+}
+
+// restore ends the removals at or below a path.
+func (e *editor) restore(path values.Path) error {
+	choices := e.Choices.Restoring(path)
+	isNamed := slices.ContainsFunc(e.Unset, func(other values.Path) bool { return slices.Equal(other, path) })
+	if len(choices.Removed()) < len(e.Choices.Removed()) && !isNamed {
+		e.Unset = append(e.Unset, path)
+	}
+	return e.choose(choices)
+}
+
+// choose takes other choices, and writes the managed file if they remove fewer keys.
+func (e *editor) choose(choices state.Choices) error {
+	restoresKeys := len(choices.Removed()) < len(e.Choices.Removed())
+	e.Choices = choices
+	if !restoresKeys {
+		return nil
+	}
+	return e.writeManaged()
+}
+
+// writeManaged makes the managed file leave out the removed keys.
+func (e *editor) writeManaged() (err error) {
+	if len(e.Choices.Removed())+len(omitted.In(string(e.Managed))) == 0 {
+		return nil
+	}
+	file := layout.ManagedFile(e.App.ID)
+	e.Managed, err = e.Choices.ManagedFile(e.Managed)
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	e.managed, err = e.parser.Parse(file, e.Managed)
+	e.App.Managed = e.managed
+	return err
+}

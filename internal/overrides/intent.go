@@ -1,0 +1,114 @@
+package overrides
+
+import (
+	"context"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const ruleNull = "override-null"
+
+// maxTried limits the keys of one edit for which the app is rendered again.
+const maxTried = 20
+
+// intent finds where an edit does something else than its author can have meant. Most edits need no render for that.
+type intent struct {
+	*AppValues
+	before, after blame.App
+	// set holds the leaves that the edit writes to the custom file.
+	set []values.Leaf
+}
+
+func (s *AppValues) checkIntent(ctx context.Context, before, after inventory.App, edit *customedit.Edit) []finding.Finding {
+	if len(edit.Text) > maxPreviewed {
+		return nil
+	}
+	parsed := &engine.Parsed{}
+	i := &intent{AppValues: s, before: s.release(before), after: s.release(after)}
+	i.before.Engine.Parsed = parsed
+	i.after.Engine.Parsed = parsed
+	for _, key := range edit.Set {
+		if value, isSet := values.Lookup(after.Custom.Values, key); isSet {
+			i.set = append(i.set, values.Leaves(value, key)...)
+		}
+	}
+	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, edit.Removed))
+}
+
+// release returns one state of the app, to render it.
+func (s *AppValues) release(a inventory.App) blame.App {
+	return blame.NewApp(a, s.chart, s.request.Cluster.KubeVersion, s.request.Cluster.APIVersions)
+}
+
+func (s *AppValues) findingAt(key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
+	return finding.Finding{
+		Rule: rule, Severity: severity, App: s.App.ID.String(), File: layout.CustomFile(s.App.ID), Path: state.ShownKey(s.detector, key).String(),
+		Message: message, Next: next,
+	}
+}
+
+// changedObjects returns the objects that differ between two states, on each side. It returns none if one does not render.
+func changedObjects(ctx context.Context, before, after blame.App) (old, now map[manifest.ID]manifest.Object) {
+	_, earlier, errBefore := before.TryPinned(ctx)
+	_, later, errAfter := after.TryPinned(ctx)
+	if errBefore != nil || errAfter != nil { // The effect reports that.
+		return nil, nil
+	}
+	return assess.IndexObjects(earlier.Texts, later.Texts, false), assess.IndexObjects(later.Texts, earlier.Texts, false)
+}
+
+// keptNulls warns of each new null that removes nothing, and reaches an object.
+func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
+	nulls := slices.DeleteFunc(slices.Clone(i.set), func(leaf values.Leaf) bool { return leaf.Value != nil })
+	if len(nulls) == 0 {
+		return nil
+	}
+	effective, _ := i.chart.Effective(i.after.Values) // The check of the schema reports this error.
+	for _, leaf := range nulls[:min(len(nulls), maxTried)] {
+		if _, isKept := values.Lookup(effective, leaf.Path); !isKept {
+			continue
+		}
+		without := i.after
+		without.Values = state.Without(i.after.Values, leaf.Path)
+		if _, reached := changedObjects(ctx, without, i.after); len(reached) > 0 {
+			kind := slices.MinFunc(slices.Collect(maps.Keys(reached)), assess.CompareIDs).Kind
+			found = append(found, i.findingAt(leaf.Path, ruleNull, finding.Warning,
+				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
+				"remove the key with --remove "+phrase.ShellQuote(state.ShownKey(i.detector, leaf.Path).String())))
+		}
+	}
+	return found
+}
+
+// neededKeys refuses a removal after which a template writes null in place of a scalar.
+func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []finding.Finding {
+	if len(removed) == 0 {
+		return nil
+	}
+	old, now := changedObjects(ctx, i.before, i.after)
+	for _, id := range slices.SortedFunc(maps.Keys(now), assess.CompareIDs) {
+		for _, field := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
+			was := state.Lookup(old[id].Tree, field)
+			wasScalar := was != nil && !merge.IsAbsent(was) && !slices.Contains([]string{"a map", "a list"}, phrase.Type(was))
+			if wasScalar && state.Lookup(now[id].Tree, field) == nil {
+				message := "the chart needs the key: without it, a " + id.Kind + " has null at " + state.ShownKey(i.detector, field).String()
+				return []finding.Finding{i.findingAt(removed[0], ruleNull, finding.Error, message, "give it another value with --set")}
+			}
+		}
+	}
+	return nil
+}

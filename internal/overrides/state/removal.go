@@ -1,0 +1,182 @@
+package state
+
+import (
+	"bytes"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Form is the way in which a key is kept from the templates.
+type Form int
+
+// The forms.
+const (
+	// Impossible means that Helm passes the key on in both forms, as it does for a copy of a global.
+	Impossible Form = iota
+	// ByOmission is an entry in overrides.yaml, for which the managed file leaves the key out.
+	ByOmission
+	// ByNull is a null in the custom file. Only that removes a default of the chart.
+	ByNull
+)
+
+// FormFor finds by trial how a key can be removed. The function effective is that of the app's chart, and user holds the merged
+// value files.
+func FormFor(key values.Path, user map[string]any, effective func(map[string]any) (map[string]any, error)) Form {
+	seen := func(user map[string]any) any {
+		tree, err := effective(user)
+		if err != nil {
+			return err
+		}
+		return Lookup(tree, key)
+	}
+	withoutKey := seen(Without(user, key))
+	switch {
+	case merge.IsAbsent(withoutKey):
+		return ByOmission
+	case merge.IsAbsent(seen(values.Merge(user, Nested(key, nil)))):
+		return ByNull
+	case withoutKey == nil: // The chart's own default is null.
+		return ByOmission
+	}
+	return Impossible
+}
+
+// Without returns a tree without a key. The map around that key stays, even if it is then empty.
+func Without(tree map[string]any, key values.Path) map[string]any {
+	inner, isMap := tree[key[0].Key].(map[string]any)
+	tree = maps.Clone(tree)
+	switch {
+	case len(key) == 1:
+		delete(tree, key[0].Key)
+	case isMap:
+		tree[key[0].Key] = Without(inner, key[1:])
+	}
+	return tree
+}
+
+// Removed returns the keys that the managed file is to leave out, sorted.
+func (c Choices) Removed() (keys []values.Path) {
+	for _, key := range slices.Sorted(maps.Keys(c.remove)) {
+		keys = append(keys, keyOf(key))
+	}
+	return keys
+}
+
+// Removing returns the choices with a key that the managed file is to leave out.
+func (c Choices) Removing(key values.Path) Choices {
+	c = c.Restoring(key).Without(key)
+	c.remove[key.String()] = true
+	return c
+}
+
+// Restoring returns the choices without the removals at or below a path.
+func (c Choices) Restoring(path values.Path) Choices {
+	c = c.clone()
+	maps.DeleteFunc(c.remove, func(key string, _ bool) bool { return keyOf(key).HasPrefix(path) })
+	return c
+}
+
+// ErrManagedEdited means that a managed file does not match its digest, so that a new digest would hide an edit by hand.
+var ErrManagedEdited = errors.New("the managed file is missing, or was edited by hand; run kubectl apl reconcile first")
+
+// ManagedFile returns a managed file that leaves out exactly the removed keys. It keeps the header, apart from the digest.
+func (c Choices) ManagedFile(file []byte) ([]byte, error) {
+	body, _, isIntact := valuefile.ReadManaged(charset.LF(file))
+	if !isIntact {
+		return nil, ErrManagedEdited
+	}
+	revised, err := c.ManagedBody(body)
+	if err != nil || bytes.Equal(revised, body) {
+		return file, err
+	}
+	header := slices.Collect(bytes.Lines(bytes.TrimSuffix(charset.LF(file), body)))
+	fresh, above := valuefile.Managed(revised, valuefile.Inputs{})
+	fromDigest := slices.Collect(bytes.Lines(fresh))[above-1:]
+	return slices.Concat(append(header[:len(header)-1], fromDigest...)...), nil
+}
+
+// ManagedBody is like ManagedFile for the values that the platform computes, or for the body of a managed file.
+func (c Choices) ManagedBody(body []byte) ([]byte, error) {
+	before := omitted.Keys(string(body))
+	if len(c.remove)+len(before) == 0 {
+		return body, nil
+	}
+	doc, err := values.Parse("the managed values", body)
+	if err != nil {
+		return nil, err
+	}
+	computed := omitted.Computed(doc)
+	want := computed
+	var leaves []values.Leaf
+	for _, key := range c.Removed() {
+		if value, isSet := values.Lookup(want, key); isSet {
+			leaves = append(leaves, values.Leaf{Path: key, Value: value})
+			want = Without(want, key)
+		}
+	}
+	if slices.EqualFunc(leaves, before, func(leaf values.Leaf, key values.Path) bool { return slices.Equal(leaf.Path, key) }) {
+		return body, nil
+	}
+	text, err := editedTo(doc.Name, []byte(omitted.Strip(string(body))), computed, want, leaves)
+	if err != nil { // The key cannot go by itself, as behind an alias.
+		text, err = values.Marshal(want)
+	}
+	return append([]byte(omitted.Text(leaves)), text...), err
+}
+
+// Computed returns the values that the platform has computed for a managed file, with those that the file leaves out.
+func Computed(file []byte) ([]byte, error) {
+	if len(omitted.In(string(file))) == 0 {
+		return file, nil
+	}
+	body, _, _ := valuefile.ReadManaged(file)
+	return Choices{}.ManagedBody(body)
+}
+
+// editedTo restores the computed values in a text, and takes some of them out again. It changes no other lines.
+func editedTo(name string, text []byte, computed, want map[string]any, removed []values.Leaf) ([]byte, error) {
+	text, err := values.Revise(name, text, computed)
+	if err != nil {
+		return nil, err
+	}
+	for _, leaf := range removed {
+		doc, err := values.Parse(name, text)
+		if err != nil {
+			return nil, err
+		}
+		text, err = rawvalues.Remove(doc, text, leaf.Path)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(want) == 0 {
+		return values.Marshal(want)
+	}
+	return values.Revise(name, text, want) // Remove has also taken the maps that it emptied.
+}
+
+// removal returns the state of a key that overrides.yaml removes.
+func (j *judge) removal(key values.Path) Override {
+	shown := j.shownKey(values.Leaf{Path: key})
+	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--remove", shown) + ", or --unset"}
+	switch {
+	case !merge.IsAbsent(Lookup(j.Managed.Values, key)):
+		o.Why = "the key is not removed, because the managed file still has it: reconcile has not run"
+	case j.Chart != nil && !isUnset(Lookup(j.Chart.Without(), key)):
+		o.Why = "the key is not removed, because the chart now has a default for it"
+	case merge.IsAbsent(Lookup(omitted.Computed(j.Managed), key)):
+		return Override{State: Redundant, Why: "the platform does not set the removed key today", Next: j.command("--unset", shown)}
+	default:
+		return j.unlessChartIsMissing(Override{State: OK})
+	}
+	return o
+}

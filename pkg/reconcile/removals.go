@@ -1,0 +1,119 @@
+package reconcile
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// withoutRemoved returns the computed values as the managed file gets them.
+func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, error) {
+	text, _, err := d.readCommitted(platform.OverridesFile(d.id))
+	if err != nil {
+		return nil, err
+	}
+	choices, _ := state.Parse(d.id, text) // followOverrides holds the app if the file is invalid.
+	if len(choices.Removed()) == 0 {
+		return computed, nil
+	}
+	body, err := choices.ManagedBody([]byte(computed.Text()))
+	if err != nil {
+		return nil, err
+	}
+	return values.Parse(computed.Name, body)
+}
+
+// changeForms keeps each removed key away from the templates of a chart that has gained or lost its default. It returns the
+// choices after that.
+func (f *follower) changeForms(ctx context.Context, choices state.Choices) (state.Choices, error) {
+	nulls := slices.DeleteFunc(values.Leaves(f.app.Custom.Values, nil), func(leaf values.Leaf) bool { return leaf.Value != nil })
+	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
+	mayLoseDefault := len(nulls) > 0 && f.plannedChange(layout.ApplicationFile(f.id)) >= 0
+	mayGainDefault := len(choices.Removed()) > 0 && f.Action != Same
+	if !hasCharts || !mayLoseDefault && !mayGainDefault {
+		return choices, nil
+	}
+	before, after := loader.AppCharts(ctx, f.id, f.changes)
+	if after == nil { // The review reports a missing chart.
+		return choices, nil
+	}
+	file := layout.CustomFile(f.id)
+	text := f.customText
+	if i := f.plannedChange(file); i >= 0 {
+		text = f.changes[i].Data
+	}
+	user := values.Merge(f.managed.Values, f.app.Custom.Values)
+	for _, key := range choices.Removed() {
+		isInCustom := !merge.IsAbsent(state.Lookup(f.app.Custom.Values, key))
+		if isInCustom || state.FormFor(key, user, after.Effective) != state.ByNull {
+			continue
+		}
+		if edited, err := state.Rewrite(file, text, values.Leaf{Path: key}); err == nil { // Otherwise the removal is in conflict.
+			text = edited
+			choices = choices.Restoring(key)
+		}
+	}
+	for _, leaf := range nulls {
+		doc, err := f.in.Config.Helm.Parse(file, text)
+		if err != nil {
+			return choices, err
+		}
+		if !f.losesDefault(leaf.Path, user, before, after) {
+			continue
+		}
+		if edited, err := rawvalues.Remove(doc, text, leaf.Path); err == nil {
+			text = edited
+			choices = choices.Removing(leaf.Path)
+		}
+	}
+	var err error
+	f.app.Custom, err = f.in.Config.Helm.Parse(file, text)
+	if err != nil {
+		return choices, err
+	}
+	return choices, f.replace(file, f.customText, text)
+}
+
+// losesDefault reports whether a null has removed a key on the old chart, and would reach the templates of the new one. If the
+// new chart lacks the map around that key too, the null stays, so that it is reported as dead.
+func (f *follower) losesDefault(key values.Path, user map[string]any, before, after *chart.Chart) bool {
+	if before == nil || state.FormFor(key, user, before.Effective) != state.ByNull || state.FormFor(key, user, after.Effective) != state.ByOmission {
+		return false
+	}
+	without, _ := after.Effective(f.managed.Values) // FormFor has coalesced these values.
+	_, isManaged := values.Lookup(f.managed.Values, key)
+	_, hasParent := values.Lookup(without, key[:len(key)-1])
+	return isManaged || hasParent && len(key) > 1
+}
+
+// planRemovals makes the planned managed file leave out the keys of the final choices.
+func (f *follower) planRemovals(choices state.Choices) error {
+	if slices.EqualFunc(choices.Removed(), f.app.Choices.Removed(), slices.Equal) {
+		return nil
+	}
+	file := layout.ManagedFile(f.id)
+	before, _, err := f.in.Repo.ReadFile(file)
+	if err != nil {
+		return &readError{file, err}
+	}
+	if i := f.plannedChange(file); i >= 0 {
+		before = f.changes[i].Data
+	}
+	after, err := choices.ManagedFile(before)
+	if err != nil {
+		return err
+	}
+	f.managed, err = values.Parse(file, after)
+	if err != nil {
+		return err
+	}
+	return f.replace(file, before, after)
+}
