@@ -93,6 +93,11 @@ func TestEachRule(t *testing.T) {
 			edit:   put(wikiCustom, "replicaz: 2\n"),
 			rule:   "custom-without-effect", want: finding.Warning, file: wikiCustom, at: "replicaz",
 		},
+		"override-idle": {
+			reason: "the ingress is switched off",
+			edit:   put(wikiCustom, "ingress: {enabled: false, className: other}\n"),
+			rule:   "override-idle", want: finding.Info, file: wikiCustom, at: "className",
+		},
 		"override-redundant": {
 			reason: "the chart has this default",
 			edit:   put(wikiCustom, "search: {enabled: false}\n"),

@@ -256,6 +256,7 @@ func (o *valuesOptions) show(ctx context.Context, dir string, subject *overrides
 	if err != nil {
 		return err
 	}
+	unread := slices.Clone(result.Unknown)
 	if len(path) > 0 {
 		near := result.Near(path)
 		result.Below(path)
@@ -269,7 +270,7 @@ func (o *valuesOptions) show(ctx context.Context, dir string, subject *overrides
 	if o.blame {
 		return o.showBlame(ctx, dir, subject, result)
 	}
-	findings := slices.DeleteFunc(subject.OverrideFindings(ctx, o.repo.args()+o.charts.args()), func(f finding.Finding) bool {
+	findings := slices.DeleteFunc(subject.FindingsWithIdle(ctx, o.repo.args()+o.charts.args(), unread), func(f finding.Finding) bool {
 		key, _ := values.ParsePath(f.Path) // A finding about a whole file has none.
 		return !key.HasPrefix(path) && !path.HasPrefix(key)
 	})

@@ -20,7 +20,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const ruleNull = "override-null"
+const (
+	ruleNull   = "override-null"
+	ruleDotted = "override-dotted-key"
+	ruleGoMap  = "override-go-map"
+)
 
 // maxTried limits the keys of one edit for which the app is rendered again.
 const maxTried = 20
@@ -46,7 +50,7 @@ func (s *AppValues) checkIntent(ctx context.Context, before, after inventory.App
 			i.set = append(i.set, values.Leaves(value, key)...)
 		}
 	}
-	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, edit.Removed))
+	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, edit.Removed), i.newMaps(ctx))
 }
 
 // release returns one state of the app, to render it.

@@ -100,6 +100,7 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 	a.Chart = l.chart(ctx, files, a, loaded)
 	if !l.WarningsOnly {
 		a.Trace = tracerOf(ctx, files, loaded)
+		a.FindIdle = idleFinder(ctx, files, loaded)
 	}
 	overrides := a.Overrides(ctx, l.detector)
 	for _, o := range overrides {

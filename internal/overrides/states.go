@@ -3,6 +3,7 @@ package overrides
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
@@ -15,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -26,18 +28,44 @@ func unreadKeys(ctx context.Context, a inventory.App, loaded *chart.Chart, undef
 	}
 	release := blame.App{Input: helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, a.User(), "", nil)}}
 	release.SkipSchema = true
-	return release.Unread(ctx, undefined)
+	return release.Dead(ctx, undefined)
+}
+
+// idleFinder returns the function for state.App.FindIdle. The chart may be nil.
+func idleFinder(ctx context.Context, a inventory.App, loaded *chart.Chart) func([]values.Path) []state.IdleKey {
+	if loaded == nil || loaded.Incomplete() != nil {
+		return nil
+	}
+	return func(keys []values.Path) []state.IdleKey { return blame.NewApp(a, loaded, "", nil).Idle(ctx, keys) }
 }
 
 // OverrideFindings reports the overrides that are stale or in conflict. Report lists those that are dead or redundant.
 func (s *AppValues) OverrideFindings(ctx context.Context, flags string) []finding.Finding {
+	return s.overrideFindings(ctx, flags, nil)
+}
+
+func (s *AppValues) overrideFindings(ctx context.Context, flags string, findIdle func([]values.Path) []state.IdleKey) []finding.Finding {
 	a, err := state.Load(s.repo.Files, s.App, s.request.History())
 	if err != nil {
 		return []finding.Finding{state.Unreadable(s.App.ID, err)}
 	}
 	a.Flags = flags
+	a.FindIdle = findIdle
 	a.Trace = tracerOf(ctx, s.App, s.chart)
 	return a.Findings(ctx, s.detector)
+}
+
+// FindingsWithIdle is like OverrideFindings, and also reports the overrides that reach no object. The keys that the chart does
+// not read are left out, since the report has them.
+func (s *AppValues) FindingsWithIdle(ctx context.Context, flags string, unread []origin.Key) []finding.Finding {
+	isUnread := func(key values.Path) bool {
+		return slices.ContainsFunc(unread, func(k origin.Key) bool { return key.HasPrefix(k.At) })
+	}
+	var findIdle func([]values.Path) []state.IdleKey
+	if find := idleFinder(ctx, s.App, s.chart); find != nil {
+		findIdle = func(keys []values.Path) []state.IdleKey { return find(slices.DeleteFunc(keys, isUnread)) }
+	}
+	return s.overrideFindings(ctx, flags, findIdle)
 }
 
 // newlyReverted refuses the overrides of an edited custom file that apl-operator would revert. Both files may be nil.

@@ -40,7 +40,7 @@ func (s *AppValues) validateEdit(ctx context.Context, set *customedit.Edit, mana
 	change.Findings = withoutNotes(found)
 	change.Refused = finding.HasError(found)
 	if edited.Custom != nil && !change.Refused {
-		s.valid = &validEdit{app: edited, before: before, findings: len(change.Findings)}
+		s.valid = &validEdit{app: edited, before: before, set: set.Set, findings: len(change.Findings)}
 	}
 }
 

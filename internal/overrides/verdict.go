@@ -10,12 +10,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -25,6 +27,8 @@ const ruleRender = "values-render"
 type validEdit struct {
 	app    inventory.App
 	before *values.Document
+	// set holds the keys that the edit writes to the custom file.
+	set []values.Path
 	// findings counts the findings of the checks, which come first in a report. Those after them only describe the edit.
 	findings int
 }
@@ -49,6 +53,34 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits bool) {
 	}
 	if e.Refused() {
 		e.Effect = nil
+		return
+	}
+	for _, a := range e.Apps {
+		if a.of.valid != nil && !a.isForUpgrade && !e.Effect.Uncertain() {
+			entry := e.entryOf(a)
+			a.warnOfIdle(ctx, entry != nil && len(entry.Objects) > 0 && !hasEarlierCommits)
+		}
+	}
+}
+
+// warnOfIdle warns of each edited key that reaches no object. The only key of an edit that changes objects needs no trial.
+func (a *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
+	s := a.of
+	var keys []values.Path
+	for _, key := range s.valid.set {
+		isUnread := slices.ContainsFunc(a.Unknown, func(k origin.Key) bool { return key.HasPrefix(k.At) })
+		if value, isSet := values.Lookup(s.valid.app.Custom.Values, key); isSet && !isUnread {
+			for _, leaf := range values.Leaves(value, key) {
+				keys = append(keys, leaf.Path)
+			}
+		}
+	}
+	if len(keys) == 0 || len(keys) == 1 && changesObjects {
+		return
+	}
+	for _, idle := range s.release(s.valid.app).Idle(ctx, keys) {
+		why, next := idle.Explain(s.detector)
+		a.add([]finding.Finding{s.findingAt(idle.Key, state.RuleIdle, finding.Warning, why, next)})
 	}
 }
 

@@ -117,6 +117,7 @@ func Rules() []finding.Rule {
 		{ID: RuleOrphanApplication, Severity: w, Summary: "an Application's app is not installed by the platform"},
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},
 		{ID: state.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},
+		{ID: state.RuleIdle, Severity: i, Summary: "an override reaches no object"},
 		{ID: state.RuleRedundant, Severity: i, Summary: "an override repeats the chart's default"},
 		{ID: state.RuleReverted, Severity: w, Summary: "apl-operator reverts an override in every round"},
 		{ID: state.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},

@@ -35,6 +35,9 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 			return without
 		})
 		a.Trace = c.tracer(ctx, managed, custom)
+		if a.Trace != nil { // The app is rendered.
+			a.FindIdle = func(keys []values.Path) []state.IdleKey { return c.app(managed, custom).Idle(ctx, keys) }
+		}
 	}
 	found := a.Findings(ctx, c.run.in.Detector)
 	if len(found) > maxListed {
@@ -74,5 +77,5 @@ func (c *valueCheck) unread(ctx context.Context, managed, custom *values.Documen
 	}
 	undefined := &valueCheck{run: c.run, unit: c.unit, refused: c.refused}
 	undefined.unknownKeys(c.loaded, managed, custom)
-	return c.app(managed, custom).Unread(ctx, undefined.findings)
+	return c.app(managed, custom).Dead(ctx, undefined.findings)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -40,6 +41,11 @@ func UnreadKeys(ctx context.Context, app blame.App, before, custom object) (foun
 	}
 	for _, key := range app.Unread(ctx, unknown[:min(len(unknown), maxNewKeys)]) {
 		at, _ := values.ParsePath(key.Path) // It was made from a path.
+		if idle := app.Cause(ctx, at); idle.Cause != nil {
+			why, next := idle.Explain(secret.New())
+			found = append(found, finding.Finding{Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: why, Next: next})
+			continue
+		}
 		siblings := defaults
 		if len(at) > 1 {
 			parent, _ := values.Lookup(defaults, at[:len(at)-1])

@@ -27,6 +27,7 @@ const (
 	Stale     State = "stale"     // The managed value has changed since the override was written or kept.
 	Conflict  State = "conflict"  // A followed edit no longer fits.
 	Dead      State = "dead"      // The chart does not read the key.
+	Idle      State = "idle"      // The chart reads the key, but it reaches no object now.
 	Redundant State = "redundant" // It equals what applies without it.
 	Reverted  State = "reverted"  // apl-operator undoes it in every round.
 	Unknown   State = "unknown"   // The history or the chart is missing.
@@ -37,6 +38,7 @@ const (
 	RuleStale     = "custom-hides-update"
 	RuleConflict  = "override-conflict"
 	RuleDead      = "custom-without-effect"
+	RuleIdle      = "override-idle"
 	RuleRedundant = "override-redundant"
 	RuleReverted  = "override-reverted"
 	RuleUnknown   = "override-unknown"
@@ -53,6 +55,8 @@ type App struct {
 	Past            Past
 	// Chart is nil if the chart was not loaded. An override that would be dead or ok is then unknown.
 	Chart *Chart
+	// FindIdle returns those of some keys that reach no object. It renders the app, and may be nil.
+	FindIdle func(keys []values.Path) []IdleKey
 	// Trace tells which values the messages must not quote. If it is nil, they quote nothing that looks generated.
 	Trace secretvalues.Tracer
 	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
@@ -121,6 +125,7 @@ func (j *judge) overrides(ctx context.Context) (all []Override) {
 		all = append(all, o)
 	}
 	slices.SortStableFunc(all, func(a, b Override) int { return a.Path.Compare(b.Path) })
+	j.markIdle(all)
 	return all
 }
 
@@ -261,7 +266,8 @@ func (a App) Findings(ctx context.Context, detector *secret.Detector) (findings 
 
 func (j *judge) finding(o Override) finding.Finding {
 	rule := map[State]string{
-		Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Redundant: RuleRedundant, Reverted: RuleReverted, Unknown: RuleUnknown,
+		Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Idle: RuleIdle,
+		Redundant: RuleRedundant, Reverted: RuleReverted, Unknown: RuleUnknown,
 	}[o.State]
 	f := finding.Finding{
 		Rule: rule, Severity: o.Severity, App: j.ID.String(), File: j.Custom.Name, Path: j.shownKey(o.Leaf).String(),

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -38,11 +39,14 @@ func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.R
 		if c.Objects != nil {
 			judged.Line("%s", objectCounts(c.Objects))
 		}
+		idle := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
 		switch {
 		case c.Refused:
 			verdict = o.App + ": the override is refused."
 		case len(o.Unknown) > 0:
 			verdict = o.App + ": the override is accepted, but the chart does not use " + o.Unknown[0].Path + "."
+		case idle >= 0:
+			verdict = o.App + ": the override is accepted, but " + findings[idle].Path + " reaches no object."
 		case slices.ContainsFunc(findings, func(f finding.Finding) bool { return f.Rule == check.RuleSchemaMissing }):
 			verdict = o.App + ": the override is accepted, with values that no schema checked."
 		default:

@@ -399,6 +399,16 @@ rules:
   example: |-
     kubectl apl values shop/web --follow env --write
 
+- id: override-idle
+  severity: info, warning
+  meaning: an override reaches no object
+  cause: >-
+    The app renders the same objects without the key, because a switch is off or a global wins. The message names that other
+    key if a trial render finds it. It is a warning in the edit that sets the key, and a note afterwards.
+  fix: Set the switch or the global too, or remove the override.
+  example: |-
+    kubectl apl values shop/web --set ingress.enabled=true --set ingress.host=shop.example.com
+
 - id: override-redundant
   severity: info
   meaning: an override repeats the chart's default

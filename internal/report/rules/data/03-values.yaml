@@ -161,6 +161,22 @@ rules:
     kubectl get applications.argoproj.io shop-web -n argocd \
       -o jsonpath='{.spec.source.helm.values}'
 
+- id: override-dotted-key
+  severity: error
+  meaning: a path spells a key with dots as several keys
+  cause: A dot in a path begins a new map. The app has a key with those dots in its name, which would keep its value.
+  fix: Write each dot of the key as `\.`, in single quotes, or put the key in brackets.
+  example: |-
+    kubectl apl values argocd --set 'configs.cm.timeout\.reconciliation=60s'
+
+- id: override-go-map
+  severity: warning
+  meaning: a template prints a new map as text
+  cause: The template expects a plain value, so the object gets Go's form of the map, such as `map[level:debug]`.
+  fix: If the key has dots, write each as `\.`. Otherwise set a plain value.
+  example: |-
+    kubectl apl values shop/web --set 'config.log\.format=json'
+
 - id: override-null
   severity: error, warning
   meaning: an edit puts a null into an object

@@ -1,0 +1,188 @@
+package blame
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	// maxIdle limits the keys of an app that are tried one by one, and maxExplained those whose cause is looked for.
+	maxIdle, maxExplained = 50, 5
+	// maxCauses limits the switches and globals that are tried for one key. Each takes two renders.
+	maxCauses = 6
+	// nearby is the distance in bytes within which a template's mention of a switch counts as guarding a key.
+	nearby = 600
+)
+
+// Idle returns those of some custom keys that reach no object, although they change what the templates see.
+func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey) {
+	if !a.Chart.HasTemplates() {
+		return nil
+	}
+	a.Engine.Parsed = cmp.Or(a.Engine.Parsed, &engine.Parsed{})
+	keys = a.unmarked(ctx, a.removable(keys))
+	unused := a.Unused(ctx, keys[:min(len(keys), maxIdle)])
+	if len(unused) == 0 {
+		return nil
+	}
+	without, _ := a.Chart.Effective(a.Without(unused...).Values) // Unused has rendered these values.
+	for _, key := range unused {
+		value, _ := values.Lookup(a.Values, key)
+		below, hasBelow := values.Lookup(without, key)
+		switch {
+		case hasBelow && values.Equal(below, value), !hasBelow && isEmpty(value): // It is redundant.
+		case len(idle) < maxExplained:
+			idle = append(idle, a.Cause(ctx, key))
+		default:
+			idle = append(idle, state.IdleKey{Key: key})
+		}
+	}
+	return idle
+}
+
+// isEmpty reports whether a template mostly takes a value for none.
+func isEmpty(value any) bool {
+	return slices.Contains([]string{"<nil>", "", "false", "[]", "map[]"}, fmt.Sprint(value))
+}
+
+// unmarked returns the keys that are left to try, after one render that shows which texts get into the objects.
+func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
+	mark := func(i int) string { return fmt.Sprintf("zq%dqz", i) }
+	marked := map[string]any{}
+	for i, key := range keys {
+		value, _ := values.Lookup(a.Values, key)
+		edited := deepcopy.Converted(value, func(scalar any) any {
+			if text, isText := scalar.(string); isText && !strings.Contains(text, "\n") {
+				return text + mark(i)
+			}
+			return scalar
+		})
+		if !values.Equal(edited, value) {
+			values.Put(marked, key, edited)
+		}
+	}
+	if len(marked) == 0 {
+		return keys
+	}
+	a.Values = values.Merge(a.Values, marked)
+	_, output, _ := a.TryPinned(ctx) // After an error, all keys are left.
+	var left []values.Path
+	for i, key := range keys[:min(len(keys), maxMarked)] {
+		if !slices.ContainsFunc(output.Texts, func(t manifest.Text) bool { return strings.Contains(t.Content, mark(i)) }) {
+			left = append(left, key)
+		}
+	}
+	return left
+}
+
+// maxMarked limits the keys whose marks are searched for.
+const maxMarked = 1000
+
+// Dead is like Unread, without the keys that only wait for a switch.
+func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Finding {
+	a.Engine.Parsed = cmp.Or(a.Engine.Parsed, &engine.Parsed{})
+	tried := 0
+	return slices.DeleteFunc(a.Unread(ctx, undefined), func(f finding.Finding) bool {
+		key, _ := values.ParsePath(f.Path) // A path that was cut names no value.
+		tried++
+		return len(key) > 0 && tried <= maxExplained && a.Cause(ctx, key).Cause != nil
+	})
+}
+
+// Cause looks for the switch or the global that keeps a key from the objects. It changes the likeliest ones in turn, until the
+// key makes a difference.
+func (a App) Cause(ctx context.Context, key values.Path) state.IdleKey {
+	for _, suspect := range a.suspects(key) {
+		var other any = !suspect.IsOn
+		if suspect.IsGlobal {
+			other = ""
+		}
+		changed := a
+		changed.Values = values.Merge(a.Values, state.Nested(suspect.Cause, other))
+		if changed.reads(ctx, key) {
+			return suspect
+		}
+	}
+	return state.IdleKey{Key: key}
+}
+
+// reads reports whether the app renders, and would give other objects without a key.
+func (a App) reads(ctx context.Context, key values.Path) bool {
+	input, with, err := a.TryPinned(ctx)
+	if err != nil {
+		return false
+	}
+	a.Input = input
+	without, err := a.Without(key).Pinned(ctx)
+	if err != nil {
+		return ctx.Err() == nil
+	}
+	isEqual, err := random.Equal(ctx, with, without)
+	return err == nil && !isEqual
+}
+
+// suspects returns what may keep a key from the objects, likeliest first: the switches of the maps around it that are off, and
+// then the switches and globals that a template names near it.
+func (a App) suspects(key values.Path) []state.IdleKey {
+	effective, err := a.Chart.Effective(a.Values)
+	if err != nil {
+		return nil
+	}
+	around := a.textsAround(key)
+	var own, near []state.IdleKey
+	for _, leaf := range values.Leaves(effective, nil) {
+		isOn, isSwitch := leaf.Value.(bool)
+		text, _ := leaf.Value.(string)
+		suspect := state.IdleKey{Key: key, Cause: leaf.Path, IsOn: isOn, IsGlobal: text != "" && leaf.Path[0].Key == "global"}
+		if !isSwitch && !suspect.IsGlobal || leaf.Path.HasPrefix(key) {
+			continue
+		}
+		parent, name := leaf.Path[:len(leaf.Path)-1], leaf.Path[len(leaf.Path)-1].Key
+		isOfOwnMap := isSwitch && !isOn && key.HasPrefix(parent) && slices.Contains([]string{"enabled", "enable", "create"}, name)
+		isRelated := suspect.IsGlobal || key.HasPrefix(leaf.Path[:max(len(leaf.Path)-2, 0)])
+		switch {
+		case isOfOwnMap:
+			own = append(own, suspect)
+		case isRelated && strings.Contains(around, leaf.Path[max(len(leaf.Path)-2, 0):].String()):
+			near = append(near, suspect)
+		case suspect.IsGlobal && strings.Contains(strings.ToLower(name), strings.ToLower(key[len(key)-1].Key)):
+			near = append(near, suspect)
+		}
+	}
+	slices.SortStableFunc(near, func(x, y state.IdleKey) int { return sharedSteps(y.Cause, key) - sharedSteps(x.Cause, key) })
+	all := slices.Concat(own, near)
+	return all[:min(len(all), maxCauses)]
+}
+
+func sharedSteps(a, b values.Path) (count int) {
+	for count < min(len(a), len(b)) && a[count] == b[count] {
+		count++
+	}
+	return count
+}
+
+// textsAround returns the parts of the chart's templates that mention a key: by its last two names, or else by its last one.
+func (a App) textsAround(key values.Path) string {
+	var around strings.Builder
+	for count := min(len(key), 2); count > 0 && around.Len() == 0; count-- {
+		word := "." + key[len(key)-count:].String()
+		for _, text := range a.Chart.FilesWith(word) {
+			for at := strings.Index(text, word); at >= 0 && around.Len() < 100*nearby; at = strings.Index(text, word) {
+				around.WriteString(text[max(at-nearby, 0):min(at+nearby, len(text))])
+				text = text[at+len(word):]
+			}
+		}
+	}
+	return around.String()
+}

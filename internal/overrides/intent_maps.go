@@ -1,0 +1,84 @@
+package overrides
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// goMap matches the start of a map as a template prints it without toYaml.
+var goMap = regexp.MustCompile(`\bmap\[[^\]\s]+:`)
+
+// newMaps refuses a path that spells a key with dots as several keys, and warns if a template prints a new map as Go does.
+func (i *intent) newMaps(ctx context.Context) (found []finding.Finding) {
+	leaves := slices.DeleteFunc(slices.Clone(i.set), func(leaf values.Leaf) bool { return !addsMap(i.before.Values, leaf) })
+	if len(leaves) == 0 {
+		return nil
+	}
+	effective, _ := i.chart.Effective(i.before.Values) // The check of the schema reports this error.
+	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !addsMap(effective, leaf) })
+	for _, leaf := range leaves[:min(len(leaves), maxTried)] {
+		if meant := withDots(effective, leaf.Path); meant != nil {
+			shown := state.ShownKey(i.detector, meant)
+			found = append(found, i.findingAt(leaf.Path, ruleDotted, finding.Error,
+				"this makes a new map, although the app has a key with dots: "+shown.String(), "write the path as "+phrase.ShellQuote(shown.Name())))
+		}
+	}
+	if len(found) > 0 || len(leaves) == 0 {
+		return found
+	}
+	if printed := countGoMaps(ctx, i.after); printed > 0 && printed > countGoMaps(ctx, i.before) {
+		return []finding.Finding{i.findingAt(leaves[0].Path, ruleGoMap, finding.Warning,
+			"a template expects a plain value here, and prints the new map as map[...]", `if the key has dots, write each as \. in the path; otherwise set a plain value`)}
+	}
+	return nil
+}
+
+// addsMap reports whether a leaf puts a map with keys where a tree has none: around the leaf, or among the items of its list.
+func addsMap(tree map[string]any, leaf values.Leaf) bool {
+	hasMaps := func(value any) bool {
+		items, _ := value.([]any)
+		return slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) == "a map" })
+	}
+	parent, _ := state.Lookup(tree, leaf.Path[:len(leaf.Path)-1]).(map[string]any)
+	isInNewMap := len(leaf.Path) > 1 && len(parent) == 0
+	return isInNewMap || hasMaps(leaf.Value) && !hasMaps(state.Lookup(tree, leaf.Path))
+}
+
+// withDots returns the path at which a tree has a value if some keys are joined by dots, or nil.
+func withDots(tree map[string]any, path values.Path) values.Path {
+	var names []string
+	for i, step := range path {
+		names = append(names, step.Key)
+		name := strings.Join(names, ".")
+		value, isSet := tree[name]
+		inner, _ := value.(map[string]any)
+		if isSet && i == len(path)-1 {
+			return values.Path{}.Key(name)
+		}
+		if inner == nil {
+			continue
+		}
+		if below := withDots(inner, path[i+1:]); below != nil {
+			return slices.Concat(values.Path{}.Key(name), below)
+		}
+	}
+	return nil
+}
+
+func countGoMaps(ctx context.Context, a blame.App) (count int) {
+	_, output, _ := a.TryPinned(ctx) // The effect reports a chart that does not render.
+	for _, text := range output.Texts {
+		if strings.Contains(text.Content, "map[") {
+			count += len(goMap.FindAllStringIndex(text.Content, -1))
+		}
+	}
+	return count
+}
