@@ -94,9 +94,9 @@ func TestEachRule(t *testing.T) {
 			rule:   "custom-without-effect", want: finding.Warning, file: wikiCustom, at: "replicaz",
 		},
 		"override-idle": {
-			reason: "the ingress is switched off",
-			edit:   put(wikiCustom, "ingress: {enabled: false, className: other}\n"),
-			rule:   "override-idle", want: finding.Info, file: wikiCustom, at: "className",
+			reason: "the platform has switched autoscaling on",
+			edit:   put(routerCustom, "replicaCount: 4\n"),
+			rule:   "override-idle", want: finding.Info, file: routerCustom, at: "replicaCount",
 		},
 		"override-redundant": {
 			reason: "the chart has this default",

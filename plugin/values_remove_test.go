@@ -4,11 +4,19 @@ package plugin_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -22,20 +30,20 @@ func TestRemoveEachCPULimit(t *testing.T) {
 	files, _ := filepath.Glob(r.path("env/values/*/*/values.managed.yaml"))
 	removed, refused, fields := 0, 0, 0
 	for _, file := range files {
-		app := strings.TrimPrefix(filepath.ToSlash(filepath.Dir(file)), filepath.ToSlash(r.path("env/values"))+"/")
+		name := strings.TrimPrefix(filepath.ToSlash(filepath.Dir(file)), filepath.ToSlash(r.path("env/values"))+"/")
 		keys := cpuLimitsOf(t, file)
 		if len(keys) == 0 {
 			continue
 		}
-		before := map[string][]manifest.Text{"3": renderApp(t, r, app, "3"), "4": renderApp(t, r, app, "4")}
+		before := map[helm.Major][]manifest.Text{helm.V3: renderApp(t, r, name, helm.V3), helm.V4: renderApp(t, r, name, helm.V4)}
 		remove := func(keys ...string) bool {
-			args := []string{"values", app, "--repo", r.dir, "--charts", r.charts, "--write", "--no-commit", "-o", "json"}
+			args := []string{"values", name, "--repo", r.dir, "--charts", r.charts, "--write", "--no-commit", "-o", "json"}
 			for _, key := range keys {
 				args = append(args, "--remove", key)
 			}
 			code, out, errOut := runMain(t, args...)
 			if code != plugin.ExitDone && len(keys) == 1 {
-				t.Logf("%s refuses %s: %s%s", app, keys[0], refusalIn(out), errOut)
+				t.Logf("%s refuses %s: %s%s", name, keys[0], refusalIn(out), errOut)
 				refused++
 			}
 			if code == plugin.ExitDone {
@@ -49,7 +57,7 @@ func TestRemoveEachCPULimit(t *testing.T) {
 			}
 		}
 		for major, texts := range before {
-			fields += onlyLimitsGo(t, app+" with Helm "+major, texts, renderApp(t, r, app, major))
+			fields += onlyLimitsGo(t, name+" with Helm "+string(major), texts, renderApp(t, r, name, major))
 		}
 	}
 	t.Logf("%d limits were removed and %d refused; %d fields went from the objects of both Helms", removed, refused, fields)
@@ -73,13 +81,27 @@ func cpuLimitsOf(t *testing.T, file string) (keys []string) {
 	return keys
 }
 
-func renderApp(t *testing.T, r *platformRepo, app, major string) []manifest.Text {
+// renderApp renders with pinned random functions.
+func renderApp(t *testing.T, r *platformRepo, name string, major helm.Major) []manifest.Text {
 	t.Helper()
-	code, out, errOut := runMain(t, "render", app, "--repo", r.dir, "--charts", r.charts, "--helm", major)
-	if code != plugin.ExitDone {
-		t.Fatalf("render %s: %s", app, errOut)
+	must := func(err error) {
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
 	}
-	return []manifest.Text{{Content: out}}
+	id, err := app.Parse(name)
+	must(err)
+	a, err := inventory.Repo{Helm: major, Read: func(file string) ([]byte, error) { return os.ReadFile(r.path(file)) }}.App(id)
+	must(err)
+	source, err := a.Application.ChartSource()
+	must(err)
+	loaded, err := chart.NewFolder(r.charts).Load(source.Path)
+	must(err)
+	loaded, err = loaded.For(major)
+	must(err)
+	_, output, err := blame.NewApp(a, loaded, benchKubernetes, nil).TryPinned(t.Context())
+	must(err)
+	return output.Texts
 }
 
 // refusalIn returns the messages of an edit's findings.
@@ -94,10 +116,12 @@ func refusalIn(out string) (messages string) {
 	return messages
 }
 
-// onlyLimitsGo returns the number of fields that have gone. A checksum may change with them.
+// onlyLimitsGo returns the number of fields that have gone. A checksum may change with them, and so may the lines of a text or
+// the items of a list that name a CPU limit, such as a flag or the variable GOMAXPROCS.
 func onlyLimitsGo(t *testing.T, name string, before, after []manifest.Text) (gone int) {
 	t.Helper()
-	if had, has := strings.Count(before[0].Content, "null"), strings.Count(after[0].Content, "null"); has > had {
+	nulls := func(texts []manifest.Text) int { return strings.Count(fmt.Sprint(texts), "null") }
+	if had, has := nulls(before), nulls(after); has > had {
 		t.Errorf("%s: %d new nulls", name, has-had)
 	}
 	differences, err := manifest.Compare(before, after)
@@ -105,13 +129,33 @@ func onlyLimitsGo(t *testing.T, name string, before, after []manifest.Text) (gon
 		t.Fatal(err)
 	}
 	for _, d := range differences {
-		switch path := d.Path.String(); {
-		case strings.HasSuffix(path, "limits.cpu") && d.After == nil:
+		path := d.Path.String()
+		if strings.HasSuffix(path, "limits.cpu") && d.After == nil {
 			gone++
-		case strings.Contains(path, "checksum"):
-		default:
-			t.Errorf("%s: %s changes at %s from %.300v to %.300v", name, d.Object, path, d.Before, d.After)
+			continue
+		}
+		old, now := partsOf(d.Before), partsOf(d.After)
+		for _, part := range slices.Concat(old, now) {
+			isInBoth := slices.Contains(old, part) && slices.Contains(now, part)
+			isAboutLimit := cpuLimit.MatchString(part) && !strings.Contains(part, `""`)
+			if !isInBoth && !isAboutLimit && !strings.Contains(path, "checksum") {
+				t.Errorf("%s: %s changes at %s, in %.200s", name, d.Object, path, part)
+			}
 		}
 	}
 	return gone
+}
+
+var cpuLimit = regexp.MustCompile(`(?i)cpu|limits`)
+
+// partsOf returns the items of a list, or the lines of any other value.
+func partsOf(value any) (parts []string) {
+	items, isList := value.([]any)
+	for _, item := range items {
+		parts = append(parts, fmt.Sprint(item))
+	}
+	if isList {
+		return parts
+	}
+	return strings.Split(strings.ReplaceAll(fmt.Sprint(value), ",\n", "\n"), "\n")
 }

@@ -2,8 +2,10 @@ package overrides
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
@@ -98,7 +100,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 	return found
 }
 
-// neededKeys refuses a removal after which a template writes null in place of a scalar.
+// neededKeys refuses a removal after which a template writes an empty value.
 func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []finding.Finding {
 	if len(removed) == 0 {
 		return nil
@@ -106,13 +108,37 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 	old, now := changedObjects(ctx, i.before, i.after)
 	for _, id := range slices.SortedFunc(maps.Keys(now), assess.CompareIDs) {
 		for _, field := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
-			was := state.Lookup(old[id].Tree, field)
-			wasScalar := was != nil && !merge.IsAbsent(was) && !slices.Contains([]string{"a map", "a list"}, phrase.Type(was))
-			if wasScalar && state.Lookup(now[id].Tree, field) == nil {
-				message := "the chart needs the key: without it, a " + id.Kind + " has null at " + state.ShownKey(i.detector, field).String()
-				return []finding.Finding{i.findingAt(removed[0], ruleNull, finding.Error, message, "give it another value with --set")}
+			if leavesGap(state.Lookup(old[id].Tree, field), state.Lookup(now[id].Tree, field)) {
+				message := "the chart needs the key: without it, a " + id.Kind + " has an empty value at " + state.ShownKey(i.detector, field).String()
+				f := i.findingAt(removed[0], ruleNull, finding.Error, message, "give it another value with --set")
+				if len(removed) > 1 {
+					f.Path = ""
+					f.Next = "remove one key at a time, to find it; " + f.Next
+				}
+				return []finding.Finding{f}
 			}
 		}
 	}
 	return nil
+}
+
+// emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
+var emptySetting = regexp.MustCompile(`[:=] *(""|''|null|<nil>)?,?$`)
+
+// leavesGap reports whether a scalar becomes empty, or a text gets a line without a value. A null in place of a map or a list
+// is as good as no field.
+func leavesGap(before, after any) bool {
+	switch before.(type) {
+	case nil, merge.Absent, map[string]any, []any:
+		return false
+	}
+	text, isText := after.(string)
+	if !isText || text == "" {
+		return after == nil || isText
+	}
+	had := merge.SplitLines(fmt.Sprint(before))
+	return slices.ContainsFunc(merge.SplitLines(text), func(line string) bool {
+		isKnown := slices.Contains(had, line) || slices.Contains(had, line+",")
+		return emptySetting.MatchString(line) && !isKnown
+	})
 }

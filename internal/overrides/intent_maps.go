@@ -25,7 +25,7 @@ func (i *intent) newMaps(ctx context.Context) (found []finding.Finding) {
 	effective, _ := i.chart.Effective(i.before.Values) // The check of the schema reports this error.
 	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !addsMap(effective, leaf) })
 	for _, leaf := range leaves[:min(len(leaves), maxTried)] {
-		if meant := withDots(effective, leaf.Path); meant != nil {
+		if meant := withDots(effective, leaf.Path); meant != nil && len(meant) < len(leaf.Path) {
 			shown := state.ShownKey(i.detector, meant)
 			found = append(found, i.findingAt(leaf.Path, ruleDotted, finding.Error,
 				"this makes a new map, although the app has a key with dots: "+shown.String(), "write the path as "+phrase.ShellQuote(shown.Name())))

@@ -41,7 +41,7 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey
 		value, _ := values.Lookup(a.Values, key)
 		below, hasBelow := values.Lookup(without, key)
 		switch {
-		case hasBelow && values.Equal(below, value), !hasBelow && isEmpty(value): // It is redundant.
+		case hasBelow && fmt.Sprint(below) == fmt.Sprint(value), !hasBelow && isEmpty(value): // It is redundant.
 		case len(idle) < maxExplained:
 			idle = append(idle, a.Cause(ctx, key))
 		default:

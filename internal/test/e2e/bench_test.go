@@ -32,9 +32,7 @@ func BenchmarkControllerLatency(b *testing.B) {
 }
 
 // BenchmarkControllerScale measures the CPU that a change of one app costs, including the refresh. It runs without
-// the webhook, whose catalog cannot hold the values of 1,000 such apps.
-//
-//bench:bound
+// the webhook, whose catalog cannot hold the values of 1,000 such apps. It takes five minutes, so it runs only by its name.
 func BenchmarkControllerScale(b *testing.B) {
 	const trials, maxRatio = 3, 12
 	cost := func(apps int) (seconds, megabytes float64) {
@@ -58,8 +56,7 @@ func BenchmarkControllerScale(b *testing.B) {
 
 // BenchmarkControllerMemory compares the idle controller before and after 200 rounds, each of which makes a commit.
 // It asserts on the live heap: resident memory swings by 100 MB with the garbage collector's timing, and is only reported.
-//
-//bench:bound
+// It takes over ten minutes, so it runs only by its name.
 func BenchmarkControllerMemory(b *testing.B) {
 	const apps, warmUp, rounds, maxHeapMB, maxGrowthMB = 100, 20, 200, 50, 3
 	f := startBench(b, apps, true, "--quiet-period=10ms")

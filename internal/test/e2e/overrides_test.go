@@ -139,34 +139,33 @@ func TestRemovedKey(t *testing.T) {
 	edit := func(arguments string) {
 		u.run("cd values; git pull -q; kubectl-apl values telemetry " + arguments + " --charts ../platform --push --wait")
 	}
-	u.platformSetsCollector("1", "apl.example.test")
+	u.platformSetsTelemetry("1", "apl.example.test")
 	u.collectorConfigHas("allow: [apl.example.test]")
-	edit("--remove collector.resources.limits.cpu")
+	edit("--remove agent.resources.limits.cpu")
 	edit(`--set-json 'collector.extraConfig="allow: [mine.test, apl.example.test]\nissuer: apl.example.test\n"' --follow collector.extraConfig`)
-	u.limitsAre("memory=1Gi")
+	u.limitsAre("memory=256Mi")
 
-	u.platformSetsCollector("2", "new.example.test")
+	u.platformSetsTelemetry("2", "new.example.test")
 	u.conflictsAre(1)
 	edit("--follow collector.extraConfig")
 	u.collectorConfigHas("allow: [mine.test, new.example.test]\nissuer: new.example.test")
 	u.conflictsAre(0)
-	u.limitsAre("memory=1Gi")
+	u.limitsAre("memory=256Mi")
 
 	u.upgradeTo(firstVersion, "v6.3.0")
 	u.conflictsAre(0)
 	u.eventually(func() error { return u.command("cd values; git pull -q; kubectl-apl status telemetry").Run() })
-	u.limitsAre("memory=1Gi")
-	edit("--unset collector.resources.limits.cpu")
-	u.limitsAre("cpu=2 memory=1Gi")
+	u.limitsAre("memory=256Mi")
+	edit("--unset agent.resources.limits.cpu")
+	u.limitsAre("cpu=2 memory=256Mi")
 }
 
-// platformSetsCollector has the operator compute another CPU limit and another text, as after a change in the console.
-func (u *unattended) platformSetsCollector(cpu, domain string) {
+// platformSetsTelemetry has the operator compute another CPU limit and another text, as after a change in the console.
+func (u *unattended) platformSetsTelemetry(cpu, domain string) {
 	u.operator.change(func() {
 		u.editRelease("observe-telemetry", func(tree map[string]any) {
-			collector := kube.NestedMap(tree, "collector")
-			kube.NestedMap(collector, "resources", "limits")["cpu"] = cpu
-			collector["extraConfig"] = fmt.Sprintf("allow: [%s]\nissuer: %[1]s\n", domain)
+			kube.NestedMap(tree, "agent", "resources", "limits")["cpu"] = cpu
+			kube.NestedMap(tree, "collector")["extraConfig"] = fmt.Sprintf("allow: [%s]\nissuer: %[1]s\n", domain)
 		})
 		u.operator.lastRound = time.Time{}
 	})
@@ -186,13 +185,15 @@ func (u *unattended) collectorConfigHas(want string) {
 func (u *unattended) limitsAre(want string) {
 	u.t.Helper()
 	u.eventually(func() error {
-		deployment, err := u.Client.AppsV1().Deployments("observe").Get(u.t.Context(), "telemetry", metav1.GetOptions{})
+		agents, err := u.Client.AppsV1().DaemonSets("observe").List(u.t.Context(), metav1.ListOptions{})
 		if err != nil {
 			return err
 		}
 		var limits []string
-		for name, amount := range deployment.Spec.Template.Spec.Containers[0].Resources.Limits {
-			limits = append(limits, string(name)+"="+amount.String())
+		for _, agent := range agents.Items {
+			for name, amount := range agent.Spec.Template.Spec.Containers[0].Resources.Limits {
+				limits = append(limits, string(name)+"="+amount.String())
+			}
 		}
 		slices.Sort(limits)
 		return contains("["+strings.Join(limits, " ")+"]", "["+want+"]")

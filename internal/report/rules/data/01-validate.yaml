@@ -400,7 +400,7 @@ rules:
     kubectl apl values shop/web --follow env --write
 
 - id: override-idle
-  severity: info, warning
+  severity: warning, info
   meaning: an override reaches no object
   cause: >-
     The app renders the same objects without the key, because a switch is off or a global wins. The message names that other

@@ -182,7 +182,7 @@ rules:
   meaning: an edit puts a null into an object
   cause: >-
     Helm's null removes only a default of the chart. Over any other key, the templates see it, and the API server stores an
-    empty label, or 0 as a limit. That is a warning. It is an error if a template writes null for a key that `--remove` takes away.
+    empty label, or 0 as a limit. That is a warning. It is an error if a template writes an empty value for a key that `--remove` takes away.
   fix: Use `--remove` in place of the null. If the chart needs the key, give it another value.
   example: |-
     kubectl apl values shop/web --remove resources.limits.cpu --write
