@@ -130,7 +130,7 @@ func onlyLimitsGo(t *testing.T, name string, before, after []manifest.Text) (gon
 	}
 	for _, d := range differences {
 		path := d.Path.String()
-		if strings.HasSuffix(path, "limits.cpu") && d.After == nil {
+		if strings.Contains(path, "limits.cpu") && d.After == nil {
 			gone++
 			continue
 		}

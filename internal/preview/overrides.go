@@ -15,12 +15,12 @@ import (
 // checkOverrides reports the overrides that hide what the change does to the managed values or to the chart's defaults,
 // and the followed ones that are in conflict.
 func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, before, after *rendered.Release) {
-	if len(u.Custom.Values) == 0 {
-		return
-	}
 	managedBefore, customBefore := before.Overrides()
 	a := state.App{Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx)}
-	found := u.HiddenDefaults(ctx)
+	var found []finding.Finding
+	if len(u.Custom.Values) > 0 {
+		found = u.HiddenDefaults(ctx)
+	}
 	if id, err := after.Of.App.ID(); err == nil && after.Managed() > 0 {
 		a.ID = id
 		past := state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: u.Managed.Values}

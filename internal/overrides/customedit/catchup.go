@@ -42,7 +42,6 @@ func (r Request) editsFollowedInPart(key values.Path) bool {
 func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Path) error {
 	old := state.Lookup(before.Custom.Values, key)
 	edited := state.Lookup(e.App.Custom.Values, key)
-	managed := state.Lookup(e.managed.Values, key)
 	if !state.IsMergeable(edited) {
 		return nil
 	}
@@ -50,7 +49,7 @@ func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Pa
 	if err != nil || !isCurrent {
 		return err
 	}
-	e.Choices = e.Choices.Following(key, managed, value)
+	e.record(key, value)
 	if isSame(value, edited) {
 		return nil
 	}
@@ -66,7 +65,7 @@ func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key 
 		return edited, true, nil
 	}
 	isSavedFile := e.request.Text != nil
-	m, err := before.Merge(ctx, key, state.Lookup(e.managed.Values, key))
+	m, err := e.merge(ctx, before, key)
 	switch {
 	case err != nil && isSavedFile:
 		return nil, false, nil

@@ -43,6 +43,9 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	case a.Choices.Follows(key) && len(first.Path) == len(key): // The editor has shown the platform's changes, and each conflict.
 		e.Shown = append(e.Shown, key)
 		e.Clauses.Add(string(Replace), e.name(key))
+		if _, err := e.merge(ctx, a, key); err != nil {
+			return errWithoutHistory(key, err)
+		}
 		return e.write(key, first.Value)
 	case !a.Choices.Follows(key):
 		if err := e.requireCurrent(ctx, a, key); err != nil {
@@ -106,9 +109,25 @@ func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, 
 	return e.rebase(ctx, a, key)
 }
 
+// merge makes the edits in the override of a key on today's managed value.
+func (e *editor) merge(ctx context.Context, a state.App, key values.Path) (state.Merged, error) {
+	m, err := a.Merge(ctx, key, state.Lookup(a.Managed.Values, key))
+	e.merged[key.String()] = m
+	return m, err
+}
+
+// record lets a key follow with an override that has all changes of the platform.
+func (e *editor) record(key values.Path, value any) {
+	if m, isMerged := e.merged[key.String()]; isMerged {
+		e.Choices = e.Choices.Recording(key, m)
+		delete(e.merged, key.String())
+	}
+	e.Choices = e.Choices.Following(key, state.Lookup(e.managed.Values, key), value)
+}
+
 // rebase returns the override of a key with the platform's changes, in which the user's edits win each conflict.
 func (e *editor) rebase(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
-	m, err := a.Merge(ctx, key, state.Lookup(a.Managed.Values, key))
+	m, err := e.merge(ctx, a, key)
 	if err != nil {
 		return nil, nil, errWithoutHistory(key, err)
 	}
@@ -235,7 +254,7 @@ func (e *editor) write(key values.Path, value any) (err error) {
 		e.noteCopyOfDefault(key)
 		return nil
 	}
-	e.Choices = e.Choices.Following(key, state.Lookup(e.managed.Values, key), value)
+	e.record(key, value)
 	return nil
 }
 

@@ -73,6 +73,9 @@ func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, e
 	return m, err
 }
 
+// Recording returns the choices with a key that follows by the edits of a merge, also by those that were made by hand.
+func (c Choices) Recording(key values.Path, m Merged) Choices { return c.withEdits(key, m.edits) }
+
 // Has reports whether one of the conflicts has a cause.
 func (m Merged) Has(cause merge.Cause) bool {
 	return slices.ContainsFunc(m.Conflicts, func(c merge.Conflict) bool { return c.Cause == cause })
