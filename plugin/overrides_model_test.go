@@ -21,11 +21,11 @@ const modelSteps = 50
 func TestOverridesInATeam(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel()
-	seeds := 100
+	first, end := 0, 100
 	if testing.Short() {
-		seeds = 4
+		first, end = 4, 8 // Release ab18f23a fails with seed 5.
 	}
-	for seed := range seeds {
+	for seed := first; seed < end; seed++ {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			t.Parallel()
 			attributes := []string{"", unionMerge}[seed%2]
