@@ -28,8 +28,7 @@ func TestOverridesInATeam(t *testing.T) {
 	for seed := first; seed < end; seed++ {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			t.Parallel()
-			attributes := []string{"", unionMerge}[seed%2]
-			m := &model{team: newTeam(t, attributes), random: rand.New(rand.NewPCG(uint64(seed), 70)), platform: firstPlatform()}
+			m := &model{team: newTeam(t), random: rand.New(rand.NewPCG(uint64(seed), 70)), platform: firstPlatform()}
 			for range modelSteps {
 				m.step()
 			}

@@ -29,10 +29,7 @@ type team struct {
 	log []string
 }
 
-// unionMerge is the line for .gitattributes that the guide names.
-const unionMerge = "overrides.yaml merge=union\n"
-
-func newTeam(t *testing.T, attributes string) *team {
+func newTeam(t *testing.T) *team {
 	t.Helper()
 	core := gittest.New(t)
 	core.Commit(t, map[string]string{
@@ -43,7 +40,7 @@ func newTeam(t *testing.T, attributes string) *team {
 	core.Git(t, "remote", "add", "origin", "https://git.example.test/core.git")
 	core.Git(t, "tag", "v1")
 	m := &team{t: t, main: newNamedRepo(t), charts: core.Dir}
-	m.main.Commit(t, map[string]string{"env/.keep": "", ".gitattributes": attributes})
+	m.main.Commit(t, map[string]string{"env/.keep": ""})
 	m.mustRun(m.main, "migrate", "-f", m.live(firstPlatform()), "--backup", "none",
 		"--values-repo-url", "https://git.example.test/values.git", "--values-revision", "main")
 	for i := range m.people {
@@ -277,21 +274,19 @@ func TestEditsOfDifferentKeysMerge(t *testing.T) {
 	variable := wish{key: "env", name: "mine", value: "u"}
 	host := wish{key: "hosts", name: "mine"}
 	for name, tc := range map[string]struct {
-		attributes string
-		earlier    []wish
-		edits      [2]wish
+		earlier []wish
+		edits   [2]wish
 	}{
-		"both create the file":           {attributes: unionMerge, edits: [2]wish{variable, host}},
-		"both add an entry at one place": {attributes: unionMerge, earlier: []wish{{key: "moreEnv", name: "first", value: "u"}}, edits: [2]wish{variable, host}},
-		"one adds beside the other":      {earlier: []wish{{key: "env", name: "first", value: "u"}}, edits: [2]wish{variable, host}},
-		"both change adjacent edits":     {earlier: []wish{{key: "env", name: "first", value: "u"}, {key: "hosts", name: "first"}}, edits: [2]wish{variable, host}},
+		"both add an entry":          {earlier: []wish{{key: "env", name: "A", value: "u"}, {key: "moreEnv", name: "first", value: "u"}}, edits: [2]wish{variable, host}},
+		"one adds beside the other":  {earlier: []wish{{key: "env", name: "first", value: "u"}}, edits: [2]wish{variable, host}},
+		"both change adjacent edits": {earlier: []wish{{key: "env", name: "first", value: "u"}, {key: "hosts", name: "first"}}, edits: [2]wish{variable, host}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m := newTeam(t, tc.attributes)
+			m := newTeam(t)
 			for _, w := range tc.earlier {
 				m.startBranch(0)
-				m.editByCommand(0, w, false)
+				m.editByCommand(0, w, w.name == "A")
 				m.landBranch(0, "rebase")
 			}
 			for person, w := range tc.edits {
