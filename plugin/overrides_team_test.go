@@ -245,13 +245,21 @@ func (m *team) landBranch(person int, way string) (revert []string, ok bool) {
 	}
 	m.main.Git(m.t, "fetch", "-q", repo.Dir, "topic")
 	flag := map[string]string{"merge": "--no-ff", "squash": "--squash", "rebase": "--ff-only"}[way]
+	before := strings.TrimSpace(m.main.Git(m.t, "rev-parse", "HEAD"))
 	ok = m.tryGit(m.main, "merge", flag, "FETCH_HEAD") && (way != "squash" || m.tryGit(m.main, "commit", "-m", "Squash"))
-	if !ok {
-		m.main.Git(m.t, "reset", "-q", "--hard")
+	if !ok || m.hasKeyTwice(teamCustom) || m.hasKeyTwice(teamChoices) {
+		m.main.Git(m.t, "reset", "-q", "--hard", before)
 		return nil, false
 	}
 	head := strings.TrimSpace(m.main.Git(m.t, "rev-parse", "HEAD"))
 	return map[string][]string{"merge": {"-m1", head}, "squash": {head}}[way], true
+}
+
+// hasKeyTwice reports whether git has kept the entries of both branches for one key. validate reports that in a pull request.
+func (m *team) hasKeyTwice(file string) bool {
+	text, _ := os.ReadFile(filepath.Join(m.main.Dir, file)) // A missing file has no keys.
+	doc, err := values.Parse(file, text)
+	return err == nil && len(doc.Warnings) > 0
 }
 
 // revertOnMain reports whether git has reverted a commit without a conflict.

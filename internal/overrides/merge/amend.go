@@ -66,6 +66,28 @@ func hasVersionOf(items []any, wanted any) bool {
 	return holds(items, wanted) || id != "" && slices.ContainsFunc(items, func(item any) bool { return identity(item) == id })
 }
 
+// WithContext gives each removal of lines the lines that stand around it in a base. Only those show later that the other side
+// has removed the same lines, and has not changed them.
+func WithContext(edits []Edit, base any) []Edit {
+	edits = slices.Clone(edits)
+	for i, e := range edits {
+		content, isText := At(base, e.Path).(string)
+		if e.Lines == nil || !isText {
+			continue
+		}
+		t, lines := newText(content), *e.Lines
+		lines.Hunks = slices.Clone(lines.Hunks)
+		for n, h := range lines.Hunks {
+			isBareRemoval := len(h.Remove) > 0 && len(h.Add)+len(h.After)+len(h.Before) == 0
+			if isBareRemoval && len(t.find(h.Remove)) == 1 {
+				lines.Hunks[n] = t.withContext(h, t.find(h.Remove)[0])
+			}
+		}
+		edits[i].Lines = &lines
+	}
+	return edits
+}
+
 // withIdleHunks adds the idle hunks of a recorded edit to the edit of the same text.
 func withIdleHunks(edits []Edit, recorded Edit, isIdle func(Edit) bool) []Edit {
 	hunks := slices.DeleteFunc(slices.Clone(recorded.Lines.Hunks), func(h Hunk) bool {

@@ -20,6 +20,7 @@ func TestAmendKeepsIdleEdits(t *testing.T) {
 		"a field":                 {"[{name: a, v: 1}]", "[{name: a, v: 2}]", "[{name: a, v: 2}]", "[{name: a, v: 2}, u]", "[{name: a, v: 2}, u]"},
 		"an item without a name":  {"[{v: 1, w: 1}]", "[{v: 2, w: 1}]", "[{v: 2, w: 1}]", "[{v: 2, w: 1}, u]", "[{v: 2, w: 1}, u]"},
 		"a line":                  {`"a\nb\nc\n"`, `"a\nb\nC\n"`, `"a\nb\nC\n"`, `"A\nb\nC\n"`, `"A\nb\nC\n"`},
+		"a removed line":          {`"a\nb\nc\n"`, `"a\nc\n"`, `"a\nc\n"`, `"a\nc\n"`, `"a\nc\n"`},
 		"unless it is taken back": {"[a, b]", "[a]", "[a]", "[a, b]", "[a, b]"},
 	} {
 		parse := func(text string) (value any) {
@@ -28,7 +29,8 @@ func TestAmendKeepsIdleEdits(t *testing.T) {
 			}
 			return value
 		}
-		edits := merge.Amend(merge.Diff(parse(tc.base), parse(tc.first)), parse(tc.interim), parse(tc.second))
+		first := merge.WithContext(merge.Diff(parse(tc.base), parse(tc.first)), parse(tc.base))
+		edits := merge.Amend(first, parse(tc.interim), parse(tc.second))
 		if got, conflicts := merge.Apply(edits, parse(tc.base)); len(conflicts) > 0 || !reflect.DeepEqual(got, parse(tc.want)) {
 			t.Errorf("%s: got %v with %v, want %s", name, got, conflicts, tc.want)
 		}

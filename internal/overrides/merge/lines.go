@@ -105,7 +105,12 @@ func (t text) hunk(s span) (h Hunk) {
 	if len(h.Remove) > 0 && len(t.find(h.Remove)) == 1 {
 		return h
 	}
-	start, end := s.start, s.end
+	return t.withContext(h, s.start)
+}
+
+// withContext adds the lines around a hunk that starts at a line.
+func (t text) withContext(h Hunk, start int) Hunk {
+	end := start + len(h.Remove)
 	for size := 1; size <= min(start, maxContext) && (size == 1 || len(t.find(h.After)) > 1); size++ {
 		h.After = t.lines[start-size : start]
 	}
@@ -240,9 +245,23 @@ func (t text) placesOf(h Hunk) (first, last int) {
 func (t text) hasResultOf(h Hunk, first, last int) bool {
 	switch {
 	case len(h.Add) == 0:
-		return false
+		return t.lacks(h)
 	case len(h.Remove) > 0:
 		return len(t.find(h.Remove)) == 0 && len(t.find(h.Add)) == 1
 	}
 	return slices.ContainsFunc(t.find(h.Add), func(start int) bool { return first <= start && start+len(h.Add) <= last })
+}
+
+// lacks reports whether the lines around a removal now stand next to each other.
+func (t text) lacks(h Hunk) bool {
+	around := slices.Concat(h.After, h.Before)
+	switch {
+	case len(around) == 0, len(t.find(slices.Concat(h.After, h.Remove, h.Before))) > 0:
+		return false
+	case len(h.After) == 0:
+		return t.has(around, 0)
+	case len(h.Before) == 0:
+		return t.has(around, len(t.lines)-len(around))
+	}
+	return len(t.find(around)) == 1
 }

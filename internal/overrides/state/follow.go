@@ -74,7 +74,12 @@ func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, e
 }
 
 // Recording returns the choices with a key that follows by the edits of a merge, also by those that were made by hand.
-func (c Choices) Recording(key values.Path, m Merged) Choices { return c.withEdits(key, m.edits) }
+func (c Choices) Recording(key values.Path, m Merged) Choices {
+	if merge.AreDecidable(m.Conflicts) {
+		return c.withEdits(key, m.edits)
+	}
+	return c.withEdits(key, merge.WithContext(m.edits, m.Base))
+}
 
 // Has reports whether one of the conflicts has a cause.
 func (m Merged) Has(cause merge.Cause) bool {
