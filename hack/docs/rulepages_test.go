@@ -19,7 +19,7 @@ func TestValidateRules(t *testing.T) {
 	for _, want := range check.Rules() {
 		got, _ := rules.Lookup(want.ID)
 		switch want.ID {
-		case check.RuleSchemaMissing: // only the webhook raises it to a warning
+		case check.RuleSchemaMissing, state.RuleIdle: // Only the webhook, or an edit, raises it to a warning.
 			got.Severity = strings.TrimPrefix(got.Severity, "warning, ")
 		case state.RuleReverted: // only an edit raises it to an error
 			got.Severity = strings.TrimPrefix(got.Severity, "error, ")
