@@ -103,15 +103,21 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, g.path, append(g.config, args...)...)
 	cmd.Dir, cmd.Env, cmd.WaitDelay = g.Dir, g.env, grace
 	cmd.Stdin = strings.NewReader(g.input)
-	cmd.Stdout = io.MultiWriter(&stdout, cmp.Or(g.progress, io.Discard))
+	copied := &pipeCopy{Writer: io.MultiWriter(&stdout, cmp.Or(g.progress, io.Discard))}
+	cmd.Stdout = copied
 	cmd.Stderr = io.MultiWriter(&stderr, cmp.Or(g.progress, io.Discard))
 	if g.Lock != nil {
 		cmd.ExtraFiles = []*os.File{g.Lock}
 	}
 	procgroup.Isolate(cmd)
 	err := cmd.Run()
-	if err == nil || errors.Is(err, exec.ErrWaitDelay) {
+	// A daemon that git starts can keep standard error open, and one of a pre-push hook standard output too.
+	isWhole := copied.reachedEnd || args[0] == "push"
+	switch {
+	case err == nil, errors.Is(err, exec.ErrWaitDelay) && isWhole:
 		return string(stdout), nil
+	case errors.Is(err, exec.ErrWaitDelay):
+		return "", &Error{command: args[0], err: errCutOff}
 	}
 	if ctx.Err() != nil {
 		procgroup.Kill(cmd)
@@ -165,6 +171,20 @@ func ExitCode(err error) int {
 		return exit.ExitCode()
 	}
 	return -1
+}
+
+var errCutOff = errors.New("its output was not read in time, as happens on an overloaded machine; run again")
+
+// pipeCopy notes whether a pipe was read to its end. Package exec closes the pipe soon after git has ended, read or not.
+type pipeCopy struct {
+	io.Writer
+	reachedEnd bool
+}
+
+func (p *pipeCopy) ReadFrom(pipe io.Reader) (int64, error) {
+	n, err := io.Copy(p.Writer, pipe)
+	p.reachedEnd = err == nil
+	return n, err
 }
 
 type limitedBuffer []byte
