@@ -25,11 +25,7 @@ func (o *valuesOptions) parseItems(request *customedit.Request) error {
 			if err != nil {
 				return err
 			}
-			if key := itempath.Key(edit.Path); edit.Operation == customedit.Delete && len(key) == len(edit.Path) {
-				request.Remove = append(request.Remove, key)
-				continue
-			}
-			request.Items = append(request.Items, edit)
+			request.Add(edit)
 		}
 	}
 	return nil

@@ -62,6 +62,12 @@ func (e ItemEdit) takesValue(tree map[string]any, next ItemEdit) bool {
 	return areAppends && merge.IsCommandLine([]any{e.Value, next.Value})
 }
 
+// Apply returns a copy of a tree of values with the edit.
+func (e ItemEdit) Apply(tree map[string]any) (map[string]any, error) {
+	edited, _, err := e.apply(tree)
+	return edited, err
+}
+
 // apply returns a tree with the edit, and the path of what has changed. That is nil if the tree has the result already.
 func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed values.Path, err error) {
 	key := itempath.Key(e.Path)

@@ -24,6 +24,9 @@ func (e ItemEdit) applyInText(tree map[string]any, key values.Path, text string)
 	if err != nil || changed == nil {
 		return tree, nil, err
 	}
+	if left, _ := state.Lookup(withList, key).([]any); len(left) == 0 { // A template would print [] among its own items.
+		return values.Merge(tree, state.Nested(key, "")), key, nil
+	}
 	wanted := map[string]any{"items": state.Lookup(withList, key)}
 	revised, err := values.Marshal(wanted)
 	if !isBlank {

@@ -2,11 +2,10 @@ package history
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -86,10 +85,6 @@ func isUntypable(step values.Step) bool {
 	return step.Key == "" || strings.Contains(step.Key, "=") || phrase.Printable(step.Key) != step.Key
 }
 
-// plainValue matches the texts that need no escape in --set.
-var plainValue = regexp.MustCompile(`^[\w./:@-]+$`)
-
-// flag uses --set where Helm reads the same value from it, and otherwise --set-json.
 func (e inverse) flag() string {
 	if e.unset {
 		return "--unset " + phrase.ShellQuote(e.path.String())
@@ -97,11 +92,5 @@ func (e inverse) flag() string {
 	if e.removes {
 		return "--remove " + phrase.ShellQuote(e.path.String())
 	}
-	encoded := phrase.JSON(e.value)
-	plain := strings.Trim(encoded, `"`)
-	read, err := (&values.Document{}).Set([]values.Assignment{{Name: "key", Value: plain}})
-	if err == nil && plainValue.MatchString(plain) && !argo.PrintsOtherwise(plain) && values.Equal(read.Values["key"], e.value) {
-		return "--set " + phrase.ShellQuote(e.path.Name()+"="+plain)
-	}
-	return "--set-json " + phrase.ShellQuote(e.path.Name()+"="+phrase.EscapeInvisible(encoded))
+	return customedit.SetFlag(e.path.Name(), e.value)
 }
