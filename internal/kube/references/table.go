@@ -1,6 +1,11 @@
 package references
 
-import "slices"
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
 
 // The kinds that references name, apart from those that an object spells out itself.
 const (
@@ -58,6 +63,12 @@ func rowsOf(kind string) []row {
 		}
 	}
 	return nil
+}
+
+// PodTemplate returns the keys that lead to the pod template of an object, and reports whether it has one.
+func PodTemplate(id manifest.ID) (keys []string, hasPods bool) {
+	path, hasPods := podSpecOf(kindOf(id))
+	return slices.Clip(strings.FieldsFunc(path, func(r rune) bool { return r == '.' })), hasPods
 }
 
 // podSpecOf returns the path to the pod template of a kind, which is empty for a Pod, and reports whether it has one.

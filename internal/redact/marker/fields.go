@@ -100,11 +100,11 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 	if err != nil {
 		return err
 	}
-	originals, err := manifest.Objects(without(s.Rendered, documents))
+	originals, err := manifest.Objects(Without(s.Rendered, documents))
 	if err != nil {
 		return err
 	}
-	changed, err := manifest.Objects(without(documents, s.Rendered))
+	changed, err := manifest.Objects(Without(documents, s.Rendered))
 	if err != nil {
 		return err
 	}
@@ -142,8 +142,8 @@ func changedItems(path values.Path, before, after any) []values.Path {
 	return out
 }
 
-// without returns the documents that the others lack.
-func without(documents, others []manifest.Text) []manifest.Text {
+// Without returns the documents that the others lack.
+func Without(documents, others []manifest.Text) []manifest.Text {
 	shared := map[string]bool{}
 	for _, other := range others {
 		shared[other.Content] = true

@@ -1,0 +1,260 @@
+package workload
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Subcommand is a subcommand of set.
+type Subcommand struct {
+	Name, Arguments, Short, Example string
+	// Flags names the fields of Flags that it reads, as they are typed.
+	Flags []string
+	// Setting is the platform's own setting for all apps, and AppSettings are its keys in the settings of one app.
+	Setting     string
+	AppSettings []string
+
+	field field
+	// isArgument tells an argument from a target. If it is nil, the subcommand takes only targets.
+	isArgument func(text string) bool
+	parse      func(arguments []string, flags Flags) ([]edit, error)
+}
+
+// Flags holds the flags of all subcommands.
+type Flags struct {
+	Container                    string
+	Limits, Requests, FromSecret []string
+}
+
+// edit is what one argument does to a field.
+type edit struct {
+	container string // It is "" unless the argument names one.
+	apply     func(place)
+}
+
+// Subcommands returns the subcommands of set.
+func Subcommands() []Subcommand {
+	isEntry := func(text string) bool { return strings.Contains(text, "=") || strings.HasSuffix(text, "-") }
+	return []Subcommand{{
+		Name: "resources", Arguments: "[-c NAME] --limits=... --requests=...", Short: "Set limits and requests; 0 removes one",
+		Example: "deployment/wiki --limits=memory=2Gi", Flags: []string{"container", "limits", "requests"},
+		AppSettings: []string{"resources"}, field: resources, parse: parseResources,
+	}, {
+		Name: "env", Arguments: "[-c NAME] NAME=VALUE... NAME-...", Short: "Set variables, or remove one with NAME-",
+		Example: "deployment/wiki LOG_LEVEL=debug", Flags: []string{"container", "from-secret"},
+		field: env, isArgument: isEntry, parse: parseVariables,
+	}, {
+		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container",
+		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", field: image, isArgument: isEntry, parse: parseImages,
+	}, {
+		Name: "replicas", Arguments: "COUNT", Short: "Set the number of pods", Example: "deployment/wiki 3",
+		AppSettings: []string{"replicas", "autoscaling"}, field: replicas, parse: parseReplicas,
+		isArgument: func(text string) bool { return strings.Trim(text, "0123456789") == "" },
+	}, {
+		Name: "node-selector", Arguments: "KEY=VALUE... KEY-...", Short: "Set the labels of the nodes to run on, or remove one with KEY-",
+		Example: "--all pool=infra --keep-going", Setting: "otomi.nodeSelector",
+		field: nodeSelector, isArgument: isEntry, parse: parseEntries(validation.IsValidLabelValue),
+	}, {
+		Name: "toleration", Arguments: "KEY[=VALUE]:EFFECT[-]...", Short: "Tolerate a taint; a trailing - removes that",
+		Example: "wiki dedicated=infra:NoSchedule", field: tolerations, parse: parseTolerations,
+		isArgument: func(text string) bool { return isEntry(text) || strings.Contains(text, ":") },
+	}, {
+		Name: "pod-annotation", Arguments: "KEY=VALUE... KEY-...", Short: "Annotate the pods, or remove an annotation with KEY-",
+		Example: "deployment/wiki example.com/owner=docs", field: annotations, isArgument: isEntry,
+		parse: parseEntries(func(string) []string { return nil }),
+	}}
+}
+
+// Change is a parsed command line of set, apart from its targets.
+type Change struct {
+	// Literals holds the variables that the command line gives a value, by their names.
+	Literals map[string]string
+
+	field     field
+	container string
+	edits     []edit
+}
+
+// Parse splits the arguments into targets and a change. Its errors quote no value, which may be a secret.
+func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change Change, err error) {
+	first := len(args)
+	if s.isArgument != nil && slices.ContainsFunc(args, s.isArgument) {
+		first = slices.IndexFunc(args, s.isArgument)
+	}
+	if slices.ContainsFunc(args[first:], func(text string) bool { return !s.isArgument(text) }) {
+		return nil, change, fmt.Errorf("expected the targets first, and then only %s; put a value with spaces in quotes", s.Arguments)
+	}
+	change = Change{field: s.field, container: flags.Container, Literals: map[string]string{}}
+	change.edits, err = s.parse(args[first:], flags)
+	if err != nil {
+		return nil, change, err
+	}
+	if len(change.edits) == 0 {
+		return nil, change, fmt.Errorf("expected %s, as in kubectl apl set %s %s", s.Arguments, s.Name, s.Example)
+	}
+	for _, argument := range args[first:] {
+		if name, value, hasValue := strings.Cut(argument, "="); hasValue && s.field == env {
+			change.Literals[name] = value
+		}
+	}
+	return args[:first], change, nil
+}
+
+// Wanted returns a copy of an object with the change. The error wraps ErrLacks.
+func (c Change) Wanted(rendered manifest.Object) (map[string]any, error) {
+	o := object{Object: rendered, container: c.container}
+	o.Tree = deepcopy.Of(rendered.Tree)
+	for _, e := range c.edits {
+		if e.container != "" {
+			o.container = e.container
+		}
+		places, err := o.places(c.field)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range places {
+			e.apply(p)
+		}
+	}
+	return o.Tree, nil
+}
+
+func parseResources(_ []string, flags Flags) (edits []edit, err error) {
+	for i, kind := range []string{"limits", "requests"} {
+		for _, text := range [][]string{flags.Limits, flags.Requests}[i] {
+			name, amount, _ := strings.Cut(strings.TrimSpace(text), "=")
+			quantity, err := resource.ParseQuantity(amount)
+			if err != nil || quantity.Sign() < 0 || validation.IsQualifiedName(name) != nil {
+				return nil, fmt.Errorf("--%s=%s: expected a resource and a quantity, as in --%[1]s=cpu=500m,memory=2Gi", kind, text)
+			}
+			edits = append(edits, edit{apply: func(p place) {
+				p.path = p.path.Key(kind)
+				present, err := resource.ParseQuantity(fmt.Sprint(kube.NestedMap(p.get())[name]))
+				switch {
+				case quantity.IsZero():
+					p.setEntry(name, nil)
+				case err != nil || !present.Equal(quantity):
+					p.setEntry(name, amount)
+				}
+			}})
+		}
+	}
+	return edits, nil
+}
+
+func parseVariables(arguments []string, flags Flags) (edits []edit, err error) {
+	add := func(name string, variable any) {
+		isSame := func(item any) bool { return kube.NestedString(item, "name") == name }
+		edits = append(edits, edit{apply: func(p place) { p.setItem(isSame, deepcopy.Of(variable)) }})
+	}
+	for _, text := range arguments {
+		name, value, hasValue := cutEntry(text)
+		if validation.IsEnvVarName(name) != nil {
+			return nil, errors.New("a variable's name is invalid; use letters, digits, _, - and ., as in LOG_LEVEL=debug")
+		}
+		if hasValue {
+			add(name, map[string]any{"name": name, "value": value})
+		} else {
+			add(name, nil)
+		}
+	}
+	for _, text := range flags.FromSecret {
+		name, reference, _ := strings.Cut(text, "=")
+		secret, key, _ := strings.Cut(reference, "/")
+		if len(slices.Concat(validation.IsEnvVarName(name), validation.IsDNS1123Subdomain(secret), validation.IsConfigMapKey(key))) > 0 {
+			return nil, errors.New("--from-secret takes NAME=SECRET/KEY, as in DB_PASSWORD=wiki-login/password")
+		}
+		add(name, map[string]any{"name": name, "valueFrom": map[string]any{"secretKeyRef": map[string]any{"name": secret, "key": key}}})
+	}
+	return edits, nil
+}
+
+// cutEntry reads KEY=VALUE, or KEY- without a value.
+func cutEntry(text string) (key, value string, hasValue bool) {
+	key, value, hasValue = strings.Cut(text, "=")
+	if !hasValue {
+		key = strings.TrimSuffix(key, "-")
+	}
+	return key, value, hasValue
+}
+
+func parseImages(arguments []string, _ Flags) (edits []edit, err error) {
+	for _, text := range arguments {
+		container, reference, _ := strings.Cut(text, "=")
+		if container == "" || reference == "" || strings.ContainsAny(reference, " \t\n") {
+			return nil, errors.New("expected CONTAINER=IMAGE, as in wiki=registry.example.com/wiki:2.1")
+		}
+		edits = append(edits, edit{container: container, apply: func(p place) { p.put(reference) }})
+	}
+	return edits, nil
+}
+
+func parseReplicas(arguments []string, _ Flags) ([]edit, error) {
+	count, err := strconv.ParseInt(strings.Join(arguments, " "), 10, 32)
+	if err != nil {
+		return nil, errors.New("expected one number after the target, as in kubectl apl set replicas deployment/wiki 3")
+	}
+	return []edit{{apply: func(p place) { p.put(count) }}}, nil
+}
+
+// parseEntries returns the parser for the entries of a map. The function returns what is wrong with a value.
+func parseEntries(check func(value string) []string) func([]string, Flags) ([]edit, error) {
+	return func(arguments []string, _ Flags) (edits []edit, err error) {
+		for _, text := range arguments {
+			key, value, hasValue := cutEntry(text)
+			if validation.IsQualifiedName(key) != nil {
+				return nil, errors.New("a key is invalid; write it as NAME or PREFIX/NAME, as in example.com/pool=infra")
+			}
+			if check(value) != nil {
+				return nil, fmt.Errorf("%s: the value is no label; use at most 63 letters, digits, _, - and dots", key)
+			}
+			var entry any
+			if hasValue {
+				entry = value
+			}
+			edits = append(edits, edit{apply: func(p place) { p.setEntry(key, entry) }})
+		}
+		return edits, nil
+	}
+}
+
+func parseTolerations(arguments []string, _ Flags) (edits []edit, err error) {
+	effects := []string{"NoSchedule", "PreferNoSchedule", "NoExecute"}
+	for _, text := range arguments {
+		taint, removes := strings.CutSuffix(text, "-")
+		entry, effect, _ := strings.Cut(taint, ":")
+		key, value, _ := strings.Cut(entry, "=")
+		isOfAllEffects := removes && effect == ""
+		if len(slices.Concat(validation.IsQualifiedName(key), validation.IsValidLabelValue(value))) > 0 || !isOfAllEffects && !slices.Contains(effects, effect) {
+			return nil, fmt.Errorf("%s: expected KEY[=VALUE]:EFFECT, in which EFFECT is one of %s", text, strings.Join(effects, ", "))
+		}
+		var toleration any
+		switch {
+		case removes:
+		case value == "":
+			toleration = map[string]any{"key": key, "operator": "Exists", "effect": effect}
+		default:
+			toleration = map[string]any{"key": key, "operator": "Equal", "value": value, "effect": effect}
+		}
+		has := func(item any, name, wanted string) bool { return kube.NestedString(item, name) == wanted }
+		isSame := func(item any) bool { return has(item, "key", key) && (isOfAllEffects || has(item, "effect", effect)) }
+		edits = append(edits, edit{apply: func(p place) {
+			items, _ := p.get().([]any)
+			isThere := slices.ContainsFunc(items, func(item any) bool { return isSame(item) && has(item, "value", value) })
+			if removes || !isThere {
+				p.setItem(isSame, deepcopy.Of(toleration))
+			}
+		}})
+	}
+	return edits, nil
+}

@@ -1,0 +1,111 @@
+package workload_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+func TestMatch(t *testing.T) {
+	long := strings.Repeat("long-", 10) + "name"
+	known := []manifest.ID{
+		{Group: "apps", Kind: "Deployment", Name: "web"}, {Group: "apps", Kind: "DaemonSet", Name: "web-exporter"}, {Kind: "Service", Name: "web"},
+		{Group: "apps", Kind: "StatefulSet", Name: "cache"}, {Group: "batch", Kind: "CronJob", Name: "prune"}, {Group: "apps", Kind: "Deployment", Name: long},
+		{Group: "monitoring.coreos.com", Kind: "Prometheus", Name: "po"}, {Group: "postgresql.cnpg.io", Kind: "Cluster", Name: "db"},
+		{Group: "networking.k8s.io", Kind: "NetworkPolicy", Name: "web"},
+	}
+	for typed, want := range map[string]string{
+		"deploy/web": "deployment/web", "Deployment/web": "deployment/web", "deployments.apps/web": "deployment/web", "deployment.batch/web": "",
+		"svc/web": "service/web", "networkpolicies/web": "networkpolicy/web", "web": "deployment/web", "sts/web": "",
+		"web-6d5f7c9b8-x2x4q": "deployment/web", "pod/web-6d5f7c9b8-x2x4q": "deployment/web", "rs/web-6d5f7c9b8": "deployment/web",
+		"web-exporter-x2x4q": "daemonset/web-exporter", "cache-12": "statefulset/cache", "cache-a": "", "svc/cache-0": "",
+		"prune-29123456-x2x4q": "cronjob/prune", "job/prune-29123456": "cronjob/prune", long + "-6d5x2x4q": "deployment/" + long,
+		"prometheus-po-0": "prometheus/po", "sts/prometheus-po": "prometheus/po", "db-1": "cluster/db",
+	} {
+		name := workload.ParseName(typed)
+		best := slices.MaxFunc(known, func(a, b manifest.ID) int { return name.Match(a) - name.Match(b) })
+		got := ""
+		if name.Match(best) > 0 {
+			got = workload.NameOf(best)
+		}
+		if got != want {
+			t.Errorf("%s names %q, want %q", typed, got, want)
+		}
+	}
+}
+
+const objects = `
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {template: {
+  metadata: {annotations: {kubectl.kubernetes.io/default-container: b}},
+  spec: {initContainers: [{name: i}], containers: [{name: a}, {name: b, env: [{name: A, value: x}]}], tolerations: [{key: t, effect: NoSchedule}]}}}}
+---
+{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 1}}
+---
+{apiVersion: example.test/v1, kind: Queue, metadata: {name: queue}, spec: {replicas: 1}}
+`
+
+func TestWanted(t *testing.T) {
+	all, err := manifest.Objects([]manifest.Text{{Content: objects}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tc := range []struct {
+		line  string
+		flags workload.Flags
+		want  string
+	}{
+		{"env agent A=1", workload.Flags{}, `containers[name=b].env[name=A].value="1"`},
+		{"env agent B=a=b", workload.Flags{Container: "i"}, `initContainers[name=i].env[name=B]={"name":"B","value":"a=b"}`},
+		{"env agent A=1", workload.Flags{Container: "c"}, "it has no container c, but a, b, i"},
+		{"env agent A=two words", workload.Flags{}, "put a value with spaces in quotes"},
+		{"env agent", workload.Flags{FromSecret: []string{"A=hunter2"}}, "--from-secret takes NAME=SECRET/KEY"},
+		{"env agent", workload.Flags{}, "as in kubectl apl set env"},
+		{"image agent *=x", workload.Flags{}, `containers[name=a].image="x" containers[name=b].image="x" initContainers[name=i].image="x"`},
+		{"resources agent", workload.Flags{Requests: []string{"cpu=1"}}, `containers[name=b].resources={"requests":{"cpu":"1"}}`},
+		{"resources agent", workload.Flags{Limits: []string{"memory=1GB"}}, "--limits=memory=1GB: expected a resource and a quantity"},
+		{"replicas agent 2", workload.Flags{}, "it has no replicas"},
+		{"replicas agent 2 3", workload.Flags{}, "expected one number"},
+		{"toleration agent t:NoSchedule", workload.Flags{}, "no change"},
+		{"toleration agent t-", workload.Flags{}, "tolerations[0]={}"},
+		{"toleration agent t:Never", workload.Flags{}, "EFFECT is one of"},
+		{"node-selector agent a=b/c", workload.Flags{}, "the value is no label"},
+		{"replicas db 3", workload.Flags{}, "spec.instances=3"},
+		{"node-selector db a=b", workload.Flags{}, `spec.affinity={"nodeSelector":{"a":"b"}}`},
+		{"replicas queue 3", workload.Flags{}, "spec.replicas=3"},
+		{"node-selector queue a=b", workload.Flags{}, "it has no field for nodeSelector"},
+	} {
+		words := strings.Fields(tc.line)
+		subcommand := workload.Subcommands()[slices.IndexFunc(workload.Subcommands(), func(s workload.Subcommand) bool { return s.Name == words[0] })]
+		o := all[slices.IndexFunc(all, func(o manifest.Object) bool { return o.ID.Name == words[1] })]
+		got, err := changesOf(subcommand, words[1:], tc.flags, o)
+		if err == nil && got != tc.want || err != nil && !strings.Contains(err.Error(), tc.want) {
+			t.Errorf("%s: got %s, %v; want %s", tc.line, got, err, tc.want)
+		}
+	}
+}
+
+func changesOf(subcommand workload.Subcommand, args []string, flags workload.Flags, o manifest.Object) (string, error) {
+	_, change, err := subcommand.Parse(args, flags)
+	if err != nil {
+		return "", err
+	}
+	after, err := change.Wanted(o)
+	if err != nil {
+		return "", err
+	}
+	var texts []string
+	for _, c := range merge.Changes(o.Tree, after) {
+		texts = append(texts, fmt.Sprintf("%s=%s", strings.TrimPrefix(itempath.String(c.Path), "spec.template.spec."), phrase.JSON(c.After)))
+	}
+	if texts == nil {
+		return "no change", nil
+	}
+	return strings.Join(texts, " "), nil
+}

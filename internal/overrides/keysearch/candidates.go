@@ -1,0 +1,234 @@
+package keysearch
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// maxCandidates limits the keys that one field gets from one kind of evidence.
+const maxCandidates = 400
+
+// node is a key of the values, outside of lists.
+type node struct {
+	key   values.Path
+	value any
+}
+
+func (n node) name() string { return n.key[len(n.key)-1].Key }
+
+// PrivateKeys returns the top-level maps whose name begins with an underscore. A chart keeps defaults there that its templates
+// merge below the user's values, and that nobody is meant to set.
+func PrivateKeys(tree map[string]any) []string {
+	return slices.DeleteFunc(values.Keys(tree, nil), func(name string) bool {
+		_, isMap := tree[name].(map[string]any)
+		return !isMap || !strings.HasPrefix(name, "_")
+	})
+}
+
+func withoutPrivate(tree map[string]any) map[string]any {
+	for _, name := range PrivateKeys(tree) {
+		defaults, _ := tree[name].(map[string]any)
+		tree = values.Merge(defaults, tree)
+		delete(tree, name)
+	}
+	return tree
+}
+
+func (s *search) addNodes(tree map[string]any, at values.Path) {
+	for _, name := range values.Keys(tree, nil) {
+		key := at.Key(name)
+		if s.isCopyOfGlobal(key) {
+			continue
+		}
+		s.nodes = append(s.nodes, node{key: key, value: tree[name]})
+		if inner, isMap := tree[name].(map[string]any); isMap {
+			s.addNodes(inner, key)
+		}
+	}
+}
+
+// isCopyOfGlobal reports whether Helm overwrites a subchart's key with a global of the chart.
+func (s *search) isCopyOfGlobal(key values.Path) bool {
+	i := slices.Index(key, values.Step{Key: "global"})
+	if i <= 0 {
+		return false
+	}
+	global, isSet := values.Lookup(s.effective, key[i:])
+	entries, _ := global.(map[string]any)
+	return isSet && len(entries) == 0
+}
+
+// synonyms returns the other words with which charts end the key for a field of Kubernetes.
+func synonyms(field string) []string {
+	switch field {
+	case "env":
+		return []string{"envs", "envVars", "envVariables", "environment", "environmentVariables", "envValueFrom"}
+	case "replicas", "instances":
+		return []string{"replicas", "replicaCount", "instances"}
+	case "image", "imageName":
+		return []string{"image", "repository", "tag", "version"}
+	case "args":
+		return []string{"arguments", "flags"}
+	case "imagePullPolicy":
+		return []string{"pullPolicy"}
+	case "imagePullSecrets":
+		return []string{"pullSecrets"}
+	case "containers":
+		return []string{"sidecars"}
+	}
+	return nil
+}
+
+// fitting returns a test for the names of keys that end in one of some words, as extraEnv and extra_env do in env.
+func fitting(words ...string) func(name string) bool {
+	return func(name string) bool {
+		return slices.ContainsFunc(words, func(word string) bool {
+			start := len(name) - len(word)
+			if word == "" || start < 0 || !strings.EqualFold(name[start:], word) {
+				return false
+			}
+			isUpper := 'A' <= name[start] && name[start] <= 'Z'
+			return start == 0 || isUpper || strings.Contains("_-.", name[start-1:start])
+		})
+	}
+}
+
+// keysNamed returns the keys of the values and of the templates whose last name passes a test.
+func (s *search) keysNamed(fits func(string) bool) (found []node) {
+	for _, n := range s.nodes {
+		if fits(n.name()) {
+			found = append(found, n)
+		}
+	}
+	for _, key := range s.onlyInTemplates(fits) {
+		found = append(found, node{key: key, value: merge.Absent{}})
+	}
+	return found[:min(len(found), maxCandidates)]
+}
+
+// routesByName returns the routes of the keys that are named like the field, or like a map or list around it. The shapes
+// function tells in which shapes a key is tried.
+func (s *search) routesByName(g *goal, shapes func(present any, field string, rest merge.Path) []shape) (routes []route) {
+	for i, step := range g.Path {
+		if step.Key == "" {
+			continue
+		}
+		fits := fitting(append(synonyms(step.Key), step.Key)...)
+		named := s.keysNamed(fits)
+		if g.isImage() && i == len(g.Path)-1 {
+			named = append(named, s.partsForHelpers(named, fitting("repository", "tag"))...)
+		}
+		for _, n := range named {
+			for _, form := range shapes(n.value, step.Key, g.Path[i+1:]) {
+				routes = append(routes, route{at: itempath.Of(n.key), depth: i + 1, shape: form})
+			}
+		}
+	}
+	return routes
+}
+
+// byName returns the first probes of a goal: the keys with a fitting name, and those that hold a neighbour of the field.
+func (s *search) byName(g *goal) []*probe {
+	routes := s.routesByName(g, presentShape)
+	around := merge.At(g.before, parentOf(g.Path))
+	var neighbours []route
+	for _, n := range s.nodes {
+		if !isScalar(g.Before) && sharesContent(n.value, around) {
+			neighbours = append(neighbours, route{at: itempath.Of(n.key), depth: len(g.Path) - 1})
+		}
+	}
+	return s.addProbes(g, append(routes, neighbours[:min(len(neighbours), maxCandidates)]...))
+}
+
+// sharesContent reports whether two maps have an equal scalar entry, or two lists an equal item.
+func sharesContent(value, field any) bool {
+	entries, _ := value.(map[string]any)
+	fields, _ := field.(map[string]any)
+	for name, entry := range entries {
+		if other := fields[name]; isScalar(entry) && isScalar(other) && fmt.Sprint(entry) == fmt.Sprint(other) {
+			return true
+		}
+	}
+	items, _ := value.([]any)
+	others, _ := field.([]any)
+	return slices.ContainsFunc(others, func(other any) bool { return count(items, other) > 0 })
+}
+
+// byValue returns probes for the keys whose value stands in the changed lines of a scalar, or that share a line with it.
+func (s *search) byValue(g *goal) []*probe {
+	whole := fmt.Sprint(g.Before)
+	changed := strings.Join(changedLines(g.Change), "\n")
+	var equal, parts []route
+	for _, leaf := range itempath.Leaves(s.effective, nil) {
+		if !isScalar(leaf.Value) || isEmpty(leaf.Value) || s.isCopyOfGlobal(leaf.At) {
+			continue
+		}
+		r := route{at: leaf.Path, depth: len(g.Path)}
+		text := fmt.Sprint(leaf.Value)
+		_, isSwitch := leaf.Value.(bool)
+		switch {
+		case state.IsMergeable(leaf.Value):
+			if _, shares := indentOf(text, whole); shares {
+				r.shape = asLines
+				equal = append(equal, r)
+			}
+		case isSwitch && !mentionsKey(itempath.String(lastKeys(g.Path))+changed, leaf.At): // A marker would turn it on.
+		case text == whole:
+			equal = append(equal, r)
+		case indexOfToken(changed, text) >= 0:
+			parts = append(parts, r)
+		}
+	}
+	routes := append(equal, parts...)
+	return s.addProbes(g, routes[:min(len(routes), maxCandidates)])
+}
+
+// mentionsKey reports whether a text has the last name of a key, in any case and with any separators.
+func mentionsKey(text string, key values.Path) bool {
+	plain := strings.NewReplacer("_", "", "-", "", ".", "")
+	return strings.Contains(strings.ToLower(plain.Replace(text)), strings.ToLower(plain.Replace(key[len(key)-1].Key)))
+}
+
+// changedLines returns the lines of a scalar that its wanted version lacks, or all lines if it lacks none.
+func changedLines(c merge.Change) []string {
+	lines := merge.SplitLines(fmt.Sprint(c.Before))
+	stays := map[string]bool{}
+	for _, line := range merge.SplitLines(fmt.Sprint(c.After)) {
+		stays[line] = true
+	}
+	if changed := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return stays[line] }); len(changed) > 0 {
+		return changed
+	}
+	return lines
+}
+
+// lastResorts returns probes that are likelier to hide another key or to break the chart: empty keys in other shapes, and the
+// registry of an image.
+func (s *search) lastResorts(g *goal) []*probe {
+	if g.isImage() {
+		var routes []route
+		for _, n := range s.keysNamed(fitting("registry")) {
+			routes = append(routes, route{at: itempath.Of(n.key), depth: len(g.Path)})
+		}
+		return slices.Concat(g.probesWith(isAccepted), s.addProbes(g, routes))
+	}
+	works := map[string]bool{}
+	for _, p := range g.probesWith(func(m *mark) bool { return m.isWhole }) {
+		works[itempath.String(p.at)] = true
+	}
+	routes := s.routesByName(g, otherShapes)
+	return s.addProbes(g, slices.DeleteFunc(routes, func(r route) bool { return works[itempath.String(r.at)] }))
+}
+
+func (g *goal) isImage() bool { return isScalar(g.Before) && g.Path[len(g.Path)-1].Key == "image" }
+
+// hasMask reports whether a value has the placeholder of a secret, which must never be written.
+func hasMask(value any) bool { return secret.Texts{redact.Mask}.In(value) }

@@ -1,0 +1,262 @@
+package keysearch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+)
+
+// maxOptions limits the options that are tried for one field.
+const maxOptions = 6
+
+var errLosesFields = errors.New("it would take other fields away")
+
+// option is a way to reach a goal.
+type option struct {
+	steps []step
+	// spread counts the other places that its markers have reached, and reach the goals.
+	spread, reach int
+	// isUntested is true if no marker has shown that it works.
+	isUntested bool
+}
+
+// step is a change that is made on the route of a probe.
+type step struct {
+	*probe
+	change merge.Change
+}
+
+// optionsFor returns the options that follow from the markers at the goal's field, in a version of the object.
+func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []option) {
+	var parts []*probe
+	marked := fmt.Sprint(merge.At(tree, g.Path))
+	for _, p := range arrived {
+		isWhole := slices.ContainsFunc(valuesAt(tree, g.Path), func(value any) bool { return fmt.Sprint(value) == p.Text() })
+		if isWhole || !g.isOfScalar() || p.shape == asLines {
+			options = append(options, option{steps: []step{{probe: p, change: g.Change}}})
+		} else {
+			parts = append(parts, p)
+		}
+	}
+	if len(parts) == 0 || merge.IsAbsent(g.After) {
+		return options
+	}
+	if steps := g.stepsForParts(parts, marked); len(steps) > 0 {
+		options = append(options, option{steps: steps})
+	}
+	return options
+}
+
+// addUntested adds the keys for which a marker says nothing: the chart refuses it, or only tests whether a key is true.
+// It then sorts the options, best first.
+func (g *goal) addUntested() {
+	_, wasSwitch := g.Before.(bool)
+	_, isSwitch := g.After.(bool)
+	for _, p := range g.probes {
+		if p.refused || (wasSwitch || isSwitch) && !p.isWhole {
+			g.options = append(g.options, option{steps: []step{{probe: p, change: g.Change}}, isUntested: true})
+		}
+	}
+	rank := func(o option) []int {
+		if o.isUntested {
+			return []int{1, -affinity(o.steps[0].at, g.object.Name)}
+		}
+		isUnset := !slices.ContainsFunc(o.steps, func(s step) bool { return s.isSet })
+		return []int{0, o.spread, -o.reach, len(o.steps), oneIf(isUnset)}
+	}
+	slices.SortStableFunc(g.options, func(a, b option) int { return slices.Compare(rank(a), rank(b)) })
+	var distinct []option
+	for _, same := range groupBy(g.options, option.id) {
+		distinct = append(distinct, same[0])
+	}
+	g.options = distinct[:min(len(distinct), maxOptions)]
+}
+
+func (o option) id() (id string) {
+	for _, s := range o.steps {
+		id += fmt.Sprint(s.Number, s.change.After)
+	}
+	return id
+}
+
+func oneIf(condition bool) int {
+	if condition {
+		return 1
+	}
+	return 0
+}
+
+// plan is a list of edits that a render has shown to reach some goals.
+type plan struct {
+	edits  []customedit.ItemEdit
+	tree   map[string]any // It holds the effective values with the edits.
+	goals  []*goal
+	output *output // It is nil before the first render.
+}
+
+// choose returns the plan for the objects that can get all their fields, and gives the other goals their misses.
+func (s *search) choose(ctx context.Context) plan {
+	var objects [][]*goal
+	for _, goals := range groupBy(s.goals, func(g *goal) string { return g.object.String() }) {
+		for _, g := range goals {
+			if lacksOption(g) {
+				g.miss = &Miss{Object: g.object, Field: g.Path}
+			}
+		}
+		if !slices.ContainsFunc(goals, lacksOption) {
+			objects = append(objects, goals)
+		}
+	}
+	chosen := plan{tree: s.effective}
+	if all := slices.Concat(objects...); len(all) > 1 { // The best options mostly work, which one render shows.
+		best := chosen
+		for _, g := range all {
+			best = s.with(best, g, g.options[0].steps)
+		}
+		best, err := s.prove(ctx, best)
+		if err == nil && !slices.ContainsFunc(all, func(g *goal) bool { return len(g.lost(g.options[0], best.output)) > 0 }) {
+			return best
+		}
+	}
+	for _, goals := range objects {
+		extended, isWhole := chosen, true
+		for _, g := range goals {
+			extended = s.reach(ctx, extended, g)
+			isWhole = isWhole && g.miss == nil
+		}
+		if isWhole {
+			chosen = extended
+		}
+	}
+	return chosen
+}
+
+// reach returns the plan with the first option that works for a goal. If none does, the goal gets a miss.
+func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
+	if p.output != nil && g.holds(p.output.object(g.object)) && len(g.lost(g.options[0], p.output)) == 0 {
+		return s.with(p, g, nil)
+	}
+	miss := &Miss{Object: g.object, Field: g.Path}
+	for _, o := range g.options {
+		extended, err := s.try(ctx, p, g, o)
+		if err == nil {
+			return extended
+		}
+		if miss.Key == nil && !o.isUntested {
+			miss.Key = o.steps[0].place
+			miss.Err = err
+		}
+	}
+	if errors.Is(miss.Err, errNotAsWanted) {
+		miss.Err = nil
+	}
+	g.miss = miss
+	return p
+}
+
+// try adds an option to a plan. A key can replace what the object had from a default or a global, so it gets those fields too.
+func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, error) {
+	p, err := s.prove(ctx, s.with(p, g, o.steps))
+	if err != nil {
+		return p, err
+	}
+	lost := g.lost(o, p.output)
+	if len(lost) == 0 {
+		return p, nil
+	}
+	if slices.ContainsFunc(lost, func(s step) bool { return hasMask(s.change.After) }) {
+		return p, errLosesFields
+	}
+	p, err = s.prove(ctx, s.with(p, g, lost))
+	if err == nil && len(g.lost(o, p.output)) > 0 {
+		err = errLosesFields
+	}
+	return p, err
+}
+
+// lost returns the steps that bring back what a render lacks of the part of the object that an option's key stands for.
+func (g *goal) lost(o option, out *output) (steps []step) {
+	p := o.steps[0].probe
+	part := itempath.String(g.Path[:p.depth])
+	for _, c := range changesBetween(out.object(g.object), g.after) {
+		isInPart := len(c.Path) > p.depth && itempath.String(c.Path[:p.depth]) == part
+		had := merge.At(g.before, c.Path)
+		if c.Path[len(c.Path)-1].IsIndex {
+			items, _ := merge.At(g.before, parentOf(c.Path)).([]any)
+			had = items[:count(items, c.After)]
+		}
+		if isInPart && merge.IsAbsent(c.Before) && !isEmpty(had) {
+			steps = append(steps, step{probe: p, change: c})
+		}
+	}
+	return steps
+}
+
+// with returns a plan that also has a goal, and the edits of some steps. It skips a step that the plan has made already.
+func (s *search) with(p plan, g *goal, steps []step) plan {
+	p.goals = append(slices.Clip(p.goals), g)
+	for _, next := range steps {
+		edit, ok := s.edit(p.tree, g, next.route, next.change)
+		if !ok {
+			continue
+		}
+		edited, err := edit.Apply(p.tree)
+		key := itempath.Of(itempath.Key(edit.Path))
+		if err != nil || merge.Changes(merge.At(p.tree, key), merge.At(edited, key)) == nil {
+			continue
+		}
+		p.tree = edited
+		p.edits = withEdit(p.edits, edit)
+	}
+	return p
+}
+
+// withEdit adds an edit. One that replaces a whole list or string takes the place of an earlier one for the same key.
+func withEdit(edits []customedit.ItemEdit, edit customedit.ItemEdit) []customedit.ItemEdit {
+	i := slices.IndexFunc(edits, func(other customedit.ItemEdit) bool {
+		isWhole := other.Operation == customedit.Set || other.Operation == customedit.Replace
+		return isWhole && itempath.String(other.Path) == itempath.String(edit.Path)
+	})
+	if i < 0 || edit.Operation != customedit.Replace {
+		return append(slices.Clip(edits), edit)
+	}
+	edits = slices.Clone(edits)
+	edits[i].Value = edit.Value
+	return edits
+}
+
+var errNotAsWanted = errors.New("the field is not as wanted")
+
+// prove renders a plan, and returns an error unless all its goals hold.
+func (s *search) prove(ctx context.Context, p plan) (plan, error) {
+	supplied, err := s.Edited(ctx, p.edits)
+	if err != nil {
+		return p, err
+	}
+	p.output, err = s.render(ctx, supplied)
+	if err != nil {
+		return p, err
+	}
+	if slices.ContainsFunc(p.goals, func(g *goal) bool { return !g.holds(p.output.object(g.object)) }) {
+		return p, errNotAsWanted
+	}
+	return p, nil
+}
+
+// groupBy splits a list by a key, and keeps its order.
+func groupBy[T any](list []T, key func(T) string) (groups [][]T) {
+	for _, item := range list {
+		i := slices.IndexFunc(groups, func(group []T) bool { return key(group[0]) == key(item) })
+		if i < 0 {
+			groups = append(groups, []T{item})
+			continue
+		}
+		groups[i] = append(groups[i], item)
+	}
+	return groups
+}

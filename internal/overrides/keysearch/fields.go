@@ -1,0 +1,160 @@
+package keysearch
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// goal is one wanted field of an object.
+type goal struct {
+	merge.Change
+	object        manifest.ID
+	before, after map[string]any
+
+	// sources holds those of the probes whose marker has arrived.
+	probes, sources []*probe
+	options         []option
+	miss            *Miss
+}
+
+// Fields returns the fields and items in which the wanted object differs.
+func (w Want) Fields() []merge.Change { return changesBetween(asObject(w.Before), asObject(w.After)) }
+
+func goalsOf(w Want) (goals []*goal) {
+	before, after := asObject(w.Before), asObject(w.After)
+	for _, change := range changesBetween(before, after) {
+		goals = append(goals, &goal{Change: change, object: w.ID, before: before, after: after})
+	}
+	return goals
+}
+
+// changesBetween is like merge.Changes, but has a change for each entry of a new map, since each can have its own key.
+func changesBetween(before, after map[string]any) (changes []merge.Change) {
+	for _, change := range merge.Changes(before, after) {
+		entries, _ := change.After.(map[string]any)
+		if len(entries) == 0 || !merge.IsAbsent(change.Before) || isItem(change.Path) {
+			changes = append(changes, change)
+			continue
+		}
+		for _, inner := range changesBetween(map[string]any{}, entries) {
+			inner.Path = slices.Concat(change.Path, inner.Path)
+			changes = append(changes, inner)
+		}
+	}
+	return changes
+}
+
+// asInFile returns a copy in which numbers have the type that they have in a parsed file.
+func asInFile(tree map[string]any) map[string]any {
+	return deepcopy.Converted(tree, func(scalar any) any {
+		switch scalar.(type) {
+		case float64, int64, int:
+			return json.Number(phrase.JSON(scalar))
+		}
+		return scalar
+	})
+}
+
+// asObject is like asInFile, and drops the fields that are null, as the API server does.
+func asObject(tree map[string]any) map[string]any { return deepcopy.WithoutNulls(asInFile(tree)) }
+
+// holds reports whether a version of the object has the wanted field.
+func (g *goal) holds(tree map[string]any) bool {
+	if tree == nil {
+		return false
+	}
+	if g.Path[len(g.Path)-1].IsIndex { // The chart decides on the place of an item.
+		items, _ := merge.At(tree, parentOf(g.Path)).([]any)
+		wanted, _ := merge.At(g.after, parentOf(g.Path)).([]any)
+		return count(items, g.Before) == count(wanted, g.Before) && count(items, g.After) == count(wanted, g.After)
+	}
+	found := valuesAt(tree, g.Path)
+	if merge.IsAbsent(g.After) {
+		return !slices.ContainsFunc(found, func(value any) bool { return isScalar(value) || !isEmpty(value) })
+	}
+	if len(found) != 1 {
+		return false
+	}
+	if isItem(g.Path) {
+		return hasFields(found[0], g.After)
+	}
+	isSameQuantity := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), found[0], g.After) && fmt.Sprint(found[0]) == fmt.Sprint(g.After)
+	return isSameQuantity || values.Equal(found[0], g.After)
+}
+
+// lastKeys returns the steps of a path that follow its last item.
+func lastKeys(path merge.Path) merge.Path {
+	start := len(path)
+	for start > 0 && !isItem(path[:start]) {
+		start--
+	}
+	return path[start:]
+}
+
+// valuesAt is like merge.At, but a selector can match several items.
+func valuesAt(value any, path merge.Path) (found []any) {
+	if len(path) == 0 {
+		return slices.DeleteFunc([]any{value}, merge.IsAbsent)
+	}
+	if path[0].Item == nil {
+		return valuesAt(merge.At(value, path[:1]), path[1:])
+	}
+	items, _ := value.([]any)
+	for _, i := range path[0].Item.Find(items) {
+		found = append(found, valuesAt(items[i], path[1:])...)
+	}
+	return found
+}
+
+func count(items []any, item any) (n int) {
+	for _, other := range items {
+		if !merge.IsAbsent(item) && values.Equal(other, item) {
+			n++
+		}
+	}
+	return n
+}
+
+// hasFields reports whether an item is as wanted. A template may add fields to it.
+func hasFields(item, wanted any) bool {
+	fields, _ := item.(map[string]any)
+	if wantedFields, isMap := wanted.(map[string]any); isMap {
+		return fields != nil && values.Equal(values.Merge(fields, wantedFields), fields)
+	}
+	return values.Equal(item, wanted)
+}
+
+func parentOf(path merge.Path) merge.Path { return path[: len(path)-1 : len(path)-1] }
+
+// isItem reports whether a path ends in an item of a list.
+func isItem(path merge.Path) bool {
+	return len(path) > 0 && (path[len(path)-1].IsIndex || path[len(path)-1].Item != nil)
+}
+
+func isScalar(value any) bool {
+	switch value.(type) {
+	case nil, merge.Absent, map[string]any, []any:
+		return false
+	}
+	return true
+}
+
+// isEmpty reports whether a value is absent or null, or is a string, map or list without content.
+func isEmpty(value any) bool {
+	switch v := value.(type) {
+	case map[string]any:
+		return len(v) == 0
+	case []any:
+		return len(v) == 0
+	}
+	return value == nil || value == "" || merge.IsAbsent(value)
+}

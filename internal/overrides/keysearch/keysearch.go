@@ -1,0 +1,150 @@
+// Package keysearch finds the edits of a chart's values that give its objects some wanted fields. It knows nothing about
+// any chart: it gives each likely key another marker, looks where the markers arrive, and proves the edits by a render.
+package keysearch
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// MaxRenders limits the renders of one search.
+const MaxRenders = 120
+
+var errStopped = errors.New("too many renders")
+
+// Release is a chart with its values.
+type Release struct {
+	marker.Release
+	// Templates returns the text of each template that contains a word.
+	Templates func(word string) []string
+	// Subcharts holds the key of each subchart, at any depth.
+	Subcharts []values.Path
+	// Edited returns the supplied values after some edits. Its error means that the app does not take them.
+	Edited func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error)
+}
+
+// Want is an object as it is rendered, and as it should be. Both trees may have masks in the same places.
+type Want struct {
+	ID            manifest.ID
+	Before, After map[string]any
+}
+
+// Result holds the edits for those wanted objects that can get all their fields.
+type Result struct {
+	Edits []customedit.ItemEdit
+	// Misses holds the fields of the other objects that no edit was found for.
+	Misses []Miss
+	// Others holds the further objects that the edits change, apart from their checksum annotations.
+	Others []manifest.ID
+}
+
+// Miss is a field that no edit was found for. If it has only Object and Field, no key reaches the field.
+type Miss struct {
+	Object manifest.ID
+	Field  merge.Path
+	// Switch keeps the keys from the field while it is IsOn. Instead holds the keys that apply until then.
+	Switch  values.Path
+	IsOn    bool
+	Instead []values.Path
+	// Key reaches the field, but does not give it the wanted value. Err may say why.
+	Key merge.Path
+	Err error
+	// Stopped is true if the search ended at MaxRenders.
+	Stopped bool
+}
+
+type search struct {
+	Release
+	// effective is Release.Effective with the types of a parsed file, and nodes holds each of its keys.
+	effective map[string]any
+	nodes     []node
+	mentions  []mentions // It is nil until a template-only key is looked for.
+
+	goals   []*goal
+	marks   map[string]*mark // The key is the place that a mark is put at.
+	numbers marker.Numbers
+	renders int
+	parsed  map[string][]manifest.Object // The key is the text of a document.
+}
+
+func (r Release) newSearch(wants []Want) *search {
+	s := &search{Release: r, effective: withoutPrivate(asInFile(r.Effective)), marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
+	s.addNodes(s.effective, nil)
+	for _, want := range wants {
+		s.numbers.Avoid(want.Before)
+	}
+	return s
+}
+
+// Find searches for the edits that give each object all its wanted fields. Its error is that of the context.
+func (r Release) Find(ctx context.Context, wants []Want) (Result, error) {
+	s := r.newSearch(wants)
+	for _, want := range wants {
+		s.goals = append(s.goals, goalsOf(want)...)
+	}
+	if len(s.goals) == 0 {
+		return Result{}, nil
+	}
+	s.explore(ctx, len(wants) > 1)
+	chosen := s.choose(ctx)
+	missed := slices.DeleteFunc(slices.Clone(s.goals), func(g *goal) bool { return g.miss == nil })
+	stopped := s.isOver()
+	s.findSwitches(ctx, missed)
+	result := Result{Edits: chosen.edits, Others: s.others(chosen)}
+	for _, g := range missed {
+		g.miss.Stopped = stopped
+		result.Misses = append(result.Misses, *g.miss)
+	}
+	return result, ctx.Err()
+}
+
+// Lacks returns the first wanted field that some documents do not have, or nil.
+func (w Want) Lacks(documents []manifest.Text) merge.Path {
+	tree := (&search{parsed: map[string][]manifest.Object{}}).objectIn(documents, w.ID)
+	for _, g := range goalsOf(w) {
+		if !g.holds(tree) {
+			return g.Path
+		}
+	}
+	return nil
+}
+
+func (s *search) isOver() bool { return s.renders >= MaxRenders }
+
+// explore gives each goal its options. Later rounds are only for the goals that earlier ones leave open.
+func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
+	s.markRound(ctx, s.goals, s.byName)
+	if hasSeveralObjects {
+		s.markRound(ctx, s.goals, func(g *goal) []*probe { return g.probesWith(mayBeHidden) })
+	}
+	withValues := func(g *goal) []*probe { return slices.Concat(g.probesWith(isAccepted), s.byValue(g)) }
+	s.markRound(ctx, s.open(lacksExactPart), withValues)
+	s.markRound(ctx, s.open(lacksExactPart), func(g *goal) []*probe {
+		return g.probesWith(func(m *mark) bool { return isAccepted(m) && (m.isSet || !m.arrived) })
+	})
+	s.markRound(ctx, s.open(needsLastResort), s.lastResorts)
+	for _, g := range s.goals {
+		g.addUntested()
+	}
+}
+
+func (s *search) open(isOpen func(*goal) bool) []*goal {
+	return slices.DeleteFunc(slices.Clone(s.goals), func(g *goal) bool { return !isOpen(g) })
+}
+
+func lacksOption(g *goal) bool { return len(g.options) == 0 }
+
+func needsLastResort(g *goal) bool { return lacksOption(g) || g.isImage() && lacksExactPart(g) }
+
+// lacksExactPart reports whether a scalar has a value now, and each of its options changes something else too.
+func lacksExactPart(g *goal) bool {
+	hasExact := slices.ContainsFunc(g.options, func(o option) bool { return o.spread == 0 })
+	return isScalar(g.Before) && !hasExact
+}

@@ -1,0 +1,278 @@
+package keysearch
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// mark is a marker at one place in the values. The goals of all objects share it.
+type mark struct {
+	marker.Distinct
+	// place is the path that gets the marker, and present the value there. isSet is false if that is empty.
+	place   merge.Path
+	present any
+	isSet   bool
+
+	// refused is true if the marker breaks the render, or takes a goal's object or field away.
+	refused bool
+	// arrived is true once the marker has reached a goal, and isWhole once it was a whole value in any object.
+	arrived, isWhole bool
+	// reach is the most goals that it has reached in one render.
+	reach int
+}
+
+// mayBeHidden reports whether a key may be one for all workloads, which the markers of their own keys have hidden.
+func mayBeHidden(m *mark) bool { return m.reach != 1 || m.place[0].Key == "global" }
+
+func isAccepted(m *mark) bool { return !m.refused }
+
+// probe is the test whether a route leads to a goal.
+type probe struct {
+	route
+	*mark
+	goal *goal
+}
+
+// probesWith returns the goal's probes whose marks pass a test.
+func (g *goal) probesWith(passes func(*mark) bool) []*probe {
+	return slices.DeleteFunc(slices.Clone(g.probes), func(p *probe) bool { return p.refused || !passes(p.mark) })
+}
+
+// sample returns a change like the goal's own, which adds a marker to the object.
+func (g *goal) sample(mark any) merge.Change {
+	value := g.After
+	if merge.IsAbsent(value) {
+		value = g.Before
+	}
+	list := g.Path
+	items, isList := value.([]any)
+	_, isMap := value.(map[string]any)
+	switch {
+	case isItem(g.Path) && (merge.IsAbsent(g.Before) || merge.IsAbsent(g.After)):
+		list = parentOf(g.Path)
+	case isList && len(items) > 0:
+		value = items[0]
+	case isList:
+	case isMap:
+		return merge.Change{Path: slices.Concat(g.Path, merge.Path{{Key: fmt.Sprint(mark)}}), Before: merge.Absent{}, After: mark}
+	default:
+		return merge.Change{Path: g.Path, Before: g.Before, After: mark}
+	}
+	item := markedItem(value, mark)
+	return merge.Change{Path: slices.Concat(list, merge.Steps([]any{item})), Before: merge.Absent{}, After: item}
+}
+
+// markedItem returns an item that has the marker as its identity, or else as its first field.
+func markedItem(item, mark any) any {
+	fields, _ := item.(map[string]any)
+	if len(fields) == 0 {
+		return mark
+	}
+	name := values.Keys(fields, nil)[0]
+	if identity := merge.Steps([]any{item})[0].Item; len(identity) == 1 {
+		name = identity[0].Name
+	}
+	fields = maps.Clone(fields)
+	fields[name] = mark
+	return fields
+}
+
+// isOfScalar reports whether the goal's marker replaces the field. Otherwise it is a new entry or item.
+func (g *goal) isOfScalar() bool {
+	sample := g.sample("")
+	isNewItem := isItem(sample.Path) && merge.IsAbsent(sample.Before)
+	return len(sample.Path) == len(g.Path) && !isNewItem
+}
+
+// markEdit returns the edit that puts a marker on a route.
+func (s *search) markEdit(tree map[string]any, g *goal, r route, mark any) (customedit.ItemEdit, bool) {
+	if r.shape == asLines {
+		text, _ := merge.At(tree, r.at).(string)
+		return newText(r.at, text, fmt.Sprintf("%s\n# %s\n", strings.TrimRight(text, "\n"), mark)), true
+	}
+	return s.edit(tree, g, r, g.sample(mark))
+}
+
+// addProbes adds a probe for each route that can make the goal's change, and returns the new ones.
+func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
+	for _, r := range routes {
+		edit, ok := s.markEdit(s.effective, g, r, "marker")
+		if !ok || !s.applies(edit, true) || !s.applies(s.edit(s.effective, g, r, g.Change)) {
+			continue
+		}
+		sample := g.sample("marker")
+		id := fmt.Sprint(itempath.String(edit.Path), edit.Operation, sample.After)
+		if r.shape == asYAML {
+			id += itempath.String(sample.Path[r.depth:])
+		}
+		if s.marks[id] == nil {
+			s.marks[id] = s.newMark(g, r, edit.Path)
+		}
+		p := &probe{route: r, mark: s.marks[id], goal: g}
+		if !slices.ContainsFunc(g.probes, func(other *probe) bool { return other.mark == p.mark }) {
+			g.probes = append(g.probes, p)
+			added = append(added, p)
+		}
+	}
+	return added
+}
+
+func (s *search) applies(edit customedit.ItemEdit, ok bool) bool {
+	if !ok {
+		return false
+	}
+	_, err := edit.Apply(s.effective)
+	return err == nil
+}
+
+func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
+	m := &mark{place: place, present: merge.At(s.effective, place)}
+	m.isSet = !isEmpty(m.present)
+	var like any
+	switch {
+	case r.shape == asYAML && isScalar(g.Before):
+		text, _ := merge.At(s.effective, r.at).(string)
+		m.isSet = strings.Contains(text, fmt.Sprint(g.Before))
+		m.present = g.Before
+		like = g.Before
+	case !g.isOfScalar(), r.shape == asLines:
+	case isScalar(m.present) && m.isSet:
+		like = m.present
+	default:
+		like = g.After
+	}
+	m.Distinct = s.numbers.Next(like)
+	return m
+}
+
+// markRound renders the chart with the markers of some goals' probes. Probes for the same key need a render each.
+func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*goal) []*probe) {
+	var batches [3][]*probe
+	seen := map[*mark]bool{}
+	shapes := map[string][]shape{}
+	for _, g := range goals {
+		for _, p := range probesOf(g) {
+			key := itempath.String(p.at)
+			if !slices.Contains(shapes[key], p.shape) {
+				shapes[key] = append(shapes[key], p.shape)
+			}
+			if batch := slices.Index(shapes[key], p.shape); !seen[p.mark] && batch < len(batches) {
+				batches[batch] = append(batches[batch], p)
+			}
+			seen[p.mark] = true
+		}
+	}
+	for _, batch := range batches {
+		if s.sift(ctx, batch) {
+			continue
+		}
+		// The parts of one field, such as an image, may have been in different halves.
+		accepted := slices.DeleteFunc(slices.Clone(batch), func(p *probe) bool { return p.refused })
+		if len(accepted) > 1 && len(accepted) < len(batch) {
+			s.renderMarks(ctx, accepted)
+		}
+	}
+}
+
+// sift renders some probes, and halves them if the chart refuses that. It reports whether one render was enough.
+func (s *search) sift(ctx context.Context, probes []*probe) bool {
+	switch {
+	case len(probes) == 0, s.isOver(), ctx.Err() != nil, s.renderMarks(ctx, probes):
+		return true
+	case len(probes) == 1:
+		probes[0].refused = true
+		return false
+	}
+	s.sift(ctx, probes[:len(probes)/2])
+	s.sift(ctx, probes[len(probes)/2:])
+	return false
+}
+
+// renderMarks adds the options that one render shows, and reports whether the chart takes the markers.
+func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
+	out, err := s.render(ctx, s.withMarks(probes))
+	if err != nil || slices.ContainsFunc(s.goals, func(g *goal) bool { return !g.hasPlaceIn(out.object(g.object)) }) {
+		return false
+	}
+	marks := map[*mark]bool{}
+	for _, p := range probes {
+		marks[p.mark] = true
+	}
+	arrivals := make([][]*probe, len(s.goals))
+	reached := map[*mark]int{}
+	for i, g := range s.goals {
+		for _, p := range g.probes {
+			if marks[p.mark] && p.arrivesIn(out.object(g.object)) {
+				arrivals[i] = append(arrivals[i], p)
+				reached[p.mark]++
+				p.arrived = true
+				p.reach = max(p.reach, reached[p.mark])
+			}
+		}
+	}
+	places := out.countMarkers(marks)
+	for i, g := range s.goals {
+		for _, o := range g.optionsFor(arrivals[i], out.object(g.object)) {
+			for _, step := range o.steps {
+				o.spread += max(places[step.mark]-reached[step.mark], 0)
+				o.reach = max(o.reach, reached[step.mark])
+			}
+			g.options = append(g.options, o)
+		}
+		g.sources = append(g.sources, arrivals[i]...)
+	}
+	return true
+}
+
+// hasPlaceIn reports whether a version of the object still has the items that lead to the field, such as its container.
+func (g *goal) hasPlaceIn(tree map[string]any) bool {
+	path := parentOf(g.Path)
+	path = path[:len(path)-len(lastKeys(path))]
+	return tree != nil && len(valuesAt(tree, path)) > 0
+}
+
+// withMarks returns the supplied values with the markers of some probes. A list is copied whole, since Helm replaces it.
+func (s *search) withMarks(probes []*probe) map[string]any {
+	tree, marked := s.effective, map[string]any{}
+	for _, p := range probes {
+		edit, ok := s.markEdit(tree, p.goal, p.route, p.Value)
+		if !ok {
+			continue
+		}
+		edited, err := edit.Apply(tree)
+		if err != nil { // Another marker has renamed the item.
+			continue
+		}
+		tree = edited
+		key := itempath.Key(edit.Path)
+		values.Put(marked, key, state.Lookup(tree, key))
+	}
+	return values.Merge(s.Supplied, marked)
+}
+
+// arrivesIn reports whether the marker is at the goal's field in a version of the object.
+func (p *probe) arrivesIn(tree map[string]any) bool {
+	sample := p.goal.sample(p.Value)
+	if p.goal.isOfScalar() {
+		return slices.ContainsFunc(valuesAt(tree, sample.Path), func(value any) bool {
+			return isScalar(value) && p.Index(fmt.Sprint(value)) >= 0
+		})
+	}
+	if !isItem(sample.Path) {
+		return len(valuesAt(tree, sample.Path)) > 0
+	}
+	return slices.ContainsFunc(valuesAt(tree, parentOf(sample.Path)), func(list any) bool {
+		items, _ := list.([]any)
+		return slices.ContainsFunc(items, func(item any) bool { return hasFields(item, sample.After) })
+	})
+}

@@ -1,0 +1,146 @@
+package keysearch
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// output holds the objects of a render that differ from those of the supplied values, on both sides. Most documents of a
+// render are unchanged, and are never parsed.
+type output struct {
+	search        *search
+	before, after map[manifest.ID]map[string]any
+}
+
+func (s *search) render(ctx context.Context, supplied map[string]any) (*output, error) {
+	if s.isOver() {
+		return nil, errStopped
+	}
+	s.renders++
+	documents, err := s.Render(ctx, supplied)
+	if err != nil {
+		return nil, err
+	}
+	return &output{search: s, before: s.index(marker.Without(s.Rendered, documents)), after: s.index(marker.Without(documents, s.Rendered))}, nil
+}
+
+// index leaves out CRDs, which are slow to parse, unless a goal is in one.
+func (s *search) index(documents []manifest.Text) map[manifest.ID]map[string]any {
+	needsCRDs := slices.ContainsFunc(s.goals, func(g *goal) bool { return g.object.Kind == dryrun.DefinitionKind })
+	objects := map[manifest.ID]map[string]any{}
+	for _, document := range documents {
+		if !needsCRDs && assess.OnlyCRDs(document.Content) {
+			continue
+		}
+		for _, o := range s.parse(document) {
+			objects[o.ID] = o.Tree
+		}
+	}
+	return objects
+}
+
+func (s *search) parse(document manifest.Text) []manifest.Object {
+	objects, isKnown := s.parsed[document.Content]
+	if !isKnown {
+		objects, _ = manifest.Objects([]manifest.Text{document}) // An invalid document has no field that is wanted.
+		for i := range objects {
+			objects[i].Tree = asObject(objects[i].Tree)
+		}
+		s.parsed[document.Content] = objects
+	}
+	return objects
+}
+
+// objectIn returns nil if the documents lack the object. As in Argo CD, the last copy wins.
+func (s *search) objectIn(documents []manifest.Text, id manifest.ID) map[string]any {
+	for _, document := range slices.Backward(documents) {
+		if !strings.Contains(document.Content, id.Name) || id.Kind != dryrun.DefinitionKind && assess.OnlyCRDs(document.Content) {
+			continue
+		}
+		objects := s.parse(document)
+		if i := slices.IndexFunc(objects, func(o manifest.Object) bool { return o.ID == id }); i >= 0 {
+			return objects[i].Tree
+		}
+	}
+	return nil
+}
+
+// object returns a goal's object as the render has it, or nil.
+func (o *output) object(id manifest.ID) map[string]any {
+	if o.before[id] != nil || o.after[id] != nil {
+		return o.after[id]
+	}
+	i := slices.IndexFunc(o.search.goals, func(g *goal) bool { return g.object == id })
+	return o.search.goals[i].before
+}
+
+// countMarkers returns the number of places in the objects that have each marker. It notes which are a whole value.
+func (o *output) countMarkers(marks map[*mark]bool) map[*mark]int {
+	byNumber := map[string]*mark{}
+	for m := range marks {
+		byNumber[m.Number] = m
+	}
+	places := map[*mark]int{}
+	var visit func(before, after any)
+	visit = func(before, after any) {
+		switch v := after.(type) {
+		case map[string]any:
+			for key, value := range v {
+				visit(merge.At(before, merge.Path{{Key: key}}), value)
+			}
+		case []any:
+			old, _ := before.([]any)
+			for i, item := range v {
+				if count(old, item) == 0 {
+					visit(merge.At(before, merge.Path{{Index: i, IsIndex: true}}), item)
+				}
+			}
+		default:
+			text, known := fmt.Sprint(after), marker.NumbersIn(fmt.Sprint(before))
+			for _, number := range marker.NumbersIn(text) {
+				if m := byNumber[number]; m != nil && !slices.Contains(known, number) {
+					places[m]++
+					m.isWhole = m.isWhole || text == m.Text()
+				}
+			}
+		}
+	}
+	for id, tree := range o.after {
+		visit(o.before[id], tree)
+	}
+	return places
+}
+
+// others returns the objects that a plan changes, apart from those that it is meant for.
+func (s *search) others(p plan) (ids []manifest.ID) {
+	if p.output == nil {
+		return nil
+	}
+	all := maps.Clone(p.output.before)
+	maps.Copy(all, p.output.after)
+	for id := range all {
+		isMeant := slices.ContainsFunc(p.goals, func(g *goal) bool { return g.object == id })
+		changes := merge.Changes(p.output.before[id], p.output.after[id])
+		if !isMeant && slices.ContainsFunc(changes, isNews) {
+			ids = append(ids, id)
+		}
+	}
+	slices.SortFunc(ids, assess.CompareIDs)
+	return ids
+}
+
+// isNews reports false for the annotation with which a chart restarts pods after a change of their configuration.
+func isNews(c merge.Change) bool {
+	last := len(c.Path) - 1
+	isAnnotation := last > 0 && c.Path[last-1].Key == "annotations"
+	return !isAnnotation || !strings.Contains(strings.ToLower(c.Path[last].Key), "checksum")
+}

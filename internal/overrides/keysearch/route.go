@@ -1,0 +1,245 @@
+package keysearch
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// shape is the form in which a key holds a part of an object.
+type shape int
+
+const (
+	// asInObject is the part's own form. A list may stand in a string.
+	asInObject shape = iota
+	// asEntries is a map with an entry for each variable.
+	asEntries
+	// asYAML is a string that holds the part as YAML.
+	asYAML
+	// asLines is a string whose lines are among those of the field.
+	asLines
+)
+
+// route is a way from the values to a field.
+type route struct {
+	// at is the path in the values that stands for the first steps of the field's path. depth counts those steps.
+	at    merge.Path
+	depth int
+	shape shape
+}
+
+// presentShape returns the shape that the value of a key suggests. The rest of the path leads from the named field to the
+// wanted one.
+func presentShape(present any, field string, rest merge.Path) []shape {
+	_, isText := present.(string)
+	_, isMap := present.(map[string]any)
+	isList := len(rest) > 0 && isItem(rest[:1])
+	switch {
+	case len(rest) == 0 && isText && state.IsMergeable(present):
+		return []shape{asLines}
+	case isMap && isList && field == "env":
+		return []shape{asEntries}
+	case isText && len(rest) > 0:
+		return []shape{asYAML}
+	}
+	return []shape{asInObject}
+}
+
+// otherShapes returns the further shapes of an empty key. Many charts have {} as the default of a list.
+func otherShapes(present any, field string, rest merge.Path) (others []shape) {
+	if !isEmpty(present) || len(rest) == 0 {
+		return nil
+	}
+	others = []shape{asInObject, asYAML}
+	if field == "env" {
+		others = []shape{asInObject, asEntries, asYAML}
+	}
+	return slices.DeleteFunc(others, func(form shape) bool { return form == presentShape(present, field, rest)[0] })
+}
+
+// edit returns the edit of a tree of values that makes a change of a goal's object, and reports whether there is one.
+func (s *search) edit(tree map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
+	present := merge.At(tree, r.at)
+	inner := merge.Change{Path: s.withOwnIndexes(g, r, c), Before: c.Before, After: c.After}
+	switch r.shape {
+	case asLines:
+		return editLines(r.at, present, c)
+	case asYAML:
+		return editYAML(r.at, present, inner)
+	case asEntries:
+		var isVariable bool
+		inner, isVariable = entryOf(r.at, inner)
+		if !isVariable {
+			return customedit.ItemEdit{}, false
+		}
+	}
+	return editInPlace(tree, r.at, inner)
+}
+
+// withOwnIndexes returns the rest of a field's path. Each index is that of the same item in the key's list, if it has one.
+func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
+	rest := slices.Clone(c.Path[r.depth:])
+	for i, step := range rest {
+		if !step.IsIndex {
+			continue
+		}
+		item := merge.At(g.before, c.Path[:r.depth+i+1])
+		items, _ := merge.At(s.effective, slices.Concat(r.at, rest[:i])).([]any)
+		if own := slices.IndexFunc(items, func(other any) bool { return count([]any{other}, item) > 0 }); own >= 0 {
+			rest[i].Index = own
+		}
+	}
+	return rest
+}
+
+// editInPlace makes a change inside a key that has the form of the object's part.
+func editInPlace(tree map[string]any, at merge.Path, c merge.Change) (edit customedit.ItemEdit, ok bool) {
+	path := slices.Concat(at, c.Path)
+	present := merge.At(tree, path)
+	whole := merge.At(tree, at)
+	_, isMap := whole.(map[string]any)
+	isOfOtherShape := isEmpty(whole) && !isMap && whole != nil && !merge.IsAbsent(whole)
+	switch {
+	case isItem(c.Path) && merge.IsAbsent(c.Before):
+		return appendItem(tree, parentOf(path), c.After)
+	case isItem(c.Path) && merge.IsAbsent(c.After) && path[len(path)-1].IsIndex:
+		return customedit.ItemEdit{Operation: customedit.Remove, Path: parentOf(path), Value: c.Before}, true
+	case merge.IsAbsent(c.After):
+		return customedit.ItemEdit{Operation: customedit.Delete, Path: path}, true
+	case isScalar(c.After) && !isScalar(present) && present != nil && !merge.IsAbsent(present):
+		return edit, false
+	case isOfOtherShape && len(c.Path) > 0 && len(itempath.Key(c.Path)) == len(c.Path):
+		return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: state.Nested(itempath.Key(c.Path), c.After)}, true
+	case state.IsMergeable(present) && state.IsMergeable(c.After):
+		return customedit.ItemEdit{Operation: customedit.Replace, Path: path, Value: c.After}, true
+	}
+	return customedit.ItemEdit{Operation: customedit.Set, Path: path, Value: typedLike(present, c.After)}, true
+}
+
+func appendItem(tree map[string]any, list merge.Path, item any) (customedit.ItemEdit, bool) {
+	if entries, isMap := merge.At(tree, list).(map[string]any); isMap {
+		return customedit.ItemEdit{Operation: customedit.Set, Path: list, Value: []any{item}}, len(entries) == 0
+	}
+	return customedit.ItemEdit{Operation: customedit.Append, Path: list, Value: item}, true
+}
+
+// entryOf converts the change of a variable in a list to that of an entry in a map, and reports whether it is one.
+func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
+	if len(c.Path) == 0 || len(c.Path[0].Item) != 1 {
+		return c, false
+	}
+	name, rest := merge.Path{{Key: c.Path[0].Item[0].Value}}, c.Path[1:]
+	field := "value"
+	if fitting("valueFrom")(key[len(key)-1].Key) {
+		field = "valueFrom"
+	}
+	if len(rest) > 0 && rest[0].Key == field {
+		rest = rest[1:]
+	}
+	c.Path = slices.Concat(name, rest)
+	if variable, isNew := c.After.(map[string]any); isNew && len(rest) == 0 {
+		fields := maps.Clone(variable)
+		delete(fields, "name")
+		c.After = fields
+		if value, isOnly := fields[field]; isOnly && len(fields) == 1 {
+			c.After = value
+		}
+	}
+	return c, true
+}
+
+// editYAML makes a change inside a string that holds YAML.
+func editYAML(at merge.Path, present any, c merge.Change) (edit customedit.ItemEdit, ok bool) {
+	text, _ := present.(string)
+	isBlank := strings.TrimSpace(text) == ""
+	if !isBlank && !state.IsMergeable(text) {
+		return edit, false
+	}
+	var revised []byte
+	var err error
+	switch keys := itempath.Key(c.Path); {
+	case len(keys) == 0:
+		return editListInText(at, text, c)
+	case len(keys) < len(c.Path), merge.IsAbsent(c.After):
+		return edit, false
+	case isBlank:
+		revised, err = values.Marshal(state.Nested(keys, c.After))
+	default:
+		revised, err = reviseMap(text, state.Nested(keys, c.After))
+	}
+	return newText(at, text, string(revised)), err == nil
+}
+
+func reviseMap(text string, entries map[string]any) ([]byte, error) {
+	doc, err := values.Parse("", []byte(text))
+	if err != nil {
+		return nil, err
+	}
+	return values.Revise("", []byte(text), values.Merge(doc.Values, entries))
+}
+
+// editListInText edits the item where the string is a list. If template actions keep it from being one, an item can still
+// be added at its end.
+func editListInText(at merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
+	tree := state.Nested(itempath.Key(at), text)
+	edit, ok := editInPlace(tree, at, c)
+	if _, err := edit.Apply(tree); edit.Operation != customedit.Append || len(c.Path) > 1 || err == nil && text != "" {
+		return edit, ok
+	}
+	lines, err := values.Marshal([]any{c.After})
+	if text != "" && !strings.HasSuffix(text, "\n") {
+		lines = append([]byte("\n"), lines...)
+	}
+	return newText(at, text, text+string(lines)), err == nil
+}
+
+// newText lets a string that has lines already follow the platform.
+func newText(at merge.Path, before, after string) customedit.ItemEdit {
+	if state.IsMergeable(before) {
+		return customedit.ItemEdit{Operation: customedit.Replace, Path: at, Value: after}
+	}
+	return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: after}
+}
+
+// editLines makes the change of a field's lines in a string. The string's other lines stay, with their template actions.
+func editLines(at merge.Path, present any, c merge.Change) (edit customedit.ItemEdit, ok bool) {
+	text, _ := present.(string)
+	before, _ := c.Before.(string)
+	after, isText := c.After.(string)
+	if merge.IsAbsent(c.After) {
+		return customedit.ItemEdit{Operation: customedit.Delete, Path: at}, true
+	}
+	indent, shares := indentOf(text, before)
+	if !isText || !shares {
+		return edit, false
+	}
+	dedented := func(field string) string {
+		field = strings.ReplaceAll("\n"+field, "\n"+indent, "\n")[1:]
+		return strings.TrimRight(field, "\n") + text[len(strings.TrimRight(text, "\n")):]
+	}
+	merged, conflicts := merge.Apply(merge.Diff(dedented(before), dedented(after)), text)
+	revised, _ := merged.(string)
+	return newText(at, text, revised), len(conflicts) == 0
+}
+
+// indentOf returns the indentation that a field adds to the lines of a string, and reports whether it has one of them.
+func indentOf(text, field string) (indent string, shares bool) {
+	const shortestLine = 4 // A shorter one, such as a brace, is in many texts.
+	inField := map[string]string{}
+	for _, line := range slices.Backward(merge.SplitLines(field)) {
+		inField[strings.TrimSpace(line)] = line
+	}
+	for _, line := range merge.SplitLines(text) {
+		content := strings.TrimSpace(line)
+		if indent, shares := strings.CutSuffix(inField[content], line); shares && len(content) >= shortestLine {
+			return indent, true
+		}
+	}
+	return "", false
+}

@@ -1,0 +1,106 @@
+package keysearch
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	// maxSwitches limits the switches that are tried for one field.
+	maxSwitches = 4
+	// guardDistance is how many bytes before a field a template may test the switch that guards it.
+	guardDistance = 300
+)
+
+// findSwitches looks for the switch that keeps the keys from each missed field. It turns the likeliest ones over in turn, and
+// looks whether a marker arrives then.
+func (s *search) findSwitches(ctx context.Context, missed []*goal) {
+	missed = slices.DeleteFunc(slices.Clone(missed), func(g *goal) bool { return g.miss.Key != nil })
+	isIdle := func(m *mark) bool { return !m.isWhole && !m.arrived }
+	var idle []*probe
+	for _, g := range missed {
+		for _, p := range g.probesWith(isIdle) {
+			if !slices.ContainsFunc(idle, func(other *probe) bool { return slices.Equal(itempath.Key(other.at), itempath.Key(p.at)) }) {
+				idle = append(idle, p)
+			}
+		}
+	}
+	marked := s.withMarks(idle)
+	tried := map[string]bool{}
+	for _, g := range missed {
+		for _, suspect := range s.guardsOf(g, g.probesWith(isIdle)) {
+			if g.miss.Switch != nil || tried[suspect.key.String()] {
+				continue
+			}
+			tried[suspect.key.String()] = true
+			out, err := s.render(ctx, values.Merge(marked, state.Nested(suspect.key, suspect.value == false)))
+			if err == nil {
+				s.blame(suspect, missed, out)
+			}
+		}
+	}
+}
+
+// blame names a switch in the miss of each goal that a marker has reached in a render with the switch turned over.
+func (s *search) blame(suspect node, missed []*goal, out *output) {
+	for _, g := range missed {
+		arrives := func(p *probe) bool { return !p.arrived && p.arrivesIn(out.object(g.object)) }
+		if g.miss.Switch != nil || !slices.ContainsFunc(g.probes, arrives) {
+			continue
+		}
+		g.miss.Switch = suspect.key
+		g.miss.IsOn = suspect.value == true
+		for _, p := range g.probes {
+			key := itempath.Key(p.at)
+			isBeside := len(key) > 1 && slices.Equal(key[:len(key)-1], suspect.key[:len(suspect.key)-1])
+			if g.miss.IsOn && isBeside && !arrives(p) && !slices.ContainsFunc(g.miss.Instead, key.HasPrefix) {
+				g.miss.Instead = append(g.miss.Instead, key)
+			}
+		}
+	}
+}
+
+// guardsOf returns the switches that a template names just before the field of some probes, likeliest first.
+func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
+	var before strings.Builder
+	for _, group := range groupBy(probes, func(p *probe) string { return g.Path[p.depth-1].Key }) {
+		field := " " + g.Path[group[0].depth-1].Key + ":"
+		for _, text := range s.Templates(field) {
+			parts := strings.Split(text, field)
+			for _, part := range parts[:len(parts)-1] {
+				before.WriteString(part[max(len(part)-guardDistance, 0):])
+			}
+		}
+	}
+	for _, n := range s.nodes {
+		if _, isSwitch := n.value.(bool); !isSwitch {
+			continue
+		}
+		above := n.key[:max(len(n.key)-2, 0)]
+		isNear := func(p *probe) bool { return itempath.Key(p.at).HasPrefix(above) }
+		if slices.ContainsFunc(probes, isNear) && strings.Contains(before.String(), "."+n.key[len(above):].String()) {
+			guards = append(guards, n)
+		}
+	}
+	rank := func(n node) []int {
+		return []int{-affinity(itempath.Of(n.key), g.object.Name), oneIf(n.value == false), len(n.key)}
+	}
+	slices.SortStableFunc(guards, func(a, b node) int { return slices.Compare(rank(a), rank(b)) })
+	return guards[:min(len(guards), maxSwitches)]
+}
+
+// affinity returns how many letters of an object's name the maps above a key spell, as repoServer does for app-repo-server.
+func affinity(key merge.Path, name string) (letters int) {
+	for _, step := range parentOf(key) {
+		if step.Key != "" && mentionsKey(name, values.Path{{Key: step.Key}}) {
+			letters += len(step.Key)
+		}
+	}
+	return letters
+}

@@ -1,0 +1,114 @@
+package keysearch
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// mentions holds the keys that one template names.
+type mentions struct {
+	// absolute holds the keys that follow .Values. relative holds the others, such as .env inside a with.
+	absolute, relative [][]string
+}
+
+// onlyInTemplates returns the keys that pass a test, and that a template may read although no values have them. A key can
+// belong to any chart that has the map above it.
+func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
+	if s.mentions == nil {
+		s.mentions = []mentions{}
+		for _, text := range s.Templates("{{") {
+			s.mentions = append(s.mentions, mentionsIn(text))
+		}
+	}
+	seen := map[string]bool{}
+	add := func(names []string) {
+		id := strings.Join(names, ".")
+		if seen[id] {
+			return
+		}
+		seen[id] = true
+		for _, chart := range append([]values.Path{nil}, s.Subcharts...) {
+			if key := slices.Concat(chart, tree.Path(names...)); s.lacksOnly(key) {
+				keys = append(keys, key)
+			}
+		}
+	}
+	for _, m := range s.mentions {
+		for _, names := range m.absolute {
+			if i := slices.IndexFunc(names, fits); i >= 0 {
+				add(names[:i+1])
+			}
+		}
+		for _, names := range m.relative {
+			if !fits(names[len(names)-1]) {
+				continue
+			}
+			for _, above := range m.absolute {
+				add(slices.Concat(above, names))
+			}
+		}
+	}
+	return keys
+}
+
+// partsForHelpers returns the keys that some maps lack, and that a helper may read after it gets such a map as its argument.
+func (s *search) partsForHelpers(maps []node, fits func(string) bool) (parts []node) {
+	var names []string
+	for _, m := range s.mentions {
+		for _, path := range m.relative {
+			if name := path[len(path)-1]; fits(name) && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	for _, n := range maps {
+		for _, name := range names {
+			if s.lacksOnly(n.key.Key(name)) {
+				parts = append(parts, node{key: n.key.Key(name), value: merge.Absent{}})
+			}
+		}
+	}
+	return parts
+}
+
+// lacksOnly reports whether the values have the map above a key, but not the key.
+func (s *search) lacksOnly(key values.Path) bool {
+	above, _ := values.Lookup(s.effective, key[:len(key)-1])
+	entries, isMap := above.(map[string]any)
+	_, isSet := entries[key[len(key)-1].Key]
+	return isMap && !isSet && !s.isCopyOfGlobal(key[:len(key)-1])
+}
+
+func mentionsIn(template string) (m mentions) {
+	isOutside := func(r rune) bool { return r != '.' && r != '$' && !isWordCharacter(r) }
+	seen := map[string]bool{}
+	for _, part := range strings.Split(template, "{{")[1:] {
+		action, _, _ := strings.Cut(part, "}}")
+		for word := range strings.FieldsFuncSeq(action, isOutside) {
+			if seen[word] || !strings.Contains(word, ".") {
+				continue
+			}
+			seen[word] = true
+			names := strings.Split(word, ".")[1:]
+			i := slices.Index(names, "Values")
+			switch {
+			case slices.Contains(names, ""):
+			case i >= 0:
+				m.absolute = append(m.absolute, names[i+1:])
+			case word[0] == '.' || word[0] == '$':
+				m.relative = append(m.relative, names)
+			}
+		}
+	}
+	return m
+}
+
+func isWordCharacter(r rune) bool {
+	isLetter := 'a' <= r|' ' && r|' ' <= 'z'
+	isDigit := '0' <= r && r <= '9'
+	return isLetter || isDigit || r == '_'
+}

@@ -1,0 +1,1 @@
+{{- define "keyval.image" }}{{ .name }}:{{ .tag | default "1" }}{{ end }}

@@ -1,0 +1,145 @@
+package keysearch
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// MaxTraced limits the scalars of a map or a list that Trace follows.
+const MaxTraced = 100
+
+// Source is a key that reaches a field.
+type Source struct {
+	// Field is the traced field, or a scalar inside it.
+	Field merge.Path
+	Key   merge.Path
+	// IsSet is false for an empty key, which would replace the template's default or add the field.
+	IsSet bool
+	// Takes is an example of what the key takes: a map, a list or a scalar. It is nil for a string of several lines.
+	Takes any
+}
+
+// Trace returns the keys that reach a field of an object, or that would add it. It reports whether the search was
+// complete. Its error is that of the context.
+func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.Path) (sources []Source, isComplete bool, err error) {
+	s := r.newSearch([]Want{{Before: object.Tree}})
+	tree := asObject(object.Tree)
+	newGoal := func(c merge.Change) *goal { return &goal{Change: c, object: object.ID, before: tree, after: tree} }
+	value := merge.At(tree, field)
+	if isEmpty(value) {
+		sources = s.traceEmpty(ctx, field, newGoal)
+		return sources, !s.isOver(), ctx.Err()
+	}
+	leaves := slices.DeleteFunc(itempath.Leaves(value, nil), func(leaf itempath.Leaf) bool { return !isScalar(leaf.Value) })
+	for _, leaf := range leaves[:min(len(leaves), MaxTraced)] {
+		isIdentity := len(leaf.Path) > 1 && namesItem(leaf.Path)
+		if !isIdentity {
+			s.goals = append(s.goals, newGoal(merge.Change{Path: slices.Concat(field, leaf.Path), Before: leaf.Value, After: leaf.Value}))
+		}
+	}
+	s.traceScalars(ctx)
+	for _, g := range s.goals {
+		for _, same := range groupBy(g.sources, func(p *probe) string { return itempath.String(p.place) }) {
+			source := Source{Field: g.Path, Key: same[0].place, IsSet: same[0].isSet, Takes: g.Before}
+			if state.IsMergeable(merge.At(s.effective, source.Key)) {
+				source.Takes = nil
+			}
+			sources = append(sources, source)
+		}
+	}
+	return sources, !s.isOver() && len(leaves) <= MaxTraced, ctx.Err()
+}
+
+// namesItem reports whether a path ends in the field by which it names its last item, as env[name=A].name does.
+func namesItem(path merge.Path) bool {
+	return slices.ContainsFunc(path[len(path)-2].Item, func(f merge.Field) bool { return f.Name == path[len(path)-1].Key })
+}
+
+// traceScalars marks the keys that have a value first, since the marker of an empty key can hide them.
+func (s *search) traceScalars(ctx context.Context) {
+	isSet := func(m *mark) bool { return m.isSet }
+	s.markRound(ctx, s.goals, func(g *goal) []*probe {
+		s.byName(g)
+		return g.probesWith(isSet)
+	})
+	isOpen := func(g *goal) bool {
+		return !slices.ContainsFunc(g.sources, func(p *probe) bool { return values.Equal(typedLike(p.present, g.Before), p.present) })
+	}
+	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe {
+		s.byValue(g)
+		return g.probesWith(isSet)
+	})
+	lacksSource := func(g *goal) bool { return len(g.sources) == 0 }
+	for _, g := range s.open(lacksSource) {
+		s.traceSwitch(ctx, g)
+	}
+	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe { return g.probesWith(func(m *mark) bool { return !m.isSet }) })
+}
+
+// traceSwitch turns the switches over that are named like a field, since a template may only test them.
+func (s *search) traceSwitch(ctx context.Context, g *goal) {
+	switches := g.probesWith(func(m *mark) bool { return m.present == true || m.present == false })
+	slices.SortStableFunc(switches, func(a, b *probe) int { return affinity(b.at, g.object.Name) - affinity(a.at, g.object.Name) })
+	for _, p := range switches[:min(len(switches), maxSwitches)] {
+		key := itempath.Key(p.place)
+		if len(key) < len(p.place) {
+			continue
+		}
+		out, err := s.render(ctx, values.Merge(s.Supplied, state.Nested(key, p.present == false)))
+		if err == nil && g.hasPlaceIn(out.object(g.object)) && !g.holds(out.object(g.object)) {
+			g.sources = append(g.sources, p)
+			return
+		}
+	}
+}
+
+// traceEmpty finds the keys that would fill a field. Its type is unknown, so each is tried, and that of most keys first.
+func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(merge.Change) *goal) (sources []Source) {
+	name := field[len(field)-1].Key
+	var maps, lists int
+	for _, n := range s.keysNamed(fitting(append(synonyms(name), name)...)) {
+		_, isMap := n.value.(map[string]any)
+		_, isList := n.value.([]any)
+		maps += oneIf(isMap)
+		lists += oneIf(isList)
+	}
+	examples := []any{"value", map[string]any{"name": "value"}, []any{map[string]any{"name": "name", "value": "value"}}}
+	if lists > maps || name == "env" {
+		slices.Reverse(examples)
+	} else if maps > 0 {
+		examples = append(examples[1:], examples[0])
+	}
+	for _, example := range examples {
+		change := changesBetween(map[string]any{}, map[string]any{name: example})[0]
+		change.Path = slices.Concat(parentOf(field), change.Path)
+		g := newGoal(change)
+		s.goals = []*goal{g}
+		s.markRound(ctx, s.goals, s.byName)
+		g.addUntested()
+		for _, o := range slices.DeleteFunc(g.options, func(o option) bool { return o.isUntested }) {
+			sources = append(sources, s.emptySource(field, o.steps[0].route, example))
+		}
+		if sources != nil {
+			return sources
+		}
+	}
+	return nil
+}
+
+func (s *search) emptySource(field merge.Path, r route, example any) Source {
+	source := Source{Field: field, Key: slices.Concat(r.at, field[min(r.depth, len(field)):]), Takes: example}
+	switch r.shape {
+	case asEntries:
+		source.Takes = map[string]any{}
+	case asYAML, asLines:
+		source.Key = r.at
+		source.Takes = nil
+	}
+	return source
+}
