@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
-	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
 type editOptions struct {
@@ -26,35 +25,30 @@ type editOptions struct {
 	tree *repotree.Tree
 	app  string
 	key  merge.Path
+	// showsOtherLines is true unless the editor has the custom file, whose lines the findings name.
+	showsOtherLines bool
 }
 
 func newCmdEdit(streams Streams, env Env, connection *connection) *cobra.Command {
-	o := &editOptions{valuesOptions: valuesOptions{command: newCommand(streams, env, connection), apply: true}}
+	o := &editOptions{valuesOptions: valuesOptions{command: newCommand(streams, env, connection), apply: true, asksToPush: true}}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "edit APP [--path PATH] [-m REASON] [--push [--wait]]",
-		Short: "Edit an app's overrides, or one of its values, in your editor",
-		Long: `Opens the app's custom file in KUBE_EDITOR or EDITOR, or with --path the value
-that the app has. Checks, previews and commits what you save.`,
-		Example: `  # Edit all overrides
-  kubectl apl edit wiki
+		Use: `edit KIND/NAME [-m REASON] [--push [--wait]]
+  kubectl apl edit APP [--path PATH] [-m REASON] [--push [--wait]]`,
+		Short: "Edit an object, an app's overrides or one value in your editor",
+		Long: `Opens a rendered object, the app's custom file, or with --path one value, in
+KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
+		Example: `  # Edit an object; the keys that reach its fields become overrides
+  kubectl apl edit deployment/wiki
 
   # Edit a list, which then follows the platform
   kubectl apl edit wiki --path env -m 'Log more' --push`,
 		Args:              exactArgs("APP"),
-		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
+		ValidArgsFunction: o.completeOneTarget(completeApps(repoApps(&o.repo.dir)).app),
 	})
 	f.StringVar(&o.path, "path", "", `edit only this: a.b, env[name=A], labels["a.b/c"]`)
 	f.complete("path", o.completePaths(itempath.String, "", intoLists))
-	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
-	f.BoolVar(&o.push, "push", false, "push the commit")
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
-	f.addWait()
-	f.rootApp(&o.rootApp)
-	o.charts.add(f, false)
-	f.schemaDir(&o.schemaDir)
-	f.writesRepo()
-	f.output(printer.Formats()...)
-	f.mark(rare, "root-app", "schema-dir")
+	o.addEditFlags(f, "push the commit")
+	f.Lookup("yes").Usage = "do not ask before a push, or a loss of data"
 	return o.cmd
 }
 
@@ -77,6 +71,25 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 		return err
 	}
 	defer o.tree.Close()
+	isObject, err := o.namesObject(ctx)
+	if err != nil {
+		return err
+	}
+	if isObject {
+		o.showsOtherLines = true
+		return o.editObject(ctx)
+	}
+	return o.editApp(ctx)
+}
+
+// editApp opens the custom file, or one value.
+func (o *editOptions) editApp(ctx context.Context) error {
+	names, err := o.appsFor(ctx, o.tree, []string{o.app})
+	if err != nil {
+		return err
+	}
+	o.app = names[0]
+	o.showsOtherLines = len(o.key) > 0
 	if err := o.loadFacts(ctx, o.tree); err != nil {
 		return err
 	}
@@ -84,11 +97,16 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	if err != nil {
 		return err
 	}
-	d, err := newDraft(o.instructions(ctx, subject, original), original)
+	return o.editDraft(ctx, o.instructions(ctx, subject, original), original, func(d *draft) (*overrides.Edits, error) { return o.checkDraft(ctx, d) })
+}
+
+// editDraft lets the user edit a text until it passes a check, and writes the result. After an error, the text is kept.
+func (o *editOptions) editDraft(ctx context.Context, instructions string, original []byte, check func(*draft) (*overrides.Edits, error)) error {
+	d, err := newDraft(instructions, original)
 	if err != nil {
 		return err
 	}
-	err = o.editUntilValid(ctx, d)
+	err = o.editUntilValid(ctx, d, check)
 	if err == nil || !d.isEdited() {
 		d.discard()
 		return err
@@ -107,8 +125,9 @@ func (o *editOptions) readDraft(ctx context.Context) (*overrides.AppValues, []by
 	return apps[0], text, err
 }
 
+const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
+
 func (o *editOptions) instructions(ctx context.Context, subject *overrides.AppValues, text []byte) string {
-	const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
 	if len(o.key) == 0 {
 		return fmt.Sprintf("The overrides of %s.\n%s", subject.App.ID, howToEnd)
 	}
@@ -125,7 +144,7 @@ func (o *editOptions) instructions(ctx context.Context, subject *overrides.AppVa
 }
 
 // editUntilValid opens the editor again after each error, until the text is accepted or is saved without a change.
-func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
+func (o *editOptions) editUntilValid(ctx context.Context, d *draft, check func(*draft) (*overrides.Edits, error)) error {
 	var problem string
 	var giveUp func() error
 	for {
@@ -143,7 +162,7 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 		case bytes.Equal(d.text, last):
 			return giveUp()
 		}
-		edits, err := o.checkDraft(ctx, d)
+		edits, err := check(d)
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
@@ -154,8 +173,11 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 			giveUp = func() error { return fmt.Errorf("%w; nothing was written", err) }
 		case edits.Refused():
 			refusal := o.view().Edits(edits)
-			problem = (&report.Text{}).Render(&report.Report{Groups: refusal.Groups[:1]})
-			if len(o.key) == 0 { // Otherwise the lines are those of the custom file, which the editor does not show.
+			if !edits.MissesFields() { // The first group has the errors.
+				refusal.Groups = refusal.Groups[:1]
+			}
+			problem = (&report.Text{}).Render(&report.Report{Groups: refusal.Groups})
+			if !o.showsOtherLines {
 				problem += linesStartBelow
 			}
 			giveUp = func() error { return o.finishEdit(ctx, edits) }

@@ -140,6 +140,10 @@ func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names 
 	if o.everywhere { // As in kubectl, -A wins over -n.
 		o.namespace = ""
 	}
+	names, err = (&valuesOptions{command: o.command, charts: o.charts}).appsFor(ctx, tree, names)
+	if err != nil {
+		return repo, nil, err
+	}
 	ids, err := applist.Select(repo, names, o.namespace)
 	return repo, ids, err
 }

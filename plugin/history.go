@@ -20,7 +20,8 @@ import (
 
 type historyOptions struct {
 	command
-	path string
+	path   string
+	charts chartFlags
 }
 
 func newCmdHistory(streams Streams, env Env) *cobra.Command {
@@ -41,7 +42,9 @@ that undoes it. It reads the clone's commits, and needs no cluster and no chart.
 	f.StringVar(&o.path, "path", "", `show only this key: a.b, env[0], labels["a.b/c"]`)
 	f.complete("path", o.completePaths)
 	f.readsRepo()
-	f.addHelm()
+	o.charts.add(f, false)
+	f.Lookup("charts").Usage += ", to find the app of a workload"
+	f.mark(rare, "charts", "fetch")
 	f.output(printer.Formats()...)
 	return o.cmd
 }
@@ -104,7 +107,14 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 			repo.Files = append(repo.Files, layout.ManagedFile(id))
 		}
 	}
-	ids, err := repo.Select([]string{name})
+	names := []string{name}
+	if len(appname.Matches(name, repo.Apps())) == 0 {
+		names, err = (&valuesOptions{command: o.command, charts: o.charts}).appsFor(ctx, tree, names)
+		if err != nil {
+			return history.Request{}, err
+		}
+	}
+	ids, err := repo.Select(names)
 	if err != nil {
 		return history.Request{}, err
 	}

@@ -110,13 +110,13 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	if flag := cmd.Flags().Lookup("version"); flag != nil {
 		flag.Annotations[rare] = nil // the help lists the version command
 	}
-	addGroup(cmd, "Move to git", NewCmdMigrate(streams, env, connection), NewCmdStatus(streams, env, connection),
-		NewCmdRollback(streams, env, connection))
-	addGroup(cmd, "Keep it running", newCmdController(streams, env, connection), NewCmdWebhook(streams),
+	addGroup(cmd, "Move to git, and keep it running", NewCmdMigrate(streams, env, connection), NewCmdStatus(streams, env, connection),
+		NewCmdRollback(streams, env, connection), newCmdController(streams, env, connection), NewCmdWebhook(streams),
 		newCmdReconcile(streams, env, connection), newCmdSuspend(streams, env, connection),
 		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
 	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
+		newCmdSet(streams, env, connection), newCmdWhy(streams, env),
 		newCmdEdit(streams, env, connection), newCmdHistory(streams, env), NewCmdDiff(streams, env, connection),
 		newCmdRender(streams, env, connection), NewCmdValidate(streams, env), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
 	addGroup(cmd, "Environments, instances, and optional steps of a move", newCmdChart(streams, env, connection),

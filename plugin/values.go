@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -45,6 +46,8 @@ type valuesOptions struct {
 	unset, follow, keep, rename            []string
 	apply, yes                             bool
 	message, rootApp                       string
+	// asksToPush is true for edit, whose effect the user has not seen before.
+	asksToPush bool
 }
 
 // NewCmdValues returns the command kubectl apl values, without a cluster for --wait.
@@ -65,7 +68,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
   # Override its value, and commit that
   kubectl apl values wiki --set replicas=5 -m 'More readers' --write`,
 		Args:              o.checkArgs,
-		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
+		ValidArgsFunction: o.completeTargets(completeApps(repoApps(&o.repo.dir)).apps),
 	})
 	f.StringVar(&o.search, "search", "", "find keys by their path, value or description")
 	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
@@ -85,11 +88,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at PATH is meant")
 	f.StringArrayVar(&o.rename, "rename", nil, "OLD=NEW: move an override to another key")
 	f.BoolVar(&o.apply, "write", false, "commit the edit to the app's custom file")
-	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
-	f.BoolVar(&o.push, "push", false, "like --write, and push the commit")
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
-	f.addWait()
-	f.rootApp(&o.rootApp)
+	o.addEditFlags(f, "like --write, and push the commit")
 	for _, name := range []string{"path", "remove"} {
 		f.complete(name, o.completePaths(itempath.String, "", intoLists))
 	}
@@ -102,11 +101,6 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	for _, name := range []string{"append", "append-json", "remove-json"} {
 		f.complete(name, o.completePaths(itempath.String, "=", listsOnly))
 	}
-	o.charts.add(f, false)
-	f.schemaDir(&o.schemaDir)
-	f.writesRepo()
-	f.output(printer.Formats()...)
-	f.mark(rare, "root-app", "schema-dir")
 	return o.cmd
 }
 
@@ -144,15 +138,20 @@ func (o *valuesOptions) complete() error {
 			return err
 		}
 	}
-	o.apply = o.apply || o.push
-	switch {
-	case o.cmd.Flags().Changed("search") && strings.TrimSpace(o.search) == "":
+	if o.cmd.Flags().Changed("search") && strings.TrimSpace(o.search) == "" {
 		return errors.New("--search is empty; pass a word of a key's name or description")
-	case o.rootApp == "":
-		return errNoRootApp
 	}
 	return cmp.Or(o.excludes("skip-charts", append([]string{"charts", "fetch"}, editFlags()[2:]...)...), o.excludes("search", "origin", "blame"),
-		o.onlyWith("write", "no-commit", "allow-detached"), o.excludes("push", "no-commit", "allow-detached"),
+		o.checkWriteFlags())
+}
+
+// checkWriteFlags checks the flags that say how an edit is written.
+func (o *valuesOptions) checkWriteFlags() error {
+	o.apply = o.apply || o.push
+	if o.rootApp == "" {
+		return errNoRootApp
+	}
+	return cmp.Or(o.onlyWith("write", "no-commit", "allow-detached"), o.excludes("push", "no-commit", "allow-detached"),
 		o.excludes("message", "no-commit"), o.onlyWith("wait", "timeout"), o.checkWait())
 }
 
@@ -175,6 +174,10 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer tree.Close()
+	args, err = o.appsFor(ctx, tree, args)
+	if err != nil {
+		return err
+	}
 	if err := o.loadFacts(ctx, tree); err != nil && o.edits() { // To show values, the recording only chooses the Helm.
 		return err
 	}
@@ -224,26 +227,40 @@ func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names 
 }
 
 // read reads the named app, with its chart.
-func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *overrides.AppValues, err error) {
-	request := overrides.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Cluster: o.known, Writes: o.apply}
-	request.History = func() *filelog.Log { return o.fileLog(tree.Dir) }
+func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (*overrides.AppValues, error) {
+	request, err := o.valuesRequest(tree)
+	if err != nil {
+		return nil, err
+	}
+	request.App = name
+	return overrides.ReadValues(ctx, o.valuesDeps(), request)
+}
+
+// valuesRequest says how any app of a tree is read.
+func (o *valuesOptions) valuesRequest(tree *repotree.Tree) (request overrides.ValuesRequest, err error) {
+	request = overrides.ValuesRequest{Tree: tree, Helm: o.helm, Cluster: o.known, Writes: o.apply}
+	request.History = sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) })
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
 	request.Schemas, err = schemaCache(o.schemaDir)
 	if err != nil {
-		return nil, err
+		return request, err
 	}
 	if !o.skipCharts && o.loaded == nil {
 		o.loaded, err = o.charts.withOffer()
 		if err != nil {
-			return nil, err
+			return request, err
 		}
 	}
 	if !o.skipCharts {
 		request.Charts = o.loaded
 		request.LocalCharts = o.loaded.cache
 	}
-	return overrides.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable, ValuesFlags: o.valuesFlags()}, request)
+	return request, nil
+}
+
+func (o *valuesOptions) valuesDeps() workflow.Deps {
+	return workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable, ValuesFlags: o.valuesFlags()}
 }
 
 // show lists the values at or below a path.

@@ -26,11 +26,17 @@ func (o *valuesOptions) override(ctx context.Context, apps []*overrides.AppValue
 // check validates and previews an edit.
 func (o *valuesOptions) check(ctx context.Context, apps []*overrides.AppValues, edit customedit.Request) (*overrides.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
-	request := overrides.EditRequest{
-		Request: edit, Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide,
-	}
-	request.Write.DryRun = !o.apply
+	request := o.editRequest()
+	request.Request = edit
 	return overrides.EditApps(ctx, apps, request)
+}
+
+// editRequest returns a request without edits.
+func (o *valuesOptions) editRequest() overrides.EditRequest {
+	request := overrides.EditRequest{Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide}
+	request.Helm = o.helm
+	request.Write.DryRun = !o.apply
+	return request
 }
 
 // finishEdit reports a checked edit, and writes it with --write.
@@ -41,19 +47,21 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 	r := o.view().Edits(edits)
 	changes := edits.Changed() != nil
 	switch {
+	case edits.MissesFields() && len(edits.Apps) == 0:
+		return o.finish(r, editData(edits), true, outcome{text: "Nothing was written."})
 	case edits.Refused():
 		return o.finish(r, editData(edits), true, refused())
 	case o.push, o.apply && changes:
 		return o.writeEdit(ctx, edits, r)
 	case changes:
-		return o.finish(r, editData(edits), false, outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
+		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
 	}
 	return o.finish(r, editData(edits), false, o.unchanged(edits))
 }
 
 // editData returns what -o json prints.
 func editData(edits *overrides.Edits) any {
-	if single := edits.Single(); single != nil {
+	if single := edits.Single(); single != nil && edits.Objects == nil {
 		return single
 	}
 	return edits
@@ -67,6 +75,8 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 		}
 	}
 	switch sets, several := edits.Apps[0].Sets, len(edits.Apps) > 1; {
+	case edits.Objects != nil:
+		return outcome{text: "Nothing to do."}
 	case sets && several:
 		return outcome{text: "Nothing to do: the apps already have these values."}
 	case sets:
@@ -89,7 +99,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		}
 		fmt.Fprintln(o.streams.Out)
 		r = &report.Report{}
-	case losesData, isUnread:
+	case losesData, isUnread, o.asksBeforePush():
 		o.printStderr(r)
 	}
 	if isUnread {
@@ -120,7 +130,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		}
 		did.undo = ""
 	}
-	return o.finish(r, editData(edits), false, did)
+	return o.finish(r, editData(edits), edits.MissesFields(), did)
 }
 
 // confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.
@@ -157,14 +167,16 @@ func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) 
 	}
 	var question, cause string
 	switch {
-	case effect == nil, effect.LosesData(): // confirmLoss has asked.
+	case effect != nil && effect.LosesData(): // confirmLoss has asked.
 		return nil
-	case effect.Uncertain():
+	case effect != nil && effect.Uncertain():
 		question = "The effect of this change is not fully known."
 		cause = "the effect is not fully known"
-	case effect.MayBreak():
+	case effect != nil && effect.MayBreak():
 		question = "This change " + view.Danger(effect) + "."
 		cause = "the change " + view.Danger(effect)
+	case o.asksBeforePush():
+		return o.streams.confirm(ctx, "Push this change? [y/N]", "y", "yes")
 	default:
 		return nil
 	}
@@ -172,4 +184,9 @@ func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) 
 		return fmt.Errorf("%s: %w", cause, err)
 	}
 	return nil
+}
+
+// asksBeforePush reports whether even a harmless change needs a yes.
+func (o *valuesOptions) asksBeforePush() bool {
+	return o.asksToPush && o.push && !o.yes && o.streams.interactive()
 }

@@ -103,6 +103,9 @@ title "Where its values come from, and the line that overrides one."
 run 0 kubectl-apl values observe/telemetry --path collector.resources --repo values --charts apl-core
 run 0 kubectl-apl values observe/telemetry --set collector.retention.days=90 --repo values --charts apl-core
 
+title "More memory for a workload, without knowing its chart. The report names the key."
+run 0 kubectl-apl set resources deployment/telemetry --limits=memory=3Gi --repo values --charts apl-core
+
 title "Once more. There is nothing to do, and the commit is the same."
 at 2026-10-05T10:00:00+00:00
 run 1 kubectl-apl "$@" --keep-going

@@ -18,6 +18,8 @@ type Edits struct {
 	LeftAlone []UnreadKey   `json:"leftAlone,omitempty"`
 	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
 	Effect *result.Report `json:"effect,omitempty"`
+	// Objects is nil unless the edit was found from wanted objects.
+	Objects *ObjectChange `json:"objects,omitempty"`
 	// Pushed is the branch that has the commit, with --push.
 	Pushed string `json:"pushed,omitempty"`
 
@@ -36,9 +38,29 @@ type UnreadKey struct {
 // EditApps makes the same edit in each app, and previews the effect of all together. Of several apps, it leaves alone each
 // whose chart does not read one of the keys. If one of the others refuses the edit, it is refused for all.
 func EditApps(ctx context.Context, apps []*AppValues, request EditRequest) (*Edits, error) {
-	e := &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: OverrideRequest{Write: request.Write}}
+	var each []appEdit
 	for _, s := range apps {
-		edited, err := s.edit(ctx, request)
+		each = append(each, appEdit{of: s, request: request})
+	}
+	return editEach(ctx, each, request)
+}
+
+// appEdit is the edit of one app.
+type appEdit struct {
+	of      *AppValues
+	request EditRequest
+}
+
+func newEdits(request EditRequest) *Edits {
+	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: OverrideRequest{Write: request.Write}}
+}
+
+// editEach is like EditApps, but each app has its own edit. The request says how all are previewed and written.
+func editEach(ctx context.Context, apps []appEdit, request EditRequest) (*Edits, error) {
+	e := newEdits(request)
+	for _, a := range apps {
+		s := a.of
+		edited, err := s.edit(ctx, a.request)
 		switch {
 		case err != nil && len(apps) > 1:
 			return nil, fmt.Errorf("%s: %w", s.App.ID, err)
@@ -54,7 +76,7 @@ func EditApps(ctx context.Context, apps []*AppValues, request EditRequest) (*Edi
 	if len(e.Apps) == 0 {
 		return e, nil
 	}
-	if err := e.Override.checkEarlierCommits(ctx, apps[0].deps); err != nil {
+	if err := e.Override.checkEarlierCommits(ctx, apps[0].of.deps); err != nil {
 		return nil, err
 	}
 	if err := e.preview(ctx, request); err != nil {
@@ -81,6 +103,9 @@ func (e *Edits) Single() *EditResult {
 func (e *Edits) Refused() bool {
 	return len(e.Apps) == 0 || slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.Change.Refused })
 }
+
+// MissesFields reports whether a wanted object does not get its fields.
+func (e *Edits) MissesFields() bool { return e.Objects != nil && len(e.Objects.Missed) > 0 }
 
 // Changed returns the names of the apps whose files change.
 func (e *Edits) Changed() (names []string) {

@@ -57,6 +57,7 @@ type EditResult struct {
 	of      *AppValues
 	files   AppFiles
 	clauses []customedit.Clause
+	choices state.Choices
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
 }
@@ -103,7 +104,7 @@ func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult,
 	}
 	refused := checked.Change.Refused
 	result := &EditResult{
-		Report: checked, Sets: request.Sets() || len(edit.Set) > 0, of: s, clauses: edit.Clauses, isForUpgrade: isForUpgrade,
+		Report: checked, Sets: request.Sets() || len(edit.Set) > 0, of: s, clauses: edit.Clauses, choices: edit.Choices, isForUpgrade: isForUpgrade,
 		files: AppFiles{App: s.App.ID, Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices}},
 	}
 	result.files.Managed = Texts{Before: s.managed, After: edit.Managed}
@@ -119,10 +120,24 @@ func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult,
 }
 
 // prepare completes a request, and returns an error if the files rule out the edit.
-func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err error) {
+func (s *AppValues) prepare(ctx context.Context, request *EditRequest) error {
 	if request.Writes() && request.Helm.Is4() && s.App.Custom != nil && s.App.Custom.MoreDocuments {
 		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layout.CustomFile(s.App.ID))
 	}
+	if err := s.addPresent(&request.Request); err != nil {
+		return err
+	}
+	s.keepDigits(request.Set)
+	if !request.Write.DryRun && !request.Write.NoCommit {
+		s.resume(ctx, &request.Request)
+	}
+	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset, request.Remove))
+	s.releaseCustom()
+	return nil
+}
+
+// addPresent adds to a request what the app has before the edit.
+func (s *AppValues) addPresent(request *customedit.Request) error {
 	var log *filelog.Log
 	s.choices, _ = s.request.Tree.Read(platform.OverridesFile(s.App.ID)) // The file is optional, and Load reports other errors.
 	needsPast := len(request.Rename)+len(request.Follow)+len(request.Items) > 0
@@ -138,12 +153,6 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err erro
 	request.Past = a.Past
 	s.managed, _ = s.request.Tree.Read(layout.ManagedFile(s.App.ID)) // ReadValues has warned of a missing file.
 	request.Managed = s.managed
-	s.keepDigits(request.Set)
-	if !request.Write.DryRun && !request.Write.NoCommit {
-		s.resume(ctx, &request.Request)
-	}
-	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset, request.Remove))
-	s.releaseCustom()
 	return nil
 }
 

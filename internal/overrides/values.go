@@ -159,10 +159,8 @@ func (s *AppValues) loadChart(ctx context.Context) (err error) {
 	if s.source, err = s.App.Application.ChartSource(); err != nil {
 		return fmt.Errorf("%s: %w; %s", s.App.ID, err, without)
 	}
-	for _, key := range s.source.Inline() {
-		if slices.Contains([]string{"values", "valuesObject", "parameters", "fileParameters"}, key) {
-			s.deps.Warn("helm.%s in the Application wins over these values; run kubectl apl validate", key)
-		}
+	for _, key := range s.inlineValues() {
+		s.deps.Warn("helm.%s in the Application wins over these values; run kubectl apl validate", key)
 	}
 	s.chart, err = s.request.Charts.Chart(ctx, live.ChartSource(s.source))
 	if err != nil {
@@ -172,6 +170,13 @@ func (s *AppValues) loadChart(ctx context.Context) (err error) {
 		s.deps.Warn("the defaults of subcharts are not shown: %v", err)
 	}
 	return nil
+}
+
+// inlineValues returns the fields of the Application's helm section that hold values.
+func (s *AppValues) inlineValues() []string {
+	return slices.DeleteFunc(s.source.Inline(), func(key string) bool {
+		return !slices.Contains([]string{"values", "valuesObject", "parameters", "fileParameters"}, key)
+	})
 }
 
 // customText returns the text of the app's custom file, or the header of a new file if it does not exist.

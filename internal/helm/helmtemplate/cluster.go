@@ -39,6 +39,16 @@ func (in Input) TryPinned(ctx context.Context) (Input, random.Side, error) {
 	return in, output, err
 }
 
+// TryApplied is like TryPinned, but returns only what Render does.
+func (in Input) TryApplied(ctx context.Context) (Input, random.Side, error) {
+	var output random.Side
+	in, err := in.try(func(in Input) (_ []chart.Document, err error) {
+		output, err = in.applied(ctx)
+		return AsKnown(output.Texts), err
+	})
+	return in, output, err
+}
+
 func (in Input) try(render func(Input) ([]chart.Document, error)) (Input, error) {
 	in.KubeVersion = in.kubeVersion()
 	var err error

@@ -46,14 +46,18 @@ func (in Input) Pinned(ctx context.Context) (random.Side, error) {
 // functions are pinned, so equal values give equal output.
 func (in Input) Render(ctx context.Context, values map[string]any) ([]manifest.Text, error) {
 	in.Values = values
+	side, err := in.applied(ctx)
+	return side.Texts, err
+}
+
+func (in Input) applied(ctx context.Context) (random.Side, error) {
 	in.SkipSchema = true
-	side, err := random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
+	return random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
 		in.Engine.Functions = functions
 		documents, err := in.Documents(ctx)
 		texts, _ := Applied(documents, in.Namespace)
 		return texts, err
 	})
-	return side.Texts, err
 }
 
 // AsKnown converts earlier output for Rendering.Known.

@@ -18,6 +18,16 @@ import (
 
 // Edits reports an edit of custom files: its risks first, then its lines and values, and the objects that change.
 func (v View) Edits(edits *overrides.Edits) *report.Report {
+	switch {
+	case edits.Objects == nil:
+		return v.editOfKeys(edits)
+	case len(edits.Apps) == 0:
+		return v.missedObjects(edits.Objects)
+	}
+	return v.withObjects(v.editOfKeys(edits), edits.Objects, edits.Refused())
+}
+
+func (v View) editOfKeys(edits *overrides.Edits) *report.Report {
 	single := edits.Single()
 	if single == nil {
 		return v.withEffect(v.editOfSeveral(edits), edits)

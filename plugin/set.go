@@ -1,0 +1,124 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
+)
+
+type setOptions struct {
+	valuesOptions
+	subcommand     workload.Subcommand
+	flags          workload.Flags
+	all, keepGoing bool
+}
+
+func newCmdSet(streams Streams, env Env, connection *connection) *cobra.Command {
+	var children []*cobra.Command
+	for _, subcommand := range workload.Subcommands() {
+		children = append(children, newCmdSetField(subcommand, newCommand(streams, env, connection)))
+	}
+	cmd := newParentCmd("set", "Change a workload's resources, variables, image or nodes", children...)
+	cmd.Long = `Finds the keys that change a workload, shows the effect, and commits them with
+--write or --push. A target is KIND/NAME, a pod, an app, or --all.`
+	cmd.Example = `  # Give more memory to the pod of an alert
+  kubectl apl set resources wiki-6d5f7c9b8-x2x4q --limits=memory=2Gi --write
+
+  # Scale all workloads of an app
+  kubectl apl set replicas wiki 4`
+	return cmd
+}
+
+func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
+	o := &setOptions{valuesOptions: valuesOptions{command: c}, subcommand: subcommand}
+	f := o.define(o.run, &cobra.Command{
+		Use:               subcommand.Name + " TARGET... " + subcommand.Arguments,
+		Short:             subcommand.Short,
+		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, a pod or an app. Exits 1 if one cannot be changed.",
+		Example:           "  # Show the effect; --write commits it\n  kubectl apl set " + subcommand.Name + " " + subcommand.Example,
+		ValidArgsFunction: o.completeTargets(completeApps(repoApps(&o.repo.dir)).apps),
+	})
+	if slices.Contains(subcommand.Flags, "container") {
+		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change, or * (default: the pod's own)")
+	}
+	if slices.Contains(subcommand.Flags, "limits") {
+		f.StringSliceVar(&o.flags.Limits, "limits", nil, "limits, such as cpu=500m,memory=2Gi")
+		f.StringSliceVar(&o.flags.Requests, "requests", nil, "requests, such as cpu=100m")
+	}
+	if slices.Contains(subcommand.Flags, "from-secret") {
+		f.StringArrayVar(&o.flags.FromSecret, "from-secret", nil, "NAME=SECRET/KEY: read a variable from a Secret")
+	}
+	f.BoolVar(&o.all, "all", false, "change the workloads of all apps")
+	f.BoolVar(&o.keepGoing, "keep-going", false, "change the others if some cannot be changed")
+	f.StringP("namespace", "n", "", "namespace of the workload")
+	f.BoolVar(&o.apply, "write", false, "commit the edit to the app's custom file")
+	o.addEditFlags(f, "like --write, and push the commit")
+	return o.cmd
+}
+
+// addEditFlags adds the flags of all commands that edit an app's overrides.
+func (o *valuesOptions) addEditFlags(f flags, pushUsage string) {
+	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
+	f.BoolVar(&o.push, "push", false, pushUsage)
+	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
+	f.addWait()
+	f.rootApp(&o.rootApp)
+	o.charts.add(f, false)
+	f.schemaDir(&o.schemaDir)
+	f.writesRepo()
+	f.output(printer.Formats()...)
+	f.mark(rare, "root-app", "schema-dir")
+}
+
+func (o *setOptions) run(ctx context.Context, args []string) error {
+	names, change, err := o.subcommand.Parse(args, o.flags)
+	switch {
+	case err != nil:
+		return err
+	case o.all && len(names) > 0:
+		return errors.New("--all cannot be used with a target; leave one out")
+	case !o.all && len(names) == 0:
+		return fmt.Errorf("name a workload, a pod or an app, or pass --all; see %s --help", o.cmd.CommandPath())
+	}
+	if err := o.checkWriteFlags(); err != nil {
+		return err
+	}
+	silenceHelm()
+	o.streams.busy(ctx, "finding the keys")
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	if err := o.loadFacts(ctx, tree); err != nil {
+		return err
+	}
+	finder, err := o.finder(ctx, tree)
+	if err != nil {
+		return err
+	}
+	targets, missed, err := finder.Targets(ctx, names)
+	if err != nil {
+		return err
+	}
+	wanted, err := overrides.WantedBy(change, targets)
+	if err != nil && len(missed) > 0 {
+		return errors.New(missed[0].Reason)
+	}
+	if err != nil {
+		return err
+	}
+	edits, err := overrides.ChangeObjects(ctx, overrides.ChangeRequest{EditRequest: o.editRequest(), Wanted: wanted, Missed: missed, KeepGoing: o.keepGoing})
+	if err != nil {
+		return err
+	}
+	edits.Objects.Settings = overrides.PlatformSettings(o.subcommand, wanted)
+	return o.finishEdit(ctx, edits)
+}

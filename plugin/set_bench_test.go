@@ -1,0 +1,60 @@
+package plugin_test
+
+import (
+	"math"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+// BenchmarkSet compares the CPU time of set resources, in the repo of a real platform, with values --set for the key that it
+// finds. The best time of each counts.
+//
+//bench:bound
+func BenchmarkSet(b *testing.B) {
+	charts, r := aplCore(b), migratedCorpus(b)
+	inRepo := []string{"--repo", r.dir, "--charts", charts}
+	for app, tc := range map[string]struct{ target, key string }{
+		"harbor":              {"deployment/harbor-core", "core.resources"},
+		"cert-manager":        {"deployment/cert-manager", "resources"},
+		"prometheus-operator": {"deployment/po-operator", "prometheusOperator.resources"},
+	} {
+		b.Run(app, func(b *testing.B) {
+			set := slices.Concat([]string{"set", "resources", tc.target, "--limits=memory=7Gi"}, inRepo)
+			known := tc.key + ".limits.memory=7Gi"
+			ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
+			for b.Loop() {
+				for range 4 {
+					out, took := cpuOf(b, "../bin/kubectl-apl", set...)
+					if !strings.Contains(string(out), "--set "+known) {
+						b.Fatalf("want the key %s:\n%s", known, out)
+					}
+					_, withKey := cpuOf(b, "../bin/kubectl-apl", slices.Concat([]string{"values", app, "--set", known}, inRepo)...)
+					ours = min(ours, took)
+					rival = min(rival, withKey)
+				}
+			}
+			share, peak := float64(ours)/float64(rival), peakOf(b, set)>>20
+			b.ReportMetric(share, "of-values")
+			b.ReportMetric(float64(peak), "peak-MB")
+			if share > 2 || peak >= 500 {
+				b.Errorf("set takes %.1f times the CPU time of values --set (%s) and %d MB, want at most 2 and under 500", share, rival, peak)
+			}
+		})
+	}
+}
+
+// peakOf returns the peak memory of a command, in bytes.
+func peakOf(b *testing.B, args []string) int64 {
+	b.Helper()
+	cmd := exec.CommandContext(b.Context(), "kubectl-apl", args...)
+	cmd.Env = []string{"HOME=" + b.TempDir(), "PATH=" + os.Getenv("PATH")}
+	peak := watchMemory(b, cmd)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		b.Fatalf("%v\n%s", err, out)
+	}
+	return peak()
+}

@@ -1,0 +1,160 @@
+//go:build long
+
+package plugin_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/plugin"
+)
+
+// realPlatform returns the recorded platform with its real charts, and a function that runs a command there.
+func realPlatform(t *testing.T) (*platformRepo, func(want int, args ...string) string) {
+	t.Helper()
+	r := migratedCorpus(t)
+	r.charts = aplCore(t)
+	return r, func(want int, args ...string) string {
+		t.Helper()
+		code, out, errOut := runMain(t, append(args, "--repo", r.dir, "--charts", r.charts)...)
+		if code != want {
+			t.Errorf("%v exits %d, want %d:\n%.3000s%s", args, code, want, out, errOut)
+		}
+		return out
+	}
+}
+
+func renderedField(t *testing.T, r *platformRepo, app, object, field string) string {
+	t.Helper()
+	path, errPath := itempath.Parse(field)
+	objects, err := manifest.Objects(renderApp(t, r, app, helm.V3))
+	i := slices.IndexFunc(objects, func(o manifest.Object) bool { return workload.NameOf(o.ID) == object })
+	if errPath != nil || err != nil || i < 0 {
+		t.Fatalf("%s has no %s: %v, %v", app, object, errPath, err)
+	}
+	return phrase.JSON(merge.At(objects[i].Tree, path))
+}
+
+const (
+	podSpec       = "spec.template.spec."
+	mainContainer = podSpec + "containers[0]."
+)
+
+// TestWhyOnARealPlatform changes the first key that why names for a field, and expects the field to change.
+func TestWhyOnARealPlatform(t *testing.T) {
+	r, run := realPlatform(t)
+	for object, fields := range map[string][]string{
+		"deployment/argocd-server": {
+			podSpec + "nodeSelector", mainContainer + "image", mainContainer + "imagePullPolicy", mainContainer + "resources.limits.memory",
+			mainContainer + "livenessProbe.timeoutSeconds", "spec.revisionHistoryLimit", podSpec + "priorityClassName",
+		},
+		"configmap/argocd-cm":   {`data["timeout.reconciliation"]`, `data["admin.enabled"]`, "data.url"},
+		"service/argocd-server": {"spec.type", "spec.ports[name=http].port"},
+		"deployment/harbor-core": {
+			"spec.replicas", mainContainer + "image", podSpec + "priorityClassName", mainContainer + "startupProbe.initialDelaySeconds",
+			mainContainer + "securityContext.runAsNonRoot",
+		},
+		"configmap/harbor-core":                                  {"data.LOG_LEVEL", "data.EXT_ENDPOINT"},
+		"statefulset/harbor-trivy":                               {"spec.volumeClaimTemplates[0].spec.resources.requests.storage", mainContainer + "env[name=SCANNER_TRIVY_TIMEOUT].value"},
+		"deployment/cert-manager-webhook":                        {mainContainer + "args[0]", mainContainer + "resources.requests.cpu", podSpec + "enableServiceLinks"},
+		"statefulset/keycloak-keycloakx":                         {mainContainer + "env[name=KC_LOG_LEVEL].value", "spec.podManagementPolicy"},
+		"prometheus/po-prometheus":                               {"spec.retention", "spec.scrapeInterval"},
+		"cluster/harbor-otomi-db":                                {"spec.instances"},
+		"daemonset/prometheus-operator-prometheus-node-exporter": {podSpec + "hostNetwork"},
+	} {
+		for _, field := range fields {
+			var found overrides.FieldOrigin
+			if err := json.Unmarshal([]byte(run(plugin.ExitDone, "why", object, field, "-o", "json")), &found); err != nil || len(found.Keys) == 0 {
+				t.Errorf("%s %s has no key: %v", object, field, err)
+				continue
+			}
+			key := found.Keys[0]
+			before := renderedField(t, r, found.App, object, field)
+			custom := r.path("env/values/" + found.App + "/values.custom.yaml")
+			r.write(t, custom, withOtherValue(t, r.read(t, "env/values/"+found.App+"/values.custom.yaml"), key, found.Value))
+			after := renderedField(t, r, found.App, object, field)
+			t.Logf("%s %s: %s turns %s into %s", object, field, key.Key, before, after)
+			if after == before {
+				t.Errorf("%s does not change %s of %s", key.Key, field, object)
+			}
+			gittest.Repo{Dir: r.dir}.Git(t, "checkout", "-q", ".")
+		}
+	}
+}
+
+var digit = regexp.MustCompile(`\d+`)
+
+// withOtherValue returns a custom file in which a key has another value. It does not use the values command, which would
+// refuse some of these values.
+func withOtherValue(t *testing.T, custom string, key overrides.FieldKey, field any) string {
+	t.Helper()
+	var other any
+	switch value := key.Value.(type) {
+	case bool:
+		other = !value
+	case float64:
+		other = value + 1
+	case string:
+		other = value + "1"
+		if strings.Contains(value, "\n") {
+			other = strings.Replace(value, fmt.Sprint(field), "other", 1)
+		} else if digit.MatchString(value) {
+			other = digit.ReplaceAllString(value, "${0}1")
+		}
+	default:
+		other = "other"
+	}
+	path, errPath := itempath.Parse(key.Key)
+	tree, err := values.DecodeObject("", []byte(custom))
+	tree = values.Merge(tree, state.Nested(itempath.Key(path), other))
+	if errPath != nil || err != nil {
+		t.Fatal(errPath, err)
+	}
+	return phrase.JSON(tree)
+}
+
+func TestEditOnARealPlatform(t *testing.T) {
+	r, run := realPlatform(t)
+	for _, tc := range []struct{ app, object, sed, field, want string }{
+		{"argocd/argocd", "deployment/argocd-server", `s/^      serviceAccountName/      priorityClassName: high\n&/; /priorityClassName: [^h]/d`, podSpec + "priorityClassName", `"high"`},
+		{"argocd/argocd", "deployment/argocd-server", `/livenessProbe/,/timeoutSeconds/s/timeoutSeconds: .*/timeoutSeconds: 9/`, mainContainer + "livenessProbe.timeoutSeconds", "9"},
+		{"keycloak/keycloak", "statefulset/keycloak-keycloakx", `/livenessProbe/,/timeoutSeconds/s/timeoutSeconds: .*/timeoutSeconds: 9/`, mainContainer + "livenessProbe.timeoutSeconds", "9"},
+		{"argocd/argocd", "configmap/argocd-cm", `s/^  timeout.reconciliation: .*/  timeout.reconciliation: 77s/`, `data["timeout.reconciliation"]`, `"77s"`},
+		{"argocd/argocd", "configmap/argocd-rbac-cm", `s/^  policy.csv: |.*/&\n    g, audit, role:readonly/`, `data["policy.csv"]`, `g, audit, role:readonly\n`},
+		{"monitoring/loki", "configmap/loki", `s/reject_old_samples_max_age: .*/reject_old_samples_max_age: 77h/`, `data["config.yaml"]`, `reject_old_samples_max_age: 77h\n`},
+	} {
+		editor := r.path("../editor.sh")
+		r.write(t, editor, "sed -i -e "+phrase.ShellQuote(tc.sed)+` "$1"`)
+		t.Setenv("KUBE_EDITOR", "sh "+editor)
+		run(plugin.ExitDone, "edit", tc.object, "--no-commit")
+		if got := renderedField(t, r, tc.app, tc.object, tc.field); !strings.Contains(got, tc.want) {
+			t.Errorf("%s of %s is %.300s, want %s", tc.field, tc.object, got, tc.want)
+		}
+	}
+}
+
+func TestSetOnARealPlatform(t *testing.T) {
+	_, run := realPlatform(t)
+	var edits struct{ Objects overrides.ObjectChange }
+	out := run(plugin.ExitFinding, "set", "node-selector", "--all", "example.test/pool=infra", "--keep-going", "-o", "json")
+	if err := json.Unmarshal([]byte(out), &edits); err != nil {
+		t.Fatal(err)
+	}
+	if changed := len(edits.Objects.Changed); changed < 55 || len(edits.Objects.Missed) == 0 {
+		t.Errorf("%d workloads get the selector, and %d are named as missed", changed, len(edits.Objects.Missed))
+	}
+}
