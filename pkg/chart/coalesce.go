@@ -12,7 +12,19 @@ import (
 // Effective returns the .Values that the chart's templates see for the given user values. Numbers are float64, as in
 // templates. If Helm rejects the values, the error wraps a *RefusedError.
 func (c *Chart) Effective(user map[string]any) (map[string]any, error) {
-	return c.coalesce(clone(c.chart), values.Plain(user))
+	_, effective, err := c.forTemplates(user)
+	return effective, err
+}
+
+// forTemplates returns a clone of the chart with its enabled subcharts, and values that its templates may modify.
+func (c *Chart) forTemplates(user map[string]any) (*chart.Chart, map[string]any, error) {
+	own, pruned, stashed := c.pruner().prune(values.Plain(user), c.major)
+	effective, err := c.coalesce(own, pruned)
+	if err != nil {
+		return nil, nil, err
+	}
+	stashed.restoreCopy(effective)
+	return own, effective, nil
 }
 
 // coalesce processes dependencies and merges the supplied values with the defaults. It modifies only the given chart,

@@ -36,6 +36,11 @@ func TestJudgedOfAnyChart(t *testing.T) {
 			if diff := cmp.Diff(want, values.Plain(got)); diff != "" {
 				t.Fatalf("schemas would see other values of %v (-helm +judged)\n%s\nuser %v", describe(build()), diff, user)
 			}
+			effective, _ := shared.Effective(user)
+			if diff := cmp.Diff(want, effective); diff != "" {
+				t.Fatalf("templates would see other values of %v (-helm +effective)\n%s\nuser %v", describe(build()), diff, user)
+			}
+			clearMaps(effective) // A template may do so, and the second round must not see it.
 			if diff := cmp.Diff(names(partOf(own)), names(part)); diff != "" {
 				t.Fatalf("other charts (-helm +judged)\n%s", diff)
 			}
@@ -44,6 +49,15 @@ func TestJudgedOfAnyChart(t *testing.T) {
 			t.Fatalf("the chart was changed (-before +after)\n%s", diff)
 		}
 	})
+}
+
+func clearMaps(tree map[string]any) {
+	for _, value := range tree {
+		if inner, isMap := value.(map[string]any); isMap {
+			clearMaps(inner)
+		}
+	}
+	clear(tree)
 }
 
 // TestDefaultsOfAnyChart holds that no user can make a key appear that Defaults does not have, but by setting it. It holds for charts whose

@@ -8,6 +8,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
@@ -192,6 +193,28 @@ func (h stash) restore(tree map[string]any) {
 			tree[key] = h[i]
 		}
 	}
+}
+
+// restoreCopy is like restore, but inserts copies, and makes each number a float64. It changes maps and lists in place, since
+// Helm shares those of the globals between charts, and a template can see that.
+func (h stash) restoreCopy(value any) any {
+	switch x := value.(type) {
+	case map[string]any:
+		for key, item := range x {
+			x[key] = h.restoreCopy(item)
+		}
+	case []any:
+		for i, item := range x {
+			x[i] = h.restoreCopy(item)
+		}
+	case placeholder:
+		i, _ := strconv.Atoi(string(x)) // cannot fail: stash.add formatted this integer
+		return h.restoreCopy(deepcopy.Of(h[i]))
+	case json.Number:
+		number, _ := x.Float64() // withJSONNumbers has formatted a float64.
+		return number
+	}
+	return value
 }
 
 // withJSONNumbers copies a tree, converting each number to a json.Number with Helm's float64 precision.

@@ -15,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // maxRenderTime matches the 60 seconds that Argo CD gives its repo server.
@@ -100,8 +99,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 		return nil, fmt.Errorf("%w: requires Kubernetes %s, got v%s",
 			ErrRender, c.KubeVersion(), strings.TrimPrefix(in.KubeVersion, "v"))
 	}
-	own := clone(c.chart)
-	coalesced, err := c.coalesce(own, values.Plain(in.Values))
+	own, coalesced, err := c.forTemplates(in.Values)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrRender, errors.Unwrap(err))
 	}
