@@ -1,11 +1,11 @@
 package overrides
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -164,13 +164,19 @@ func (f *Finder) Likely(ctx context.Context, text string) (Target, error) {
 	return f.among(ctx, slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return !f.hasWords(ctx, id, stem) }), text)
 }
 
-// namedLike returns the apps whose release begins a name or whose value files give it, and the other apps of their charts.
+// nameOverride matches the keys that, by Helm's convention, replace the release in the names of objects.
+var nameOverride = regexp.MustCompile(`ameOverride: ["']?([a-z0-9.-]+)`)
+
+// namedLike returns the apps whose release or fullnameOverride begins a name, and the other apps of their charts.
 func (f *Finder) namedLike(stem string) (ids []app.ID) {
 	for _, id := range f.deployed() {
 		managed, _ := f.repo.Read(layout.ManagedFile(id)) // Reading the app reports these errors.
 		custom, _ := f.repo.Read(layout.CustomFile(id))
-		isGiven := bytes.Contains(slices.Concat(managed, custom), []byte("ameOverride: "+stem+"\n"))
-		if isGiven || strings.HasPrefix(stem+"-", id.Release+"-") {
+		names := []string{id.Release}
+		for _, match := range nameOverride.FindAllSubmatch(slices.Concat(managed, custom), -1) {
+			names = append(names, string(match[1]))
+		}
+		if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(stem+"-", name+"-") }) {
 			ids = append(ids, id)
 		}
 	}
