@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -89,7 +90,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 			continue
 		}
 		without := i.after
-		without.Values = state.Without(i.after.Values, leaf.Path)
+		without.Values = tree.Without(i.after.Values, leaf.Path)
 		if _, reached := changedObjects(ctx, without, i.after); len(reached) > 0 {
 			kind := slices.MinFunc(slices.Collect(maps.Keys(reached)), assess.CompareIDs).Kind
 			found = append(found, i.findingAt(leaf.Path, ruleNull, finding.Warning,

@@ -1,7 +1,11 @@
 // Package tree edits and compares values and objects by path. It is the internal complement of package values.
 package tree
 
-import "github.com/kubectl-apl/kubectl-apl/pkg/values"
+import (
+	"maps"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
 
 // Edit returns the value to use at a path, and false to remove the key or list item.
 type Edit func(path values.Path, v any) (any, bool)
@@ -46,4 +50,18 @@ func Differs(a, b map[string]any, path values.Path) bool {
 	x, inA := values.Lookup(a, path)
 	y, inB := values.Lookup(b, path)
 	return path != nil && (inA != inB || !values.Equal(x, y))
+}
+
+// Without returns a tree without a key. The map around that key stays, even if it is then empty. The result shares all
+// other subtrees.
+func Without(tree map[string]any, key values.Path) map[string]any {
+	inner, isMap := tree[key[0].Key].(map[string]any)
+	tree = maps.Clone(tree)
+	switch {
+	case len(key) == 1:
+		delete(tree, key[0].Key)
+	case isMap:
+		tree[key[0].Key] = Without(inner, key[1:])
+	}
+	return tree
 }

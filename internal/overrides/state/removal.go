@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -38,7 +39,7 @@ func FormFor(key values.Path, user map[string]any, effective func(map[string]any
 		}
 		return Lookup(tree, key)
 	}
-	withoutKey := seen(Without(user, key))
+	withoutKey := seen(tree.Without(user, key))
 	switch {
 	case merge.IsAbsent(withoutKey):
 		return ByOmission
@@ -48,19 +49,6 @@ func FormFor(key values.Path, user map[string]any, effective func(map[string]any
 		return ByOmission
 	}
 	return Impossible
-}
-
-// Without returns a tree without a key. The map around that key stays, even if it is then empty.
-func Without(tree map[string]any, key values.Path) map[string]any {
-	inner, isMap := tree[key[0].Key].(map[string]any)
-	tree = maps.Clone(tree)
-	switch {
-	case len(key) == 1:
-		delete(tree, key[0].Key)
-	case isMap:
-		tree[key[0].Key] = Without(inner, key[1:])
-	}
-	return tree
 }
 
 // Removed returns the keys that the managed file is to leave out, sorted.
@@ -88,7 +76,8 @@ func (c Choices) Restoring(path values.Path) Choices {
 // ErrManagedEdited means that a managed file does not match its digest, so that a new digest would hide an edit by hand.
 var ErrManagedEdited = errors.New("the managed file is missing, or was edited by hand; run kubectl apl reconcile first")
 
-// ManagedFile returns a managed file that leaves out exactly the removed keys. It keeps the header, apart from the digest.
+// ManagedFile returns a managed file that leaves out exactly the removed keys. It keeps the line endings, and the header
+// apart from the digest.
 func (c Choices) ManagedFile(file []byte) ([]byte, error) {
 	body, _, isIntact := valuefile.ReadManaged(charset.LF(file))
 	if !isIntact {
@@ -101,7 +90,11 @@ func (c Choices) ManagedFile(file []byte) ([]byte, error) {
 	header := slices.Collect(bytes.Lines(bytes.TrimSuffix(charset.LF(file), body)))
 	fresh, above := valuefile.Managed(revised, valuefile.Inputs{})
 	fromDigest := slices.Collect(bytes.Lines(fresh))[above-1:]
-	return slices.Concat(append(header[:len(header)-1], fromDigest...)...), nil
+	text := slices.Concat(append(header[:len(header)-1], fromDigest...)...)
+	if bytes.Contains(file, []byte("\r\n")) {
+		text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
+	}
+	return text, nil
 }
 
 // ManagedBody is like ManagedFile for the values that the platform computes, or for the body of a managed file.
@@ -120,7 +113,7 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 	for _, key := range c.Removed() {
 		if value, isSet := values.Lookup(want, key); isSet {
 			leaves = append(leaves, values.Leaf{Path: key, Value: value})
-			want = Without(want, key)
+			want = tree.Without(want, key)
 		}
 	}
 	if slices.EqualFunc(leaves, before, func(leaf values.Leaf, key values.Path) bool { return slices.Equal(leaf.Path, key) }) {

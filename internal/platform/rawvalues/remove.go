@@ -2,10 +2,10 @@ package rawvalues
 
 import (
 	"bytes"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -31,7 +31,7 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 			parentLines = append(parentLines, line)
 		}
 	}
-	want := withoutKey(doc.Values, path)
+	want := tree.Without(doc.Values, path)
 	name, ownLines := doc.Name, doc.OwnLines() // last use of doc, so it can be freed before the next parse
 	for _, edit := range []func() []byte{
 		func() []byte { return withoutLines(withoutEntry(text, keyLine, keyColumn), parentLines) }, // The parents' comments stay.
@@ -49,21 +49,6 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	}
 	return nil, &values.Error{Name: name, Line: line, Column: column,
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
-}
-
-// withoutKey returns the tree without the key at path. The result shares all other subtrees, which saves memory.
-func withoutKey(tree map[string]any, path values.Path) map[string]any {
-	tree = maps.Clone(tree)
-	key := path[0].Key
-	if len(path) == 1 {
-		delete(tree, key)
-		return tree
-	}
-	child, isMap := tree[key].(map[string]any)
-	if isMap {
-		tree[key] = withoutKey(child, path[1:])
-	}
-	return tree
 }
 
 // keepsDigits reports whether long numbers kept their digits. Removing an anchor can rebind an alias to another value.
