@@ -117,7 +117,11 @@ func (t Target) WantedAs(ctx context.Context, text []byte) (Wanted, error) {
 	if bytes.Count(text, []byte(redact.Mask)) > bytes.Count(draft, []byte(redact.Mask)) {
 		return Wanted{}, errors.New("a new field has the mask " + redact.Mask + "; refer to a Secret instead")
 	}
-	return Wanted{Target: t, want: keysearch.Want{ID: t.Object.ID, Before: before.Values, After: doc.Values}}, nil
+	want := keysearch.Want{ID: t.Object.ID, Before: before.Values, After: doc.Values}
+	if changed := len(want.Fields()); changed > keysearch.MaxFields {
+		return Wanted{}, fmt.Errorf("the text changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
+	}
+	return Wanted{Target: t, want: want}, nil
 }
 
 // maskedField returns a field whose secret or random value would be replaced, or nil. Such a value may only be removed, if it has a name.

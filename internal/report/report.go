@@ -47,6 +47,7 @@ type Group struct {
 	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
 	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
 	Findings []finding.Finding
+	Commands []string // commands to paste; only text shows them
 	Undo     []string // how to undo what the group lists; only text shows it
 	Groups   []Group
 
@@ -78,7 +79,7 @@ func (r *Report) Add(groups ...Group) { r.Groups = append(r.Groups, NonEmpty(gro
 // NonEmpty returns the groups that have content other than a title and a header.
 func NonEmpty(groups ...Group) []Group {
 	return slices.DeleteFunc(slices.Clone(groups), func(g Group) bool {
-		return len(g.Lines)+len(g.Items)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Groups) == 0
+		return len(g.Lines)+len(g.Items)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Commands)+len(g.Groups) == 0
 	})
 }
 

@@ -91,6 +91,9 @@ func (t *Text) groups(r *Report, groups []Group) {
 		t.grid = grid{}
 		t.table(indent, g)
 		t.findings(r, g)
+		for _, command := range g.Commands {
+			t.prose(indent, command, true)
+		}
 		label := "Undo   "
 		for _, text := range g.Undo {
 			t.prose(indent+label, text, true)

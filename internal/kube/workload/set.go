@@ -46,30 +46,30 @@ type edit struct {
 func Subcommands() []Subcommand {
 	isEntry := func(text string) bool { return strings.Contains(text, "=") || strings.HasSuffix(text, "-") }
 	return []Subcommand{{
-		Name: "resources", Arguments: "[-c NAME] --limits=... --requests=...", Short: "Set limits and requests; 0 removes one",
+		Name: "resources", Arguments: "[-c NAME] --limits=... --requests=...", Short: "Set --limits=memory=2Gi or --requests=cpu=100m; 0 removes",
 		Example: "deployment/wiki --limits=memory=2Gi", Flags: []string{"container", "limits", "requests"},
 		AppSettings: []string{"resources"}, field: resources, parse: parseResources,
 	}, {
-		Name: "env", Arguments: "[-c NAME] NAME=VALUE... NAME-...", Short: "Set variables, or remove one with NAME-",
+		Name: "env", Arguments: "[-c NAME] NAME=VALUE... NAME-...", Short: "Set NAME=VALUE or --from-secret NAME=SECRET/KEY; NAME- removes",
 		Example: "deployment/wiki LOG_LEVEL=debug", Flags: []string{"container", "from-secret"},
 		field: env, isArgument: isEntry, parse: parseVariables,
 	}, {
-		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container",
+		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container: CONTAINER=IMAGE",
 		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", field: image, isArgument: isEntry, parse: parseImages,
 	}, {
-		Name: "replicas", Arguments: "COUNT", Short: "Set the number of pods", Example: "deployment/wiki 3",
+		Name: "replicas", Arguments: "COUNT", Short: "Set the number of pods: COUNT", Example: "deployment/wiki 3",
 		AppSettings: []string{"replicas", "autoscaling"}, field: replicas, parse: parseReplicas,
 		isArgument: func(text string) bool { return strings.Trim(text, "0123456789") == "" },
 	}, {
-		Name: "node-selector", Arguments: "KEY=VALUE... KEY-...", Short: "Set the labels of the nodes to run on, or remove one with KEY-",
+		Name: "node-selector", Arguments: "KEY=VALUE... KEY-...", Short: "Choose the nodes by a label: KEY=VALUE; KEY- removes",
 		Example: "--all pool=infra --keep-going", Setting: "otomi.nodeSelector",
 		field: nodeSelector, isArgument: isEntry, parse: parseEntries(validation.IsValidLabelValue),
 	}, {
-		Name: "toleration", Arguments: "KEY[=VALUE]:EFFECT[-]...", Short: "Tolerate a taint; a trailing - removes that",
+		Name: "toleration", Arguments: "KEY[=VALUE]:EFFECT[-]...", Short: "Tolerate a taint: KEY[=VALUE]:EFFECT; a trailing - removes",
 		Example: "wiki dedicated=infra:NoSchedule", field: tolerations, parse: parseTolerations,
 		isArgument: func(text string) bool { return isEntry(text) || strings.Contains(text, ":") },
 	}, {
-		Name: "pod-annotation", Arguments: "KEY=VALUE... KEY-...", Short: "Annotate the pods, or remove an annotation with KEY-",
+		Name: "pod-annotation", Arguments: "KEY=VALUE... KEY-...", Short: "Annotate the pods: KEY=VALUE; KEY- removes",
 		Example: "deployment/wiki example.com/owner=docs", field: annotations, isArgument: isEntry,
 		parse: parseEntries(func(string) []string { return nil }),
 	}}

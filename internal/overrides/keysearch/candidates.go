@@ -101,8 +101,13 @@ func fitting(words ...string) func(name string) bool {
 	}
 }
 
-// keysNamed returns the keys of the values and of the templates whose last name passes a test.
-func (s *search) keysNamed(fits func(string) bool) (found []node) {
+// keysNamed returns the keys of the values and of the templates whose last name fits that of a field.
+func (s *search) keysNamed(field string) []node {
+	found, isKnown := s.named[field]
+	if isKnown {
+		return found
+	}
+	fits := fitting(append(synonyms(field), field)...)
 	for _, n := range s.nodes {
 		if fits(n.name()) {
 			found = append(found, n)
@@ -111,7 +116,8 @@ func (s *search) keysNamed(fits func(string) bool) (found []node) {
 	for _, key := range s.onlyInTemplates(fits) {
 		found = append(found, node{key: key, value: merge.Absent{}})
 	}
-	return found[:min(len(found), maxCandidates)]
+	s.named[field] = slices.Clip(found[:min(len(found), maxCandidates)])
+	return s.named[field]
 }
 
 // routesByName returns the routes of the keys that are named like the field, or like a map or list around it. The shapes
@@ -121,8 +127,7 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 		if step.Key == "" {
 			continue
 		}
-		fits := fitting(append(synonyms(step.Key), step.Key)...)
-		named := s.keysNamed(fits)
+		named := s.keysNamed(step.Key)
 		if g.isImage() && i == len(g.Path)-1 {
 			named = append(named, s.partsForHelpers(named, fitting("repository", "tag"))...)
 		}
@@ -167,7 +172,10 @@ func (s *search) byValue(g *goal) []*probe {
 	whole := fmt.Sprint(g.Before)
 	changed := strings.Join(changedLines(g.Change), "\n")
 	var equal, parts []route
-	for _, leaf := range itempath.Leaves(s.effective, nil) {
+	if s.leaves == nil {
+		s.leaves = itempath.Leaves(s.effective, nil)
+	}
+	for _, leaf := range s.leaves {
 		if !isScalar(leaf.Value) || isEmpty(leaf.Value) || s.isCopyOfGlobal(leaf.At) {
 			continue
 		}
@@ -215,7 +223,7 @@ func changedLines(c merge.Change) []string {
 func (s *search) lastResorts(g *goal) []*probe {
 	if g.isImage() {
 		var routes []route
-		for _, n := range s.keysNamed(fitting("registry")) {
+		for _, n := range s.keysNamed("registry") {
 			routes = append(routes, route{at: itempath.Of(n.key), depth: len(g.Path)})
 		}
 		return slices.Concat(g.probesWith(isAccepted), s.addProbes(g, routes))

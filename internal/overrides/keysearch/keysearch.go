@@ -8,14 +8,19 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// MaxRenders limits the renders of one search.
-const MaxRenders = 120
+const (
+	// MaxRenders limits the renders of one search.
+	MaxRenders = 120
+	// MaxFields is the most fields of one object that a caller should ask for.
+	MaxFields = 200
+)
 
 var errStopped = errors.New("too many renders")
 
@@ -65,7 +70,9 @@ type search struct {
 	// effective is Release.Effective with the types of a parsed file, and nodes holds each of its keys.
 	effective map[string]any
 	nodes     []node
-	mentions  []mentions // It is nil until a template-only key is looked for.
+	leaves    []itempath.Leaf   // It is nil until a key is looked for by its value.
+	named     map[string][]node // It holds the keys that fit the name of a field.
+	mentions  []mentions        // It is nil until a template-only key is looked for.
 
 	goals   []*goal
 	marks   map[string]*mark // The key is the place that a mark is put at.
@@ -75,7 +82,7 @@ type search struct {
 }
 
 func (r Release) newSearch(wants []Want) *search {
-	s := &search{Release: r, effective: withoutPrivate(asInFile(r.Effective)), marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
+	s := &search{Release: r, effective: withoutPrivate(asInFile(r.Effective)), named: map[string][]node{}, marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
 	s.addNodes(s.effective, nil)
 	for _, want := range wants {
 		s.numbers.Avoid(want.Before)

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // output holds the objects of a render that differ from those of the supplied values, on both sides. Most documents of a
@@ -63,7 +64,9 @@ func (s *search) parse(document manifest.Text) []manifest.Object {
 // objectIn returns nil if the documents lack the object. As in Argo CD, the last copy wins.
 func (s *search) objectIn(documents []manifest.Text, id manifest.ID) map[string]any {
 	for _, document := range slices.Backward(documents) {
-		if !strings.Contains(document.Content, id.Name) || id.Kind != dryrun.DefinitionKind && assess.OnlyCRDs(document.Content) {
+		mayHaveIt := strings.Contains(document.Content, strings.TrimSuffix(id.Name, "*")) // The star stands for a generated suffix.
+		isOtherCRD := id.Kind != dryrun.DefinitionKind && assess.OnlyCRDs(document.Content)
+		if !mayHaveIt || isOtherCRD {
 			continue
 		}
 		objects := s.parse(document)
@@ -100,7 +103,7 @@ func (o *output) countMarkers(marks map[*mark]bool) map[*mark]int {
 		case []any:
 			old, _ := before.([]any)
 			for i, item := range v {
-				if count(old, item) == 0 {
+				if isInPlace := i < len(old) && values.Equal(old[i], item); !isInPlace && count(old, item) == 0 {
 					visit(merge.At(before, merge.Path{{Index: i, IsIndex: true}}), item)
 				}
 			}

@@ -38,8 +38,7 @@ func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.
 	}
 	leaves := slices.DeleteFunc(itempath.Leaves(value, nil), func(leaf itempath.Leaf) bool { return !isScalar(leaf.Value) })
 	for _, leaf := range leaves[:min(len(leaves), MaxTraced)] {
-		isIdentity := len(leaf.Path) > 1 && namesItem(leaf.Path)
-		if !isIdentity {
+		if len(leaf.Path) < 2 || !namesItem(leaf.Path) {
 			s.goals = append(s.goals, newGoal(merge.Change{Path: slices.Concat(field, leaf.Path), Before: leaf.Value, After: leaf.Value}))
 		}
 	}
@@ -103,7 +102,7 @@ func (s *search) traceSwitch(ctx context.Context, g *goal) {
 func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(merge.Change) *goal) (sources []Source) {
 	name := field[len(field)-1].Key
 	var maps, lists int
-	for _, n := range s.keysNamed(fitting(append(synonyms(name), name)...)) {
+	for _, n := range s.keysNamed(name) {
 		_, isMap := n.value.(map[string]any)
 		_, isList := n.value.([]any)
 		maps += oneIf(isMap)

@@ -67,9 +67,12 @@ func (v View) withObjects(r *report.Report, c *overrides.ObjectChange, isRefused
 		remarks.Line("The same keys also change %s.", names(c.Others))
 	}
 	r.Groups = slices.Concat(v.missedFields(c.Missed), report.NonEmpty(remarks), r.Groups)
-	r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Diff: c.Commands}, v.platformSettings(c))
+	r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: c.Commands}, v.platformSettings(c))
 	return r
 }
+
+// maxFieldValue limits the characters of the value that why is asked about. It has room for an image.
+const maxFieldValue = 120
 
 // FieldOrigin reports the keys that set a field.
 func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
@@ -78,7 +81,7 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	names := func(keys []overrides.FieldKey) string {
 		return v.list(report.Distinct(keys, func(k overrides.FieldKey) string { return k.Key }))
 	}
-	r := &report.Report{Doubtful: o.Incomplete, Summary: "It is " + v.value(o.Value) + ", in the app " + o.App + "."}
+	r := &report.Report{Doubtful: o.Incomplete, Summary: "It is " + v.pick(phrase.Cut(phrase.JSON(o.Value), maxFieldValue), phrase.JSON(o.Value)) + ", in the app " + o.App + "."}
 	switch {
 	case len(set) > 0:
 		r.Verdict = subject + " comes from " + names(set) + "."
@@ -106,7 +109,7 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 }
 
 func (v View) fieldKey(key overrides.FieldKey, field string) report.Group {
-	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Diff: []string{key.Command}}
+	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Commands: []string{key.Command}}
 	if !key.Set {
 		g.Title = key.Key + " is empty, and would set it"
 	}
