@@ -4,7 +4,7 @@ package plugin_test
 
 import (
 	"encoding/json"
-	"fmt"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,9 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -85,7 +85,7 @@ func TestWhyOnARealPlatform(t *testing.T) {
 			key := found.Keys[0]
 			before := renderedField(t, r, found.App, object, field)
 			custom := r.path("env/values/" + found.App + "/values.custom.yaml")
-			r.write(t, custom, withOtherValue(t, r.read(t, "env/values/"+found.App+"/values.custom.yaml"), key, found.Value))
+			r.write(t, custom, withOtherValue(t, r.read(t, "env/values/"+found.App+"/values.custom.yaml"), key))
 			after := renderedField(t, r, found.App, object, field)
 			t.Logf("%s %s: %s turns %s into %s", object, field, key.Key, before, after)
 			if after == before {
@@ -100,7 +100,7 @@ var digit = regexp.MustCompile(`\d+`)
 
 // withOtherValue returns a custom file in which a key has another value. It does not use the values command, which would
 // refuse some of these values.
-func withOtherValue(t *testing.T, custom string, key overrides.FieldKey, field any) string {
+func withOtherValue(t *testing.T, custom string, key overrides.FieldKey) string {
 	t.Helper()
 	var other any
 	switch value := key.Value.(type) {
@@ -110,9 +110,7 @@ func withOtherValue(t *testing.T, custom string, key overrides.FieldKey, field a
 		other = value + 1
 	case string:
 		other = value + "1"
-		if strings.Contains(value, "\n") {
-			other = strings.Replace(value, fmt.Sprint(field), "other", 1)
-		} else if digit.MatchString(value) {
+		if digit.MatchString(value) {
 			other = digit.ReplaceAllString(value, "${0}1")
 		}
 	default:
@@ -120,9 +118,9 @@ func withOtherValue(t *testing.T, custom string, key overrides.FieldKey, field a
 	}
 	path, errPath := itempath.Parse(key.Key)
 	tree, err := values.DecodeObject("", []byte(custom))
-	tree = values.Merge(tree, state.Nested(itempath.Key(path), other))
-	if errPath != nil || err != nil {
-		t.Fatal(errPath, err)
+	tree, errEdit := customedit.ItemEdit{Operation: customedit.Set, Path: path, Value: other}.Apply(values.Merge(map[string]any{}, tree))
+	if err := errors.Join(errPath, err, errEdit); err != nil {
+		t.Fatal(err)
 	}
 	return phrase.JSON(tree)
 }

@@ -84,6 +84,9 @@ func (t Target) Why(ctx context.Context, field merge.Path, past *history.History
 			i = len(result.Keys)
 			result.Keys = append(result.Keys, r.describeKey(source, searcher.Effective, *all, past))
 		}
+		if _, err := itempath.Resolve(searcher.Effective, source.Key); err != nil && source.IsSet { // The item stands in a string.
+			result.Keys[i].Value = merge.At(masked, source.Field)
+		}
 		result.Keys[i].Fields = append(result.Keys[i].Fields, r.shownPath(source.Field))
 	}
 	return result, nil

@@ -101,7 +101,8 @@ func fitting(words ...string) func(name string) bool {
 	}
 }
 
-// keysNamed returns the keys of the values and of the templates whose last name fits that of a field.
+// keysNamed returns the keys of the values and of the templates whose last name fits that of a field. That of a list may
+// also begin with it.
 func (s *search) keysNamed(field string) []node {
 	found, isKnown := s.named[field]
 	if isKnown {
@@ -109,7 +110,8 @@ func (s *search) keysNamed(field string) []node {
 	}
 	fits := fitting(append(synonyms(field), field)...)
 	for _, n := range s.nodes {
-		if fits(n.name()) {
+		_, isList := n.value.([]any)
+		if fits(n.name()) || isList && strings.HasPrefix(n.name(), field) {
 			found = append(found, n)
 		}
 	}

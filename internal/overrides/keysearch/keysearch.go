@@ -133,13 +133,19 @@ func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
 	}
 	withValues := func(g *goal) []*probe { return slices.Concat(g.probesWith(isAccepted), s.byValue(g)) }
 	s.markRound(ctx, s.open(lacksExactPart), withValues)
-	s.markRound(ctx, s.open(lacksExactPart), func(g *goal) []*probe {
-		return g.probesWith(func(m *mark) bool { return isAccepted(m) && (m.isSet || !m.arrived) })
+	// The marker of an empty key for all workloads can hide that of the workload's own key.
+	mayHideOwnKey := func(g *goal) bool { return !g.hasExactOption() && len(g.sources) > 0 }
+	s.markRound(ctx, s.open(mayHideOwnKey), func(g *goal) []*probe {
+		return g.probesWith(func(m *mark) bool { return m.isSet || !m.arrived })
 	})
 	s.markRound(ctx, s.open(needsLastResort), s.lastResorts)
 	for _, g := range s.goals {
 		g.addUntested()
 	}
+}
+
+func (g *goal) hasExactOption() bool {
+	return slices.ContainsFunc(g.options, func(o option) bool { return o.spread == 0 })
 }
 
 func (s *search) open(isOpen func(*goal) bool) []*goal {
@@ -151,7 +157,4 @@ func lacksOption(g *goal) bool { return len(g.options) == 0 }
 func needsLastResort(g *goal) bool { return lacksOption(g) || g.isImage() && lacksExactPart(g) }
 
 // lacksExactPart reports whether a scalar has a value now, and each of its options changes something else too.
-func lacksExactPart(g *goal) bool {
-	hasExact := slices.ContainsFunc(g.options, func(o option) bool { return o.spread == 0 })
-	return isScalar(g.Before) && !hasExact
-}
+func lacksExactPart(g *goal) bool { return isScalar(g.Before) && !g.hasExactOption() }

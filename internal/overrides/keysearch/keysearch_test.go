@@ -165,6 +165,7 @@ func TestFind(t *testing.T) {
 			"web: {tolerations: [{key: a, effect: NoSchedule}]}", "deployment/web", "toleration a-", `--remove-json 'web.tolerations={"effect":"NoSchedule","key":"a"}'`,
 		},
 		"a key that hides a global gets its entries": {"", "deployment/web", "node-selector a=b", "--set web.nodeSelector.a=b; --set web.nodeSelector.os=linux"},
+		"a key that a template merges into a global": {"", "deployment/web", "spec.template.metadata.labels.a=b", "--set web.podLabels.a=b"},
 		"one key for a whole app":                    {"", all, "node-selector a=b", "--set global.nodeSelector.a=b"},
 		"some of several":                            {"", "deployment/mail deployment/web", "pod-annotation a=b", "--set web.podAnnotations.a=b; misses mail"},
 		"a switch that a template only tests":        {"", "deployment/web", "spec.template.spec.hostNetwork=true", "--set web.hostNetwork=true"},

@@ -83,6 +83,9 @@ func markedItem(item, mark any) any {
 		name = identity[0].Name
 	}
 	fields = maps.Clone(fields)
+	if _, isText := fields["value"].(string); isText { // The chart may refuse the wanted value, which the proof then tells.
+		fields["value"] = "text"
+	}
 	fields[name] = mark
 	return fields
 }

@@ -1,10 +1,12 @@
 package keysearch
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,14 +27,17 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 		}
 	}
 	seen := map[string]bool{}
-	add := func(names []string) {
-		id := strings.Join(names, ".")
+	add := func(names []string, isGuess bool) {
+		id := fmt.Sprint(names, isGuess)
 		if seen[id] {
 			return
 		}
 		seen[id] = true
 		for _, chart := range append([]values.Path{nil}, s.Subcharts...) {
-			if key := slices.Concat(chart, tree.Path(names...)); s.lacksOnly(key) {
+			key := slices.Concat(chart, tree.Path(names...))
+			// An empty map is mostly one that a template prints whole, so a marker in it would only disturb the others.
+			isInEmptyMap := isEmpty(state.Lookup(s.effective, key[:len(key)-1]))
+			if s.lacksOnly(key) && !(isGuess && isInEmptyMap) {
 				keys = append(keys, key)
 			}
 		}
@@ -40,7 +45,7 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 	for _, m := range s.mentions {
 		for _, names := range m.absolute {
 			if i := slices.IndexFunc(names, fits); i >= 0 {
-				add(names[:i+1])
+				add(names[:i+1], false)
 			}
 		}
 		for _, names := range m.relative {
@@ -48,7 +53,7 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 				continue
 			}
 			for _, above := range m.absolute {
-				add(slices.Concat(above, names))
+				add(slices.Concat(above, names), true)
 			}
 		}
 	}

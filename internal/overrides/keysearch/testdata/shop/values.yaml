@@ -1,6 +1,7 @@
 _defaults: {revisions: 3}
 global:
   nodeSelector: {os: linux}
+  podLabels: {}
 image: {registry: images.example.test, repository: shop/web, tag: ""}
 jobs:
   resources:
@@ -12,6 +13,7 @@ web:
   autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 4}
   extraEnvVars: []
   nodeSelector: {}
+  podLabels: {}
   tolerations: []
   logLevel: info
   hostNetwork: false

@@ -7,6 +7,8 @@ metadata:
 spec:
   revisionHistoryLimit: {{ $.Values.revisions | default $.Values._defaults.revisions }}
   template:
+    metadata:
+      labels: {{ toJson $.Values.global.podLabels }}
     spec:
       nodeSelector: {{ toJson $.Values.global.nodeSelector }}
       containers:

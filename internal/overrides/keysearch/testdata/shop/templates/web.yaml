@@ -9,6 +9,7 @@ spec:
   {{- end }}
   template:
     metadata:
+      labels: {{ merge (.Values.global.podLabels | default dict) $web.podLabels | toJson }}
       annotations:
         checksum/config: {{ include (print $.Template.BasePath "/config.yaml") . | sha256sum }}
         {{- with .Values.web.podAnnotations }}
