@@ -21,6 +21,7 @@ import (
 const (
 	timeout   = 10 * time.Minute // hooks can be slow
 	grace     = 3 * time.Second  // time for git to remove its locks, and for child processes to close pipes
+	patience  = time.Minute      // time for standard output to end after git has
 	maxOutput = 256 << 20
 )
 
@@ -103,21 +104,18 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, g.path, append(g.config, args...)...)
 	cmd.Dir, cmd.Env, cmd.WaitDelay = g.Dir, g.env, grace
 	cmd.Stdin = strings.NewReader(g.input)
-	copied := &pipeCopy{Writer: io.MultiWriter(&stdout, cmp.Or(g.progress, io.Discard))}
-	cmd.Stdout = copied
 	cmd.Stderr = io.MultiWriter(&stderr, cmp.Or(g.progress, io.Discard))
 	if g.Lock != nil {
 		cmd.ExtraFiles = []*os.File{g.Lock}
 	}
 	procgroup.Isolate(cmd)
-	err := cmd.Run()
-	// A daemon that git starts can keep standard error open, and one of a pre-push hook standard output too.
-	isWhole := copied.reachedEnd || args[0] == "push"
-	switch {
-	case err == nil, errors.Is(err, exec.ErrWaitDelay) && isWhole:
+	wait := patience
+	if args[0] == "push" { // A daemon that a pre-push hook starts can keep standard output open.
+		wait = grace
+	}
+	err := run(ctx, cmd, io.MultiWriter(&stdout, cmp.Or(g.progress, io.Discard)), wait)
+	if err == nil || args[0] == "push" && errors.Is(err, errCutOff) {
 		return string(stdout), nil
-	case errors.Is(err, exec.ErrWaitDelay):
-		return "", &Error{command: args[0], err: errCutOff}
 	}
 	if ctx.Err() != nil {
 		procgroup.Kill(cmd)
@@ -173,18 +171,41 @@ func ExitCode(err error) int {
 	return -1
 }
 
-var errCutOff = errors.New("its output was not read in time, as happens on an overloaded machine; run again")
+var errCutOff = errors.New("its output did not end; run again")
 
-// pipeCopy notes whether a pipe was read to its end. Package exec closes the pipe soon after git has ended, read or not.
-type pipeCopy struct {
-	io.Writer
-	reachedEnd bool
-}
-
-func (p *pipeCopy) ReadFrom(pipe io.Reader) (int64, error) {
-	n, err := io.Copy(p.Writer, pipe)
-	p.reachedEnd = err == nil
-	return n, err
+// run is like cmd.Run, but waits longer for the end of standard output. Package exec would close that pipe after
+// cmd.WaitDelay, read or not, and on an overloaded machine a part of the output would pass for the whole.
+func run(ctx context.Context, cmd *exec.Cmd, stdout io.Writer, wait time.Duration) error {
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		return err
+	}
+	cmd.Stdout = writer
+	copied := make(chan error, 1)
+	go func() {
+		_, err := io.Copy(stdout, reader)
+		_ = reader.Close() // After too much output, this stops git.
+		copied <- err
+	}()
+	err = cmd.Start()
+	_ = writer.Close() // git has its own copy.
+	if err == nil {
+		err = cmd.Wait()
+	}
+	if errors.Is(err, exec.ErrWaitDelay) { // A daemon that git has started keeps standard error open.
+		err = nil
+	}
+	select {
+	case errCopy := <-copied:
+		return cmp.Or(err, errCopy)
+	case <-ctx.Done():
+	case <-time.After(wait):
+	}
+	_ = reader.Close() // This ends the copy.
+	if <-copied != nil {
+		return cmp.Or(err, errCutOff)
+	}
+	return err
 }
 
 type limitedBuffer []byte
