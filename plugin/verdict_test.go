@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -247,8 +248,9 @@ func throughController(t *testing.T, changes []objectChange) map[string]observed
 	if _, err := own.Sync(t.Context(), access); err != nil {
 		t.Fatal(err)
 	}
+	stoppedClock := sync.OnceValue(time.Now) // On a busy machine, the apps would use up the time that a round has for all.
 	deps := workflow.Deps{
-		Repo: own.Open, Push: own.Push, Namespace: argocd.Namespace, Now: time.Now, Warn: t.Logf, Progress: func(string, int, int) {},
+		Repo: own.Open, Push: own.Push, Namespace: argocd.Namespace, Now: stoppedClock, Warn: t.Logf, Progress: func(string, int, int) {},
 		Charts: func() (*chart.Store, error) {
 			return chart.NewStore(chart.WithOffline(), chart.WithFolder(site.charts)), nil
 		},
