@@ -66,7 +66,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	defer p.repo.Close()
 	p.request.Apps = names
-	p.request.Manifests = o.view().Wide
+	p.request.Manifests = o.view().ShowsWholeChanges()
 	p.request.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	result, err := o.runPreview(ctx, p.repo, p.request)
 	if err != nil {
@@ -75,6 +75,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if age := p.request.Cluster.Age(o.env.Now()); age != "" {
 		result.Notes = append(result.Notes, age)
 	}
+	result.Hide(o.hiddenInBase(p.repo))
 	return o.finishPreview(result, p.repo.Root, failOn)
 }
 

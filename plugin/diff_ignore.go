@@ -37,6 +37,16 @@ func (o *diffOptions) ignoredInBase(repo *source.Repo) func(path string) bool {
 	}
 }
 
+// hiddenInBase returns the entries of preview.hide, from the same files as ignoredInBase.
+func (o *diffOptions) hiddenInBase(repo *source.Repo) (hidden []config.HiddenChange) {
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.repo.dir, ".")) {
+		if file, err := readBaseConfig(repo, folder+layout.ConfigFile); err == nil { // ignoredInBase warns about an invalid file.
+			hidden = append(hidden, file.PreviewHide...)
+		}
+	}
+	return hidden
+}
+
 // recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so
 // that a change cannot alter the facts by which it is judged. If the base lacks it, the change may be the one that adds it.
 func (o *diffOptions) recordingInBase(repo *source.Repo) namedRecording {

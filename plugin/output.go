@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -79,7 +81,11 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 	var text string
 	switch c.format {
 	case printer.Markdown:
-		text = report.Markdown(r)
+		limit, err := c.commentLimit()
+		if err != nil {
+			return err
+		}
+		text = report.MarkdownWithin(r, limit)
 	case formatHTML:
 		if text, err = report.HTML(r); err != nil {
 			return err
@@ -91,6 +97,21 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 	}
 	_, err = io.WriteString(c.streams.Out, text)
 	return err
+}
+
+// commentLimit returns the greatest length of -o markdown. The scripts of ci/ set it to that of their host. It is no
+// flag, because they also run older releases.
+func (c *command) commentLimit() (int, error) {
+	const variable, least = "KUBECTL_APL_COMMENT_LIMIT", 4000
+	text, _ := c.env.Lookup(variable)
+	if text == "" {
+		return report.GitHubLimit, nil
+	}
+	limit, err := strconv.Atoi(strings.TrimSpace(text))
+	if err != nil || limit < least {
+		return 0, fmt.Errorf("%s is not a number of characters from %d up; correct it, or unset it", variable, least)
+	}
+	return limit, nil
 }
 
 // printStderr renders a report to standard error, which keeps standard output free for data.

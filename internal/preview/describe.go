@@ -65,12 +65,10 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 			c.checkNewKeys(ctx, before, after)
 		}
 	})
-	warnings := slices.Clip(app.Warnings)
 	for _, r := range c.After.Releases {
-		warnings = append(warnings, r.Warnings...)
-	}
-	for _, warning := range warnings {
-		c.warn(c.mask.Hide(warning))
+		for _, warning := range r.Warnings {
+			c.warn(c.mask.Hide(warning))
+		}
 	}
 	c.setResult()
 	c.explain(ctx)

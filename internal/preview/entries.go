@@ -67,10 +67,10 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	}
 	n := p.After
 	err := n.Broken
-	mayHideApps := false
+	var hidden error // why the Applications of a source that is likely to have some are unknown
 	for _, in := range n.Inputs {
-		if in.Declares == render.Likely && errors.Is(n.Hidden, source.ErrUnavailable) {
-			mayHideApps = true
+		if in.Declares == render.Likely && errors.Is(in.Hidden, source.ErrUnavailable) {
+			hidden = in.Hidden
 		}
 		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is still the same on both sides.
 			err = graph.Worse(err, in.Err)
@@ -79,8 +79,8 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	if !graph.IsSkipped(n.Hidden) {
 		err = graph.Worse(err, n.Hidden)
 	}
-	if mayHideApps {
-		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.Hidden)
+	if hidden != nil {
+		err = fmt.Errorf("the Applications that it renders are unknown: %w", hidden)
 	}
 	if err == nil && n.Guessed && changed.AnyDeployable() { // With its real values, it may own more apps.
 		entry := entryOf(p)
@@ -95,6 +95,6 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	entry.Result = result.NotCompared
 	entry.Reason = mask.Find(detector, n.Tree).Hide(err.Error())
 	entry.Cause = graph.CauseOf(err)
-	entry.Untouched = !n.MayBeReached() && (!mayHideApps || !changed.AnyDeployable())
+	entry.Untouched = !n.MayBeReached() && (hidden == nil || !changed.AnyDeployable())
 	return entry, true
 }

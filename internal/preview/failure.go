@@ -13,9 +13,9 @@ import (
 )
 
 // place points a finding at the line that sets a value.
-func (c *description) place(f *finding.Finding, l *rendered.Release, at values.Path) {
-	if i := rendered.Origin(l.Layers, at); i >= 0 {
-		f.File, f.Line, f.Path = l.Layers[i].File, l.Layers[i].Line(at), c.mask.Hide(c.detector.MaskPath(at).String())
+func (c *description) place(f *finding.Finding, layers []rendered.Layer, at values.Path) {
+	if i := rendered.Origin(layers, at); i >= 0 {
+		f.File, f.Line, f.Path = layers[i].File, layers[i].Line(at), c.mask.Hide(c.detector.MaskPath(at).String())
 	}
 }
 
@@ -33,7 +33,7 @@ func (c *description) failure(ctx context.Context, err error) finding.Finding {
 		app := c.trial(is[0]) // the cause is a value whose old state renders
 		app.Below = was[0].Rendering.Values
 		if at := app.Culprit(ctx, values.Differences(app.Below, app.Values, rendered.MaxValues)); at != nil {
-			c.place(&f, is[0], at)
+			c.place(&f, is[0].Layers, at)
 		}
 	}
 	return f

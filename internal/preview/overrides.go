@@ -43,7 +43,7 @@ func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, bef
 		}
 		f.App, f.File, f.Line, f.Column = c.Name, c.After.File, c.After.Line, 0
 		f.Message = c.mask.Hide(f.Message)
-		c.place(&f, after, at)
+		c.place(&f, after.Layers, at)
 		c.Findings = append(c.Findings, f)
 	}
 }

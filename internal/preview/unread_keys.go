@@ -2,27 +2,41 @@ package preview
 
 import (
 	"context"
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkNewKeys tries whether the chart reads the keys that the change adds to the user's values.
+// checkNewKeys tries whether the chart reads the keys that the change adds to the user's values, or to the values.yaml of a
+// chart in this repo for its dependencies.
 func (c *description) checkNewKeys(ctx context.Context, before, after *rendered.Release) {
 	if !c.HasObjects() {
 		return
 	}
 	_, custom := after.Overrides()
-	for _, f := range upgrade.UnreadKeys(ctx, c.trial(after), before.Values, custom) {
+	c.addUnreadKeys(upgrade.UnreadKeys(ctx, c.trial(after), before.Values, custom), after.Layers)
+	if len(before.Defaults) == 0 || len(after.Defaults) == 0 {
+		return
+	}
+	was, is := before.Defaults[0], after.Defaults[0]
+	hasTemplates := changeset.Has(c.apps.Work.Tree, path.Join(path.Dir(is.File), "templates"))
+	c.addUnreadKeys(upgrade.UnreadInWrapper(ctx, c.trial(after), was.Values, is.Values, hasTemplates), after.Defaults)
+}
+
+// addUnreadKeys points each finding at the layer that sets its key.
+func (c *description) addUnreadKeys(found []finding.Finding, layers []rendered.Layer) {
+	for _, f := range found {
 		at, _ := values.ParsePath(f.Path) // It was made from a path.
 		f.App = c.Name
 		f.Path = ""
-		c.place(&f, after, at)
+		c.place(&f, layers, at)
 		c.unreadKeys = append(c.unreadKeys, f)
 	}
 }

@@ -32,7 +32,7 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 		f.App, f.File, f.Line, f.Column = c.Name, c.After.File, c.After.Line, 0
 		at, err := values.ParsePath(f.Path)
 		if err == nil && len(at) > 0 {
-			c.place(&f, after, at)
+			c.place(&f, after.Layers, at)
 		}
 		switch {
 		case f.Severity == finding.Error && f.Path == "": // No value is at fault, so the failure of the render says more.

@@ -3,7 +3,9 @@ package report
 import (
 	"fmt"
 	"html"
+	"math"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf16"
 
@@ -11,22 +13,46 @@ import (
 )
 
 const (
-	// maxComment is GitHub's limit for a comment in UTF-16 units, minus room for the closing lines.
-	maxComment = 65536 - 200
-	// Limits on the length of a text, the length of a code span, and the number of places listed for a cause.
-	maxProse  = 1500
-	maxCode   = 300
-	maxPlaces = 50
+	// GitHubLimit is the length of the longest comment that GitHub takes, in UTF-16 units.
+	GitHubLimit = 65536
+	// reserve is the room for the closing lines, and for the lines that the scripts of ci/ add.
+	reserve = 400
+	// Limits on the length of a text, a code span and a line of a diff, and on the number of places listed for a cause.
+	maxProse    = 1500
+	maxCode     = 300
+	maxDiffLine = 1100
+	maxPlaces   = 50
 )
 
+// cuts holds how many lines are kept of the diff of a group, and of each of its listings.
+type cuts struct{ diff, listing int }
+
 type markdown struct {
-	out     strings.Builder
-	room    int
-	omitted int
+	cuts
+	out  strings.Builder
+	room int
+	// shortened counts the lines that the cuts leave out, and omitted the entries for which there is no room even so.
+	shortened, omitted int
 }
 
-// Markdown returns the report as a pull request comment. Entries beyond GitHub's size limit are only counted.
-func Markdown(r *Report) string {
+// Markdown returns the report as a comment that GitHub takes.
+func Markdown(r *Report) string { return MarkdownWithin(r, GitHubLimit) }
+
+// MarkdownWithin returns the report as a comment of at most a length, in UTF-16 units. If it is too long, the longest
+// listings are cut first, and then the longest diffs, so that one large change does not crowd out the others.
+func MarkdownWithin(r *Report, limit int) (text string) {
+	const all = math.MaxInt
+	for _, c := range []cuts{{all, all}, {all, 300}, {1000, 100}, {400, 40}, {200, 15}, {200, 0}, {100, 0}, {40, 0}, {15, 0}, {5, 0}} {
+		m := &markdown{cuts: c}
+		text = m.report(r, limit-reserve)
+		if m.omitted == 0 {
+			break
+		}
+	}
+	return text
+}
+
+func (m *markdown) report(r *Report, room int) string {
 	mark, steps := "✅", ""
 	if r.Failed {
 		mark = "❌"
@@ -36,28 +62,31 @@ func Markdown(r *Report) string {
 	for _, step := range r.Steps() {
 		steps += "\n**" + step.Label + ":** " + prose(step.Text) + "\n"
 	}
-	m := &markdown{room: maxComment - len(steps)}
+	m.room = room - len(steps)
 	if preface := r.Preface; preface.Title != "" {
-		m.room -= maxComment / 4 // reserved for what follows the preface
+		m.room -= room / 4 // reserved for what follows the preface
 		m.write("## " + prose(preface.Title) + "\n")
 		preface.Title = ""
 		if m.groups(r, []Group{preface}); m.omitted > 0 {
 			m.out.WriteString("\n… the rest does not fit: `-o html` shows every app.\n")
 		}
-		m.room, m.omitted = max(m.room, 0)+maxComment/4, 0
+		m.room, m.omitted = max(m.room, 0)+room/4, 0
 		m.write("\n## For the platform team\n\n")
 	}
 	m.write(phrase.Join("\n\n", "### "+mark+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
 	m.groups(r, r.Groups)
-	if m.omitted > 0 {
-		fmt.Fprintf(&m.out, "\n… and %d more lines: `-o wide` shows everything.\n", m.omitted)
+	if more := m.shortened + m.omitted; more > 0 {
+		fmt.Fprintf(&m.out, "\n… and %d more lines: `-o wide` shows everything.\n", more)
 	}
 	return m.out.String() + steps
 }
 
 // write adds text if it fits. Once a text is omitted, all later ones are too.
 func (m *markdown) write(text string) bool {
-	if m.room -= len(utf16.Encode([]rune(text))); m.room < 0 {
+	if m.room >= 0 {
+		m.room -= len(utf16.Encode([]rune(text)))
+	}
+	if m.room < 0 {
 		m.omitted++
 		return false
 	}
@@ -67,38 +96,63 @@ func (m *markdown) write(text string) bool {
 
 func (m *markdown) groups(r *Report, groups []Group) {
 	for _, g := range groups {
-		folded := false
-		switch {
-		case g.Folded: // <summary> holds HTML, in which Markdown's escapes do not work
-			title := html.EscapeString(phrase.Cut(oneLine(phrase.Join(": ", g.Title, strings.Join(g.Badges, ", "))), maxCode))
-			tag := "<details>"
-			if g.Open {
-				tag = "<details open>"
-			}
-			folded = m.write("\n" + tag + "\n<summary><code>" + title + "</code></summary>\n")
-		case g.Title != "":
+		if g.Folded {
+			m.fold(phrase.Join(": ", g.Title, strings.Join(g.Badges, ", ")), g.Open, func() { m.content(r, g) })
+			continue
+		}
+		if g.Title != "" {
 			m.write("\n#### " + prose(g.Title) + "\n")
 		}
-		for _, line := range g.Lines {
-			m.write("\n" + prose(line) + "\n")
-		}
-		m.diff(g.wholeDiff())
-		m.table(g)
-		for _, c := range causes(g.Findings, maxPlaces) {
-			m.cause(r, c)
-		}
-		m.groups(r, g.Groups)
-		if end := "\n</details>\n"; folded && !m.write(end) {
-			m.out.WriteString(end)
-		}
+		m.content(r, g)
 	}
 }
 
-// diff writes lines as a code block, whose fence is longer than any run of backticks in them.
-func (m *markdown) diff(lines []string) {
+// fold writes content that shows only its title until it is clicked, unless it starts open.
+func (m *markdown) fold(title string, isOpen bool, content func()) {
+	tag := "<details>"
+	if isOpen {
+		tag = "<details open>"
+	}
+	title = html.EscapeString(phrase.Cut(oneLine(title), maxCode)) // In HTML, Markdown's escapes do not work.
+	opened := m.write("\n" + tag + "\n<summary><code>" + title + "</code></summary>\n")
+	content()
+	if end := "\n</details>\n"; opened && !m.write(end) {
+		m.out.WriteString(end)
+	}
+}
+
+func (m *markdown) content(r *Report, g Group) {
+	for _, line := range g.Lines {
+		m.write("\n" + prose(line) + "\n")
+	}
+	diff, listings := g.Diff, g.Listings
+	if m.listing == 0 { // Their titles take less room as lines of the diff.
+		for _, l := range listings {
+			diff = append(slices.Clip(diff), l.Title)
+			m.shortened += len(l.Lines)
+		}
+		listings = nil
+	}
+	m.codeBlock(diff, m.diff)
+	for _, l := range listings {
+		m.fold(l.Title, false, func() { m.codeBlock(l.Lines, m.listing) })
+	}
+	m.table(g)
+	for _, c := range causes(g.Findings, maxPlaces) {
+		m.cause(r, c)
+	}
+	m.groups(r, g.Groups)
+}
+
+// codeBlock writes the first lines of a diff. Its fence is longer than any run of backticks in them.
+func (m *markdown) codeBlock(lines []string, most int) {
+	if more := len(lines) - most; more > 1 {
+		lines = append(lines[:most:most], fmt.Sprintf("  … %d lines do not fit", more))
+		m.shortened += more
+	}
 	fence := "```"
 	for _, line := range lines {
-		for strings.Contains(phrase.Cut(line, maxCode), fence) {
+		for strings.Contains(phrase.Cut(line, maxDiffLine), fence) {
 			fence += "`"
 		}
 	}
@@ -107,7 +161,7 @@ func (m *markdown) diff(lines []string) {
 	}
 	m.room -= len(fence) + 1
 	for _, line := range lines {
-		m.write(phrase.Cut(oneLine(line), maxCode) + "\n")
+		m.write(phrase.Cut(oneLine(line), maxDiffLine) + "\n")
 	}
 	m.out.WriteString(fence + "\n")
 }
@@ -164,11 +218,18 @@ func code(text string) string {
 // markup matches inline markup, the start of a link, and list markers. The last character of a match needs escaping.
 var markup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]>|~$!]|:/|www\\.|^[-+]|^[0-9]+[.)]")
 
-// prose escapes text so that GitHub shows it literally.
+// shortcode matches the start of an emoji such as :key:, and Gitea's reference to a pull request, such as !1.
+var shortcode = regexp.MustCompile(`:[\w+-]+(:[\w+-]+)*:|![0-9]`)
+
+// prose escapes text so that GitHub, GitLab and Gitea show it literally.
 func prose(text string) string {
 	text = markup.ReplaceAllStringFunc(strings.TrimSpace(phrase.Cut(oneLine(text), maxProse)), func(match string) string {
 		return match[:len(match)-1] + `\` + match[len(match)-1:]
 	})
-	// GitHub finds mentions in the rendered text, so only an invisible character prevents them.
+	// The hosts find emojis, mentions and references in the rendered text, so only an invisible character prevents them.
+	text = shortcode.ReplaceAllStringFunc(text, func(match string) string {
+		last := len(match) - 1
+		return strings.NewReplacer(":", ":\u200b", "!", "!\u200b").Replace(match[:last]) + match[last:]
+	})
 	return strings.NewReplacer("&", "&amp;", "<", "&lt;", "@", "@\u200b", "#", "#\u200b").Replace(text)
 }

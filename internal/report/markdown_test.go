@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -26,6 +27,26 @@ func TestPrefaceLeavesRoom(t *testing.T) {
 		var found bool
 		if _, got, found = strings.Cut(got, want); !found {
 			t.Fatalf("%q is missing, or comes too early", want)
+		}
+	}
+}
+
+func TestMarkdownCutsTheLongestPartsFirst(t *testing.T) {
+	lines := func(count int, last string) []string {
+		return append(slices.Repeat([]string{"+ some: text"}, count), last)
+	}
+	r := &Report{Groups: []Group{
+		{Title: "chart", Folded: true, Listings: []Listing{{Title: "+ ConfigMap dashboards", Lines: lines(3000, "+ end of the object")}}},
+		{Title: "web", Folded: true, Diff: lines(100, "+ privileged: true")},
+	}}
+	for limit, want := range map[int]struct{ has, lacks string }{
+		GitHubLimit: {"+ end of the object", "more lines"},
+		8000:        {"+ privileged: true", "+ end of the object"},
+		1000:        {"<code>web</code>", "+ privileged: true"},
+	} {
+		got := MarkdownWithin(r, limit)
+		if len(got) > limit || !strings.Contains(got, want.has) || strings.Contains(got, want.lacks) || !strings.Contains(got, "ConfigMap dashboards") {
+			t.Errorf("within %d, want %+v:\n%s", limit, want, got)
 		}
 	}
 }

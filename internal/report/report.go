@@ -57,7 +57,7 @@ type Group struct {
 	Brief  bool   // for notes, show only fixes that have a command; on a terminal, print warnings like notes
 }
 
-// Listing is a part of a diff that HTML folds, and shows by its first line.
+// Listing is a part of a diff that a page folds, and shows by its first line.
 type Listing struct {
 	Title string
 	Lines []string

@@ -1,5 +1,5 @@
 // Package config parses .apl.yaml, the configuration file at the root of a values repo. The file lists excluded apps,
-// accepted secrets, rule severities, flag defaults, the Helm version and the paths that a preview ignores. The package
+// accepted secrets, rule severities, flag defaults, the Helm version and what a preview ignores or hides. The package
 // reads no files, and does not check that the named apps, paths and rules exist.
 package config
 
@@ -23,9 +23,15 @@ type Config struct {
 	Helm helm.Major
 	// PreviewIgnore holds patterns in the syntax of .gitignore, for files that a preview does not list as unowned.
 	PreviewIgnore []string
+	// PreviewHide holds the changes that a preview only counts, in file order.
+	PreviewHide []HiddenChange
 	// Recording is the folder of a recording, as a slash-separated path below that of the file. It may be empty.
 	Recording string
 }
+
+// HiddenChange selects objects by their kind and name, or one of their fields with all below it. A * in any of the three
+// stands for any characters. An empty Kind or Name matches all objects, and an empty Field means the whole object.
+type HiddenChange struct{ Kind, Name, Field string }
 
 // Input is the default for a flag. Line and Column locate its value and start at 1.
 type Input struct {

@@ -18,7 +18,8 @@ import (
 // The keys of the file and of its entries, in the order in which messages list them.
 const (
 	keysOfFile      = "exclude, secrets, rules, inputs, helm, preview, recording"
-	keysOfPreview   = "ignore"
+	keysOfPreview   = "ignore, hide"
+	keysOfHidden    = "kind, name, field"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
 	keysOfExclude   = "app, reason"
 	keysOfException = "app, file, path, rule, reason"
@@ -95,6 +96,31 @@ func (r *reader) preview(n *yaml.Node) {
 		pattern := r.text(n, map[string]*yaml.Node{"the pattern": item}, "the pattern", next)
 		r.config.PreviewIgnore = append(r.config.PreviewIgnore, pattern)
 	}
+	for _, item := range r.list(fields["hide"], "hide") {
+		r.hiddenChange(item)
+	}
+}
+
+func (r *reader) hiddenChange(n *yaml.Node) {
+	const next = "write it as the preview shows it, such as ConfigMap or spec.template.metadata.annotations"
+	fields := r.mapping(n, "an entry of hide", keysOfHidden)
+	if fields == nil {
+		return
+	}
+	optional := func(key string) string {
+		if fields[key] == nil {
+			return ""
+		}
+		return r.text(n, fields, key, next)
+	}
+	hidden := HiddenChange{Kind: optional("kind"), Name: optional("name"), Field: optional("field")}
+	if fields["kind"] == nil && fields["field"] == nil {
+		r.problem(n, "the entry has neither a kind nor a field", "add one of them")
+	}
+	if strings.HasPrefix(hidden.Field, "/") || strings.HasPrefix(hidden.Field, ".") {
+		r.problem(fields["field"], "field does not start with a key", next)
+	}
+	r.config.PreviewHide = append(r.config.PreviewHide, hidden)
 }
 
 func (r *reader) inputs(n *yaml.Node) {

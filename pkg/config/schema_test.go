@@ -72,6 +72,7 @@ func TestSchemaDescribesEveryKey(t *testing.T) {
 	for keys, n := range map[string]*node{
 		keysOfFile: &root, keysOfInputs: root.Properties["inputs"], keysOfExclude: root.Properties["exclude"].Items,
 		keysOfException: root.Properties["secrets"].Items, keysOfRule: root.Properties["rules"].Items, keysOfPreview: root.Properties["preview"],
+		keysOfHidden: root.Properties["preview"].Properties["hide"].Items,
 	} {
 		if diff := cmp.Diff(slices.Sorted(strings.SplitSeq(keys, ", ")), slices.Sorted(maps.Keys(n.Properties))); diff != "" {
 			t.Errorf("-parser, +schema:\n%s", diff)
@@ -92,7 +93,7 @@ exclude: [{app: a/b, reason: x}]
 secrets: [{app: a/b, path: p, rule: r, reason: x}, {file: env/settings/apps.yaml, path: p, rule: r, reason: x}]
 rules: [{rule: stray-file, severity: error, reason: x}]
 inputs: {releases: a, managed: a, charts: a, helmfile: a, repoURL: a, revision: a, apps: a, tenants: [a], defaults: a}
-preview: {ignore: [a]}
+preview: {ignore: [a], hide: [{kind: a, name: a}, {field: a}]}
 helm: 3`
 	others := []any{nil, true, 4, 5, "4", "", " ", "auto", "off", "info", "warning", "a/b.c", "A/b", "a/b-", "a.b/c", "env/settings/x",
 		strings.Repeat("a", 63) + "/" + strings.Repeat("b", 53), strings.Repeat("a", 64) + "/b", "a/" + strings.Repeat("b", 54),

@@ -23,7 +23,7 @@ const (
 // UnreadKeys returns a finding for each key that a change adds to the custom values of an app, and that its chart does not
 // read. It asks only about keys that the chart's defaults lack, since a known key can rightly wait for a feature to be
 // switched on. Paths are not masked.
-func UnreadKeys(ctx context.Context, app blame.App, before, custom object) (found []finding.Finding) {
+func UnreadKeys(ctx context.Context, app blame.App, before, custom object) []finding.Finding {
 	added := addedKeys(before, custom, nil)
 	if len(added) == 0 {
 		return nil
@@ -32,14 +32,23 @@ func UnreadKeys(ctx context.Context, app blame.App, before, custom object) (foun
 	if err != nil {
 		return nil // The render reports it.
 	}
-	var unknown []finding.Finding
+	return unreadAmong(ctx, app, defaults, unknownKeys(defaults, custom, added))
+}
+
+// unknownKeys returns a finding for each of the first keys, at or below the added ones, that the defaults lack.
+func unknownKeys(defaults, custom object, added []values.Path) (unknown []finding.Finding) {
 	for _, key := range added {
 		value, _ := values.Lookup(custom, key)
 		for _, at := range undefinedKeys(defaults, value, key) {
 			unknown = append(unknown, finding.Finding{Rule: "unknown-key", Path: at.String()})
 		}
 	}
-	for _, key := range app.Unread(ctx, unknown[:min(len(unknown), maxNewKeys)]) {
+	return unknown[:min(len(unknown), maxNewKeys)]
+}
+
+// unreadAmong returns a warning for each unknown key without which the app renders the same.
+func unreadAmong(ctx context.Context, app blame.App, defaults object, unknown []finding.Finding) (found []finding.Finding) {
+	for _, key := range app.Unread(ctx, unknown) {
 		at, _ := values.ParsePath(key.Path) // It was made from a path.
 		if idle := app.Cause(ctx, at); idle.Cause != nil {
 			why, next := idle.Explain(secret.New())

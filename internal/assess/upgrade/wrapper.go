@@ -4,8 +4,11 @@ import (
 	"context"
 	"maps"
 	"reflect"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -17,18 +20,65 @@ func (u Upgrade) DeadInWrapper(ctx context.Context, own object) ([]finding.Findi
 	if sameDependencies(u.Before.Chart, u.After.Chart) {
 		return nil, nil
 	}
-	overrides := object{}
-	_, wrapper, _ := u.After.Chart.Defaults() // Rendering the source reports the error.
-	for _, dependency := range wrapper.Parts {
-		if value, isSet := own[dependency.Name]; isSet {
-			overrides[dependency.Name] = value
-		}
-	}
+	overrides := forDependencies(u.After.Chart, own)
 	if len(overrides) == 0 {
 		return nil, nil
 	}
 	dropped, err := u.droppedByDependencies(ctx, overrides)
 	return withDefaultsAsValues(u.After, overrides, dropped).Confirm(ctx, dropped), err
+}
+
+// UnreadInWrapper is like UnreadKeys for the keys that a chart's own values.yaml gains for its dependencies. A key at
+// the top counts only if it looks like one of theirs, since other tools and anchors keep values there too. The last
+// argument is true if the chart has templates besides those of its dependencies.
+func UnreadInWrapper(ctx context.Context, app blame.App, before, own object, hasTemplates bool) []finding.Finding {
+	added := addedKeys(before, own, nil)
+	if len(added) == 0 || len(app.Chart.Whole().Parts) == 0 {
+		return nil
+	}
+	bare, err := withoutDefaults(app.Chart, own)
+	if err != nil {
+		return nil // The render reports it.
+	}
+	defaults, wrapper, err := bare.Defaults()
+	if err != nil {
+		return nil
+	}
+	added = slices.DeleteFunc(added, func(key values.Path) bool {
+		isMeantFor := func(dependency chart.Part) bool {
+			if len(key) > 1 || key[0].Key == dependency.Name {
+				return key[0].Key == dependency.Name
+			}
+			_, lacksIndentation := kube.NestedMap(defaults, dependency.Name)[key[0].Key]
+			return (lacksIndentation && !hasTemplates) || phrase.Suggest(key[0].Key, []string{dependency.Name}) != ""
+		}
+		// The wrapper's own templates may read the key under a condition that holds for another app.
+		isNamedByWrapper := hasTemplates && len(app.Chart.FilesWith(".Values."+key.String())) > 0
+		return !slices.ContainsFunc(wrapper.Parts, isMeantFor) || isNamedByWrapper
+	})
+	unknown := unknownKeys(defaults, own, added)
+	return unreadAmong(ctx, withDefaultsAsValues(app, own, unknown), defaults, unknown)
+}
+
+// forDependencies returns the part of a chart's own values.yaml that is below the names of its dependencies.
+func forDependencies(c *chart.Chart, own object) object {
+	overrides := object{}
+	_, wrapper, _ := c.Defaults() // Rendering the source reports the error.
+	for _, dependency := range wrapper.Parts {
+		if value, isSet := own[dependency.Name]; isSet {
+			overrides[dependency.Name] = value
+		}
+	}
+	return overrides
+}
+
+// withoutDefaults returns a chart without its templates, its schema, and some top keys of its own values.yaml.
+func withoutDefaults(c *chart.Chart, dropped object) (*chart.Chart, error) {
+	bare := c.Interface()
+	bare.Schema = nil
+	bare.Values = maps.Clone(bare.Values)
+	maps.DeleteFunc(bare.Values, func(key string, _ any) bool { return dropped[key] != nil })
+	return chart.FromInterface(bare)
 }
 
 // sameDependencies reports whether the subcharts of two charts have the same versions, defaults and schemas.
@@ -39,11 +89,7 @@ func sameDependencies(a, b *chart.Chart) bool {
 // droppedByDependencies returns a finding for each key of the overrides that only the old dependencies define.
 func (u Upgrade) droppedByDependencies(ctx context.Context, overrides object) (_ []finding.Finding, err error) {
 	for _, side := range []*blame.App{&u.Before, &u.After} {
-		bare := side.Chart.Interface()
-		bare.Schema = nil
-		bare.Values = maps.Clone(bare.Values)
-		maps.DeleteFunc(bare.Values, func(key string, _ any) bool { return overrides[key] != nil })
-		side.Chart, err = chart.FromInterface(bare)
+		side.Chart, err = withoutDefaults(side.Chart, overrides)
 		if err != nil {
 			return nil, err
 		}

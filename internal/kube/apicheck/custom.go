@@ -33,7 +33,7 @@ func (s *Server) custom(ctx context.Context, request dryrun.Request, gvk runtime
 	if len(definitions) == 0 {
 		problems := slices.Concat(checkMetadata(request.Object), fieldtypes.Problems(request.Object), inWrongGroup(request.Object, gvk))
 		if fieldtypes.Covers(gvk.GroupVersion().String(), gvk.Kind) {
-			problems = append(problems, lacksNamespace(request)...)
+			return dryrun.Result{Problems: append(problems, lacksNamespace(request)...)}
 		}
 		return dryrun.Result{Unchecked: noDefinition, Problems: problems}
 	}

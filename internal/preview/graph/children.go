@@ -29,6 +29,7 @@ func (n *Node) findChildren(ctx context.Context) {
 	positions := map[string]int{}
 	for _, in := range n.Inputs {
 		found, err := n.declaredBy(ctx, in)
+		in.Hidden = err
 		if n.Hidden == nil {
 			n.Hidden = err
 		}

@@ -22,6 +22,8 @@ type Input struct {
 	// Key is equal for sources that render the same objects.
 	Key       string
 	namespace string // the default of its objects
+	// Hidden is why the source can have more Applications and sets than were found.
+	Hidden error
 
 	first *firstRender
 }

@@ -146,6 +146,9 @@ func (n *Node) loadApp(ctx context.Context) {
 	}
 	if twin := n.twin(ctx); twin != nil {
 		n.Hidden = twin.Hidden
+		for i, in := range twin.Inputs {
+			n.Inputs[i].Hidden = in.Hidden
+		}
 		for _, child := range twin.Children {
 			n.Children = append(n.Children, n.Side.Node(child.Declaration, n))
 		}

@@ -119,6 +119,9 @@ func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
 func (x *index) doubtOfUnrendered(p *graph.Pair, namespace string) string {
 	for _, c := range x.Compared {
 		isThere := kube.NestedString(c.Pair.After.Destination(), "namespace") == namespace
+		if c.Pair == p && c.LeavesOutSource {
+			return "unless a source that was not rendered provides it"
+		}
 		if c.After.Failed != nil && isThere && x.areNeighbours(p, c.Pair) {
 			return "unless " + c.Pair.Name() + ", which was not rendered, provides it"
 		}

@@ -34,7 +34,8 @@ type Comparison struct {
 	// Differences holds the differences of the objects, and randomFields counts the fields that differ in each render.
 	Differences  []manifest.Difference
 	RandomFields int
-	Warnings     []string
+	// LeavesOutSource is true if an unchanged source cannot be rendered here, so that the app has more objects than these.
+	LeavesOutSource bool
 	// Parsed keeps the templates for further renders, until the caller clears it.
 	Parsed *engine.Parsed
 }
@@ -118,7 +119,7 @@ func (c *Comparison) renderSide(ctx context.Context, side *Side, other *graph.No
 		side.Texts = append(side.Texts, texts...)
 		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.Inputs, func(o *graph.Input) bool { return o.Key == in.Key })
 		if graph.IsSkipped(err) && unchanged && len(side.Inputs) > 1 {
-			c.Warnings = append(c.Warnings, in.At+" is unchanged, and was left out: "+err.Error())
+			c.LeavesOutSource = true
 			continue
 		}
 		side.Failed = graph.Worse(side.Failed, err)

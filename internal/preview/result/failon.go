@@ -11,14 +11,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// FailOn holds the values of --fail-on: the kinds of risk and the results that block a change.
+// FailOn holds the values of --fail-on: the kinds of risk, the results and the severity that block a change.
 type FailOn []string
 
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
 	return []string{
 		string(assess.DataLoss), string(assess.Refused), string(assess.Immutable), string(assess.BrokenReference), string(assess.BreakingCRD),
-		string(assess.Prune), string(assess.Restart), string(assess.Image), string(Failed), string(NotCompared), string(finding.FailOnNever),
+		string(assess.Prune), string(assess.Restart), string(assess.Image), string(Failed), string(NotCompared), string(finding.Warning),
+		string(finding.FailOnNever),
 	}
 }
 
@@ -48,7 +49,7 @@ func ParseFailOn(values []string) (FailOn, error) {
 
 // Found returns the values that apply to a report. A risk counts even if it has a condition.
 func (f FailOn) Found(r *Report) []string {
-	present := map[string]bool{string(NotCompared): r.Incomplete()}
+	present := map[string]bool{string(NotCompared): r.Incomplete(), string(finding.Warning): r.Warnings() > 0}
 	for _, app := range r.Apps {
 		if app.Result == Failed {
 			present[string(Failed)] = true

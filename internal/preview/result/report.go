@@ -61,6 +61,18 @@ func (r *Report) MayFailSync() bool {
 	return staysInvalid || len(FailOn{string(Failed), string(assess.Refused)}.Found(r)) > 0
 }
 
+// Warnings counts the findings of that severity.
+func (r *Report) Warnings() (count int) {
+	for _, a := range r.Apps {
+		for _, f := range a.Findings {
+			if f.Severity == finding.Warning {
+				count++
+			}
+		}
+	}
+	return count
+}
+
 // MayBreak reports whether the change can fail a sync, or break what runs after one.
 func (r *Report) MayBreak() bool {
 	return r.MayFailSync() || len(FailOn{string(assess.BrokenReference), string(assess.BreakingCRD)}.Found(r)) > 0
@@ -167,6 +179,8 @@ type Object struct {
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
 	Fields []Field       `json:"fields,omitempty"`
 	Risks  []assess.Risk `json:"risks,omitempty"`
+	// Hidden is true if preview.hide has the object.
+	Hidden bool `json:"hidden,omitempty"`
 
 	// Manifest holds an added object as lines of YAML, if the request asks for that. It is meant for people only.
 	Manifest []string `json:"-"`
@@ -187,6 +201,8 @@ type Field struct {
 	After  string `json:"after,omitempty"`
 	// Lines holds the removed (-) and added (+) lines of a long text, list or map.
 	Lines []string `json:"lines,omitempty"`
+	// Diff holds the same change for people: with unchanged lines around it and their place, or a long line in full.
+	Diff []string `json:"-"`
 	// File and Line are the place of a value: in the work tree or, if it was removed, in the base.
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
@@ -194,6 +210,8 @@ type Field struct {
 	// RespectIgnoreDifferences also keeps a sync from applying it.
 	Ignored   bool `json:"ignored,omitempty"`
 	NotSynced bool `json:"notSynced,omitempty"`
+	// Hidden is true if preview.hide has the field.
+	Hidden bool `json:"hidden,omitempty"`
 }
 
 // ChangedFile is a file that the change adds, removes or edits. Only an edited text file has lines.

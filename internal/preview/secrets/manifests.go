@@ -1,7 +1,6 @@
 package secrets
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -15,9 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// maxManifestLines limits the lines that are shown of an added object.
-const maxManifestLines = 500
 
 // showsManifest reports whether the report has the whole text of an object.
 func (c *subject) showsManifest(e assess.Edit) bool { return c.ShowsManifests && e.IsNewObject() }
@@ -45,19 +41,13 @@ func (m *Masker) concealed(id manifest.ID, tree object) any {
 }
 
 // maskedManifest returns an object as lines of YAML, without secrets.
-func (m *Masker) maskedManifest(id manifest.ID, tree object) (lines []string) {
+func (m *Masker) maskedManifest(id manifest.ID, tree object) []string {
 	shown := m.concealed(id, tree)
 	text, err := values.Marshal(shown)
 	if err != nil { // It refuses a number that Helm would round.
 		text = []byte(phrase.JSON(shown))
 	}
-	for line := range strings.Lines(string(text)) {
-		lines = append(lines, phrase.Cut(strings.TrimSuffix(line, "\n"), maxLine))
-	}
-	if more := len(lines) - maxManifestLines; more > 0 {
-		lines = append(lines[:maxManifestLines], fmt.Sprintf("… and %d more lines", more))
-	}
-	return lines
+	return limited(strings.Split(strings.TrimSuffix(string(text), "\n"), "\n"), maxDiffLines, maxDiffLine)
 }
 
 // objectMasker masks in a whole object what objectField masks in its changed fields.

@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aymanbagabas/go-udiff"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -27,6 +26,8 @@ type Masker struct {
 	// followed holds the texts of the secret values whose fields are known.
 	followed       []string
 	showsManifests bool
+	// shown holds the texts in which secrets were searched for.
+	shown *marker.Shown
 	// blind is true if the app did not render, so that any text may be meant for a Secret.
 	blind bool
 }
@@ -100,27 +101,33 @@ func (m *Masker) objectField(id manifest.ID, d manifest.Difference, found *mask.
 
 // fieldOf describes a difference in which the fields that secrets are written to are still to be masked.
 func (m *Masker) fieldOf(id manifest.ID, d manifest.Difference, found *mask.Masker) result.Field {
-	return MaskField(m.Conceal(id, d), found)
+	return maskField(m.Conceal(id, d), found, m.shown.HasLine)
 }
 
 // MaskField describes a difference. The found argument holds the secrets of the trees that its path points into.
 func MaskField(d manifest.Difference, found *mask.Masker) result.Field {
+	return maskField(d, found, func(string) bool { return false })
+}
+
+// maskField shows an unchanged line of a string only if mayShow reports true for it.
+func maskField(d manifest.Difference, found *mask.Masker, mayShow func(string) bool) result.Field {
 	f := result.Field{Path: found.Hide(found.Path(d.Path).String())}
 	a, b := redact.Mask, redact.Mask
 	before, after, ok := found.Changed(d.Path, d.Before, d.After)
 	onlySecretsDiffer := before != nil && values.Equal(before, after)
-	if ok && !d.Secret && !onlySecretsDiffer {
+	isShown := ok && !d.Secret && !onlySecretsDiffer
+	if isShown {
 		a, b = mask.Shorten(before, after)
-		isCut := max(len(a), len(b)) > longValue || strings.HasPrefix(a, "...")
-		if isCut || strings.Contains(a+b, `\n`) {
-			f.Lines = changedLines(before, after)
-		}
 	}
 	if d.Before != nil {
 		f.Before = a
 	}
 	if d.After != nil {
 		f.After = b
+	}
+	isLong := max(len(a), len(b)) > longValue || strings.HasPrefix(a, "...")
+	if isShown && (isLong || strings.Contains(a+b, `\n`)) {
+		addLines(&f, before, after, mayShow)
 	}
 	return f
 }
@@ -144,34 +151,35 @@ func (m *Masker) hideFollowed(text string) string {
 	return m.Hide(redact.Text(text, known...))
 }
 
-// A value is shown line by line if its JSON is longer than longValue. maxLines and maxLine limit those lines.
-const longValue, maxLines, maxLine = 60, 200, 200
+// A value is shown line by line if its JSON is longer than longValue. maxLines and maxLine limit the Lines of a field, and
+// maxDiffLines and maxDiffLine its Diff and the manifest of a new object.
+const (
+	longValue                 = 60
+	maxLines, maxLine         = 200, 200
+	maxDiffLines, maxDiffLine = 5000, 1000
+)
 
-// changedLines returns the lines that differ between two texts, lists or maps. It returns nil if both are single lines.
-func changedLines(before, after any) (out []string) {
-	var texts [2]string
-	for i, v := range []any{before, after} {
-		text, isText := v.(string)
-		if !isText && v != nil {
-			data, _ := values.Marshal(v) // without lines, the report shows the JSON
-			text = string(data)
-		}
-		if v != nil {
-			texts[i] = strings.TrimSuffix(text, "\n") + "\n"
-		}
+// addLines describes a long or multi-line value by its lines. Of two single lines, only the Diff has all.
+func addLines(f *result.Field, before, after any, mayShow func(string) bool) {
+	lines := hunks.Of(before, after, mayShow)
+	changed := hunks.Changed(lines)
+	isOnePair := len(lines) == 1 || (len(lines) == 2 && lines[0][0] == '-' && lines[1][0] == '+')
+	if len(changed) == 0 || (isOnePair && !strings.Contains(f.Before+f.After, "...")) {
+		return
 	}
-	if strings.Count(texts[0], "\n") <= 1 && strings.Count(texts[1], "\n") <= 1 {
-		return nil
+	f.Diff = limited(lines, maxDiffLines, maxDiffLine)
+	if !isOnePair {
+		f.Lines = limited(changed, maxLines, maxLine)
 	}
-	for _, edit := range udiff.Lines(texts[0], texts[1]) {
-		for i, text := range []string{texts[0][edit.Start:edit.End], edit.New} {
-			for line := range strings.Lines(text) {
-				out = append(out, "-+"[i:i+1]+phrase.Cut(strings.TrimSuffix(line, "\n"), maxLine))
-			}
-		}
+}
+
+// limited returns the first lines, each cut to a length, and counts the rest.
+func limited(lines []string, most, length int) (out []string) {
+	for _, line := range lines[:min(len(lines), most)] {
+		out = append(out, phrase.Cut(line, length))
 	}
-	if more := len(out) - maxLines; more > 0 {
-		out = append(out[:maxLines], fmt.Sprintf(" … and %d more lines", more))
+	if more := len(lines) - most; more > 0 {
+		out = append(out, fmt.Sprintf(" … and %d more lines", more))
 	}
 	return out
 }

@@ -88,7 +88,10 @@ func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []
 	texts = append(texts, inputsOfChildren(subjects, others)...)
 	contents := mask.NewContents(texts)
 	maskers := make([]*Masker, len(apps))
-	_ = concurrent.Each(ctx, subjects, func(i int, c *subject) { maskers[i] = c.newMasker(ctx, contents, secrets) })
+	_ = concurrent.Each(ctx, subjects, func(i int, c *subject) {
+		maskers[i] = c.newMasker(ctx, contents, secrets)
+		maskers[i].shown = shown
+	})
 	return maskers, contents
 }
 
@@ -123,6 +126,7 @@ func (c *subject) addShown(shown *marker.Shown) {
 		shown.AddName(d.Object.String() + " " + d.Path.String())
 		if !d.Secret && !isInline(d) {
 			shown.AddChange(d.Before, d.After)
+			shown.AddContext(d.Before, d.After)
 		}
 	}
 	addRelations(shown, c.synced)

@@ -10,7 +10,9 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
 )
 
 // Shown holds the texts that a report would show if nothing were masked. The zero value holds none. Once it is filled,
@@ -77,6 +79,20 @@ func (s *Shown) AddChange(before, after any) {
 		s.AddValue(wholeLines(is, first.Start-context, first.Start+len(first.New)+context))
 	}
 }
+
+// AddContext adds the unchanged lines that package hunks shows of two strings.
+func (s *Shown) AddContext(before, after any) {
+	if was, _ := before.(string); strings.Contains(was, "\n") {
+		hunks.Of(before, after, func(line string) bool {
+			s.AddValue(line)
+			return true
+		})
+	}
+}
+
+// HasLine reports whether a line was added as a value of its own, or shows nothing. Masks can move a hunk to lines that
+// AddContext has not seen.
+func (s *Shown) HasLine(line string) bool { return line == redact.Mask || s.added["value "+line] }
 
 // wholeLines returns the lines of a text that lie at least partly between two offsets.
 func wholeLines(text string, from, to int) string {

@@ -16,6 +16,9 @@ import (
 
 // Preview reports what a change does: the verdict, failures and risks first, then the changes.
 func (v View) Preview(p *result.Report) *report.Report {
+	if v.Page && !v.Wide {
+		p = withoutUntouched(p)
+	}
 	var findings []finding.Finding
 	for _, a := range p.Apps {
 		findings = append(findings, a.Findings...)
@@ -30,7 +33,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
 	changes, anchors := v.changes(p.Apps)
 	r.Add(changes...)
-	r.Add(v.untouched(p.Apps), v.counted(p))
+	r.Add(v.notCompared(p.Apps, true), v.counted(p))
 	r.Alerts = gaps(p.Apps)
 	r.Index = appLinks(p.Apps, anchors)
 	return r
@@ -62,6 +65,9 @@ func previewVerdict(p *result.Report) string {
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && !a.Untouched }); names != nil {
 		unknown += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
+	}
+	if warnings := p.Warnings(); warnings > 0 {
+		unknown += " " + finding.Count(warnings, "warning") + "."
 	}
 	if len(parts) == 0 {
 		return "No Application was found." + unknown
@@ -207,7 +213,7 @@ func objectName(o result.Object) string { return o.Kind + " " + phrase.Join("/",
 func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 	g := report.Group{Title: "NOT COMPARED, AND THE CHANGE CAN AFFECT THEM", Anchor: anchorNotCompared}
 	if untouched {
-		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"}
+		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES", Folded: true}
 	}
 	g.Header = []string{"App", "Reason"}
 	apps = slices.DeleteFunc(slices.Clone(apps), func(a result.App) bool {
@@ -274,11 +280,24 @@ func (v View) pick(short, wide string) string {
 	return short
 }
 
+func countIfAny(count int, noun string) string {
+	if count == 0 {
+		return ""
+	}
+	return finding.Count(count, noun)
+}
+
 // counted reports the differences that are not listed, and how charts were rendered.
 func (v View) counted(p *result.Report) (g report.Group) {
 	apps := p.Apps
-	var random, relabelled, unchecked int
+	var random, relabelled, unchecked, hiddenObjects, hiddenFields int
+	var hiding []string
 	for _, a := range apps {
+		if _, objects, fields := a.WithoutHidden(); objects+fields > 0 {
+			hiddenObjects += objects
+			hiddenFields += fields
+			hiding = append(hiding, a.Name)
+		}
 		unchecked += a.Unchecked
 		random += a.Random
 		for _, o := range a.Objects {
@@ -286,6 +305,10 @@ func (v View) counted(p *result.Report) (g report.Group) {
 				relabelled++
 			}
 		}
+	}
+	if hiding != nil && !v.Wide {
+		hidden := phrase.Join(" and ", countIfAny(hiddenObjects, "object"), countIfAny(hiddenFields, "field"))
+		g.Line("Hidden by preview.hide in .apl.yaml: %s of %s.", hidden, v.list(hiding))
 	}
 	if relabelled > 0 {
 		g.Line("Only version labels change in %s.", finding.Count(relabelled, "object"))

@@ -10,13 +10,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// Without -o wide, these limit the values and the diff lines of a group, and the lines of one field.
-const maxValueLines, maxDiffLines, maxFieldLines = 10, 40, 10
+// In text without -o wide, these limit the values and the diff lines of a group, and the lines of one field and their length.
+const maxValueLines, maxDiffLines, maxFieldLines, maxLineLength = 10, 40, 20, 200
 
 // maxOpen is the number of groups of changes up to which a page shows them unfolded.
 const maxOpen = 3
@@ -28,10 +29,12 @@ type change struct {
 	place  string // the file and line of a value, or the object of a field
 	cause  string // describes a value
 	effect []string
-	// inAnyItem is the effect on a field, without the indexes in its path.
+	// inAnyItem is the effect on a field, without the indexes in its path and without unchanged lines.
 	inAnyItem []string
-	// manifest holds the lines of an added object, which the effect names.
-	manifest []string
+	// hasContext is true if the effect has unchanged lines, which can differ between two places of one change.
+	hasContext bool
+	// folded holds the lines of an added object or a changed CRD, which the effect names.
+	folded []string
 }
 
 // changeSet holds the changes that exactly the same apps have.
@@ -134,7 +137,13 @@ func (v View) nameGroup(g *report.Group, apps []result.App) {
 func (v View) changeGroup(changes []change) (g report.Group) {
 	heading := ""
 	effectOf := func(c change) string { return strings.Join(c.effect, "\n") }
-	for _, same := range report.GroupBy(changes, func(c change) string { return v.pick(c.key, c.key+effectOf(c)) }) {
+	keyOf := func(c change) string {
+		if v.Wide || (v.Page && c.hasContext) {
+			return c.key + effectOf(c)
+		}
+		return c.key
+	}
+	for _, same := range report.GroupBy(changes, keyOf) {
 		first, places := same[0], report.Distinct(same, func(c change) string { return c.place })
 		if len(report.Distinct(same, effectOf)) > 1 {
 			first.effect = first.inAnyItem
@@ -144,8 +153,8 @@ func (v View) changeGroup(changes []change) (g report.Group) {
 			g.Lines = append(g.Lines, phrase.Join("  ", where, first.cause))
 			continue
 		}
-		if first.manifest != nil {
-			g.Listings = append(g.Listings, listing(first))
+		if first.folded != nil {
+			g.Listings = append(g.Listings, report.Listing{Title: first.effect[0], Lines: first.folded})
 			continue
 		}
 		if where != heading && where != "" {
@@ -157,16 +166,16 @@ func (v View) changeGroup(changes []change) (g report.Group) {
 	return g
 }
 
-func listing(added change) report.Listing {
-	l := report.Listing{Title: added.effect[0]}
-	for _, line := range added.manifest {
-		l.Lines = append(l.Lines, "+   "+line)
+func asAdded(manifest []string) (lines []string) {
+	for _, line := range manifest {
+		lines = append(lines, "+   "+line)
 	}
-	return l
+	return lines
 }
 
+// first cuts a list short in text without -o wide. A page cuts only what does not fit.
 func (v View) first(lines []string, most int) []string {
-	if more := len(lines) - most; more > 1 && !v.Wide {
+	if more := len(lines) - most; more > 1 && !v.ShowsWholeChanges() {
 		return append(lines[:most:most], fmt.Sprintf("  … and %d more lines (-o wide)", more))
 	}
 	return lines
@@ -191,7 +200,11 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		out = append(out, change{key: key, place: finding.Finding{File: f.File, Line: f.Line}.Place(), cause: text})
 	}
 	var fields, crds []change
-	for _, o := range a.Objects {
+	objects := a.Objects
+	if !v.Wide {
+		objects, _, _ = a.WithoutHidden()
+	}
+	for _, o := range objects {
 		name := objectName(o)
 		switch {
 		case o.RunsOnDeletion:
@@ -206,11 +219,11 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		case len(o.Fields) == 0 && o.Change == manifest.Changed && !relabelledOnly(o):
 			out = append(out, change{key: a.Name + name, effect: []string{"  " + name}})
 		case o.Change == manifest.Added:
-			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}, manifest: o.Manifest})
+			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}, folded: asAdded(o.Manifest)})
 		case o.Change == manifest.Removed:
 			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
-			crds = append(crds, change{key: a.Name + o.Kind, place: name, effect: []string{"  the definition changes (-o wide)"}})
+			crds = append(crds, v.definitionChange(a, o))
 		default:
 			for _, f := range o.Fields {
 				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application && !f.Ignored {
@@ -221,6 +234,18 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		}
 	}
 	return slices.Concat(out, fields, crds)
+}
+
+// definitionChange describes a changed CRD, whose fields are many and rarely matter. A page folds them.
+func (v View) definitionChange(a result.App, o result.Object) change {
+	if !v.Page {
+		return change{key: a.Name + o.Kind, place: objectName(o), effect: []string{"  the definition changes (-o wide)"}}
+	}
+	c := change{key: a.Name + objectName(o), effect: []string{"@@ " + objectName(o)}}
+	for _, f := range o.Fields {
+		c.folded = append(c.folded, v.fieldLines(f, f.Diff)...)
+	}
+	return c
 }
 
 // valueChange describes a changed value. In an -artifacts release, the object's name stands for its index in the list.
@@ -245,11 +270,11 @@ var anyItem = regexp.MustCompile(`([cC]ontainers)\[name=[^\]]*\]|\[\d+\]`)
 // fieldChange describes a changed field of an object. The same edit in another container has the same key.
 func (v View) fieldChange(object string, f result.Field) change {
 	f.Path = cmp.Or(f.NamedPath, f.Path)
-	c := change{place: object, effect: append(v.fieldLines(f), ignoredNote(f)...)}
+	c := change{place: object, effect: append(v.fieldLines(f, f.Diff), ignoredNote(f)...), hasContext: f.Lines != nil}
 	if !strings.Contains(f.Before+f.After, redact.Mask) { // Two masks can stand for different values.
 		f.Path = anyItem.ReplaceAllString(f.Path, "${1}[*]")
 	}
-	c.inAnyItem = append(v.fieldLines(f), ignoredNote(f)...)
+	c.inAnyItem = append(v.fieldLines(f, hunks.Changed(f.Diff)), ignoredNote(f)...)
 	c.key = strings.Join(c.inAnyItem, "\n")
 	return c
 }
@@ -261,9 +286,13 @@ func declaredKind(a result.App) string {
 	return "Application"
 }
 
-func (v View) fieldLines(f result.Field) (lines []string) {
-	if f.Lines != nil {
-		for _, line := range f.Lines {
+// fieldLines describes a field by some lines of its Diff, or else by its two values.
+func (v View) fieldLines(f result.Field, diff []string) (lines []string) {
+	if len(diff) > 0 && (f.Lines != nil || v.ShowsWholeChanges()) {
+		for _, line := range diff {
+			if !v.ShowsWholeChanges() {
+				line = phrase.Cut(line, maxLineLength)
+			}
 			lines = append(lines, line[:1]+"   "+line[1:])
 		}
 		return append([]string{"  " + f.Path + ":"}, v.first(lines, maxFieldLines)...)

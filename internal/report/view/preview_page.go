@@ -7,7 +7,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // The anchors of the sections that tell what a preview does not know.
@@ -75,14 +74,17 @@ func stateOf(a result.App) string {
 	return string(a.Result)
 }
 
-// untouched reports the apps that were not compared, and that the change cannot affect. A page folds them, or only
-// counts them if it is not wide.
-func (v View) untouched(apps []result.App) report.Group {
-	g := v.notCompared(apps, true)
-	g.Folded = true
-	if !v.Page || v.Wide || g.Rows == nil {
-		return g
+// withoutUntouched returns a report that counts as unchanged what the change cannot touch. A comment is about its change.
+func withoutUntouched(p *result.Report) *result.Report {
+	touched := *p
+	touched.Apps = nil
+	for _, a := range p.Apps {
+		switch {
+		case !a.Untouched || a.Findings != nil:
+			touched.Apps = append(touched.Apps, a)
+		case !a.IsFile():
+			touched.Unchanged++
+		}
 	}
-	names := appNames(apps, func(a result.App) bool { return a.Reason != "" && a.Untouched })
-	return report.Group{Lines: []string{"Not compared, and untouched by the change: " + finding.Count(len(names), "app") + "."}}
+	return &touched
 }

@@ -33,7 +33,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
 		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
-		"untouched by the change: 1 app.",
+		"4 apps: 2 changed, 1 not compared, 1 unchanged.",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)

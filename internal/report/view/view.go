@@ -21,6 +21,9 @@ type View struct {
 	Page bool
 }
 
+// ShowsWholeChanges reports whether a preview has all lines of each change, and the manifests of added objects.
+func (v View) ShowsWholeChanges() bool { return v.Wide || v.Page }
+
 // maxRows limits the rows of tables that are only informational.
 const maxRows = 20
 
