@@ -235,12 +235,12 @@ test-judge: argocd ## Hold diff --base to a real Argo CD on generated changes (J
 
 .PHONY: test-install
 test-install: build controlplane ## Install and upgrade the chart with Helm, and run the Action, the GitLab template and the hook
-	@hack/tools.sh helm pre-commit
+	@hack/tools.sh gitea helm pre-commit
 	$(E2E_TEST) -tags e2e -parallel 4 -timeout 20m ./hack/chart ./hack/ci
 
 .PHONY: test-release
 test-release: build controlplane ## Do what test-install does, and check the workflows, the packaged chart, its alerts and the installer
-	@hack/tools.sh actionlint shellcheck helm promtool pre-commit
+	@hack/tools.sh actionlint shellcheck gitea helm promtool pre-commit
 	env actionlint # env, because make before 4.4 looks up a plain command in the PATH that it started with
 	$(E2E_TEST) -tags e2e,long -parallel 4 -timeout 20m ./hack/chart ./hack/ci
 

@@ -24,7 +24,7 @@ inputs:
     description: What fails the job in a pull request, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
     default: ""
   validate:
-    description: Set it to false to get only the preview, as in an Argo CD repository that is not a values repo.
+    description: Set it to false to get only the preview. An Argo CD repository that is no values repo gets only that anyway.
     default: "true"
   comment:
     description: Set it to false to get the preview only in the job's summary.
@@ -106,6 +106,7 @@ runs:
         APL_DIFF_ARGS: ${{ inputs.diff-args }}
         APL_FAIL_ON: ${{ inputs.fail-on }}
         APL_BRANCH: ${{ github.event.pull_request.base.ref }}
+        APL_HEAD: ${{ github.event.pull_request.head.sha }}
         APL_BASE: ${{ github.event.pull_request.base.sha }}
 
     # The steps that read the pull request's files do not get the token.

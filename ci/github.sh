@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs one step of action.yml, which passes its inputs as APL_* variables.
+# Runs one step of action.yml, which passes its inputs as APL_* variables. It works on GitHub and on Gitea.
 #
 # Usage: ci/github.sh choose | install | validate | preview | comment
 set -eu
@@ -64,6 +64,7 @@ install() {
 }
 
 validate() {
+	wants_validation || return 0
 	code=0
 	apl validate "$APL_VALIDATE_ARGS" -o github >"$tmp/out" 2>"$tmp/log" || code=$?
 	show "$tmp/log"
@@ -86,7 +87,8 @@ find_base() {
 		problem='the input path is not in a git clone; run actions/checkout first, with git installed'
 		return 1
 	}
-	if [ "$head" = "$GITHUB_SHA" ] && base=$(merged_into) && [ -n "$base" ]; then
+	# Gitea makes no merge: its GITHUB_SHA is the head of the branch, which can be a merge of another kind.
+	if [ "$head" = "$GITHUB_SHA" ] && [ "$head" != "${APL_HEAD:-}" ] && base=$(merged_into) && [ -n "$base" ]; then
 		problem='the target branch is not in this shallow clone, and cannot be fetched; give actions/checkout fetch-depth: 2'
 		fetch_base "$base"
 	else # the workflow checked out the branch itself, not GitHub's merge of it
@@ -97,7 +99,24 @@ find_base() {
 	fetch_files
 }
 
+# summarize FILE adds a comment to the job's summary. That takes 1 MiB, so it gets a longer report if the comment is cut.
+summarize() {
+	longer=300000
+	if [ -z "$problem" ] && [ "${KUBECTL_APL_COMMENT_LIMIT:-0}" -lt "$longer" ] && grep -q '^… and [0-9]* more lines' "$1"; then
+		export KUBECTL_APL_COMMENT_LIMIT=$longer
+		compare "$APL_BRANCH" markdown >"$tmp/longer" 2>/dev/null || true
+	fi
+	if [ -s "$tmp/longer" ]; then
+		comment_text "$tmp/longer" '' >>"$GITHUB_STEP_SUMMARY"
+		printf '\n%s\n' "The job's summary has more." >>"$1"
+	else
+		cat "$1" >>"$GITHUB_STEP_SUMMARY"
+	fi
+}
+
 preview() {
+	# Gitea has no limit of its own. Its database takes this much.
+	[ "${GITEA_ACTIONS:-}" != true ] || export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
 	code=2
 	if find_base 2>"$tmp/log"; then
 		code=0 problem="diff could not compare the change; the step's log has the cause"
@@ -110,7 +129,7 @@ preview() {
 	fi
 	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
 	comment_text "$tmp/report" "$problem" >"$file"
-	cat "$file" >>"$GITHUB_STEP_SUMMARY"
+	summarize "$file"
 
 	# With nothing to show, a comment is only updated: what it said before is out of date.
 	create=true
@@ -123,7 +142,7 @@ preview() {
 	fi
 }
 
-# denied ends the step after GitHub refused the token, which is expected for forks and Dependabot.
+# denied ends the step after the host refused the token, which is expected for forks and Dependabot.
 denied() {
 	if [ "$APL_HEAD_REPOSITORY" != "$GITHUB_REPOSITORY" ] || [ "$GITHUB_ACTOR" = 'dependabot[bot]' ]; then
 		annotate notice "this pull request's token cannot comment; the preview is in the job's summary"
@@ -132,16 +151,57 @@ denied() {
 	fail 'the token cannot comment; give the job the permission pull-requests: write, or set comment: false'
 }
 
-# api METHOD URL [CURL_FLAG...] leaves the response in $tmp/response.
-api() {
+# ask METHOD URL [CURL_FLAG...] sets $status, and leaves the response in $tmp/response.
+ask() {
 	method=$1
 	status=$(request "$token" "$@" --header 'Accept: application/vnd.github+json' --header 'Content-Type: application/json') ||
-		fail "GitHub's API did not answer; run the job again"
+		fail 'the API did not answer; run the job again'
+}
+
+# check_status ends the step unless the last request has succeeded.
+check_status() {
 	case $status in 2??) return ;; esac
 	jq -r .message "$tmp/response" >"$tmp/log" 2>/dev/null || true
 	show "$tmp/log"
 	[ "$status" != 403 ] || denied
-	fail "GitHub's API answered $method with status $status; check the input token, or run the job again"
+	fail "the API answered $method with status $status; check the input token, or run the job again"
+}
+
+api() {
+	ask "$@"
+	check_status
+}
+
+# find_login sets $login to the token's account. It stays empty for the token of a job or an app on GitHub, which may
+# not ask. Such an account's name ends with [bot], as that of no person can.
+find_login() {
+	login=''
+	ask GET "$GITHUB_API_URL/user" --retry 3
+	case $status in
+	403 | 404) [ "${GITEA_ACTIONS:-}" != true ] || fail 'the token cannot read its own account; give it the scope read:user' ;;
+	*)
+		check_status
+		login=$(jq -er .login "$tmp/response") || fail "the API did not name the token's account; run the job again"
+		;;
+	esac
+}
+
+# find_comment sets $id to the comment of an earlier run, if there is one. Gitea sends all comments for every page.
+find_comment() {
+	id='' page=0
+	: >"$tmp/previous"
+	while [ -z "$id" ]; do
+		page=$((page + 1))
+		api GET "$issues/$APL_PULL_REQUEST/comments?per_page=100&page=$page" --retry 3
+		id=$(jq --arg login "$login" --arg marker "$(head -n 1 "$APL_FILE")" '
+			def is_ours: if $login == "" then endswith("[bot]") else . == $login end;
+			first(.[] | select((.user.login // "" | is_ours) and (.body | startswith($marker))) | .id)' "$tmp/response")
+		jq '.[].id' "$tmp/response" >"$tmp/ids"
+		if [ "$(($(wc -l <"$tmp/ids")))" -ne 100 ] || [ "$(cat "$tmp/ids")" = "$(cat "$tmp/previous")" ]; then
+			break
+		fi
+		mv "$tmp/ids" "$tmp/previous"
+	done
 }
 
 comment() {
@@ -151,19 +211,8 @@ comment() {
 	need curl 'the comment'
 	need jq 'the comment'
 	issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
-
-	# Unlike GET /user, this also names the account of a job's or an app's token.
-	api POST "$GITHUB_GRAPHQL_URL" --retry 3 --data '{"query": "{viewer{login}}"}'
-	login=$(jq -er .data.viewer.login "$tmp/response") || fail "GitHub did not name the token's account; run the job again"
-
-	id='' page=0 count=100
-	while [ -z "$id" ] && [ "$count" -eq 100 ]; do
-		page=$((page + 1))
-		api GET "$issues/$APL_PULL_REQUEST/comments?per_page=100&page=$page" --retry 3
-		count=$(jq length "$tmp/response")
-		id=$(jq --arg login "$login" --arg marker "$(head -n 1 "$APL_FILE")" \
-			'first(.[] | select(.user.login == $login and (.body | startswith($marker))) | .id)' "$tmp/response")
-	done
+	find_login
+	find_comment
 
 	jq --raw-input --slurp '{body: .}' "$APL_FILE" >"$tmp/request"
 	if [ -n "$id" ]; then

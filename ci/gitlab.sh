@@ -86,7 +86,7 @@ PATH=$tmp/bin:$PATH
 
 # The first run is for the log. The second has the same verdict and warnings.
 verdict=0
-if [ "$APL_VALIDATE" = true ]; then
+if [ "$APL_VALIDATE" = true ] && wants_validation; then
 	apl validate "$APL_VALIDATE_ARGS" -o text || verdict=$?
 	apl validate "$APL_VALIDATE_ARGS" -o junit >"$tmp/junit" 2>/dev/null || true
 	[ ! -s "$tmp/junit" ] || mv "$tmp/junit" "$junit"
@@ -110,16 +110,17 @@ if has_report "$code" "$tmp/page"; then
 	echo "The merge request links to the preview, $page."
 fi
 
-create=true
-! is_clean "$code" "$tmp/page" || create=false
 if [ -n "$token" ]; then
-	# As with validate, the second run has the same verdict.
+	# As with validate, the second run has the same verdict. GitLab takes a million characters.
+	export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
 	[ -n "$problem" ] || compare "$branch" markdown >"$tmp/report" 2>/dev/null || true
 	[ -s "$tmp/report" ] || problem=${problem:-'diff wrote the page, but not the comment; run the job again'}
 	# GitLab takes a line that starts with a slash, such as a name in the report, for a quick action.
 	comment_text "$tmp/report" "$problem" | sed 's|^/|\\/|' >"$tmp/comment"
+	create=true
+	! is_clean "$code" "$tmp/report" || create=false
 	comment "$tmp/comment" "$create"
-elif [ "$create" = true ]; then
+elif ! is_clean "$code" "$tmp/page"; then
 	echo 'To get the preview as a comment, set the variable KUBECTL_APL_GITLAB_TOKEN.'
 fi
 

@@ -41,7 +41,7 @@ spec:
       type: string
       default: ""
     validate:
-      description: Set it to false to get only the preview, as in an Argo CD repository that is not a values repo.
+      description: Set it to false to get only the preview. An Argo CD repository that is no values repo gets only that anyway.
       type: string
       default: "true"
     name:

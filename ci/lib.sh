@@ -106,9 +106,22 @@ has_report() {
 	[ "$1" -le 2 ] && [ -s "$2" ]
 }
 
-# is_clean CODE FILE succeeds if diff found no difference and left nothing out. With --fail-on, the code does not tell.
+# is_clean CODE FILE succeeds if diff found no difference, left nothing out and warns of nothing. The code does not tell
+# of a warning, which the heading of the Markdown marks, nor of anything with --fail-on.
 is_clean() {
-	[ "$1" -eq 0 ] && ! grep -q 'Passes --fail-on' "$2"
+	[ "$1" -eq 0 ] && ! grep -q -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2"
+}
+
+# wants_validation succeeds unless the input path is a folder that is no values repo, and no input is meant for one.
+wants_validation() {
+	if [ ! -d "$APL_PATH" ] || [ -n "$APL_VALIDATE_ARGS" ]; then
+		return 0
+	fi
+	for folder in manifests settings values; do
+		[ ! -d "$APL_PATH/env/$folder" ] || return 0
+	done
+	echo 'The input path is no values repo of App Platform, so there is nothing to validate.'
+	return 1
 }
 
 # blocks CODE succeeds if diff's exit code fails the job. Without --fail-on, a difference is only shown.
@@ -119,7 +132,7 @@ blocks() {
 }
 
 # comment_text REPORT PROBLEM prints a comment: the report, or else why there is none. The first line identifies the
-# comment to later runs. kubectl-apl leaves about 120 characters of GitHub's limit for the lines before the report.
+# comment to later runs. kubectl-apl leaves about 300 characters of the host's limit for the lines around the report.
 comment_text() {
 	path=$(CDPATH='' cd -- "$APL_PATH" 2>/dev/null && pwd -P) || path=$APL_PATH
 	path=${path#"$(pwd -P)"}

@@ -9,6 +9,7 @@ package() {
 	case $1 in
 	actionlint) echo actionlint=1.7.12 ;;
 	cosign) echo cosign=3.0.4 ;;
+	gitea) echo gitea=1.25.5 ;;
 	goreleaser) echo goreleaser=2.11.2 ;;
 	helm) echo kubernetes-helm=4.2.0 ;;
 	kustomize) echo kustomize=5.7.1 ;; # Argo CD 3.2 ships 5.7

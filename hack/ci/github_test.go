@@ -120,8 +120,10 @@ func TestActionFitsTheLimitOfAComment(t *testing.T) {
 	path := strings.Repeat("long", 60)
 	j := newJob(m, api, m.propose(values, change), files{"args": "--fetch", "path": path, "validate": "false"})
 	m.checkout(filepath.Join(j.workspace, path), values, j.pr.merge, 2)
-	j.ends(true)
-	contains(t, api.one(t), "more lines: `-o wide` shows everything")
+	summary := j.ends(true).summary
+	contains(t, api.one(t), "more lines: `-o wide` shows everything", "The job's summary has more.")
+	contains(t, summary, "ConfigMap n499/c499")
+	lacks(t, summary, "more lines")
 }
 
 func TestActionKeepsTextAsText(t *testing.T) {
@@ -220,9 +222,9 @@ func TestActionCases(t *testing.T) {
 		"a missing permission": {prepare: func(j *job) { j.api.refuse = http.StatusForbidden },
 			fails: true, commands: []string{"::error " + own + "the token cannot comment"}, summary: "1 changed"},
 		"a wrong token": {prepare: func(j *job) { j.inputs["token"] = "wrong" },
-			fails: true, commands: []string{"::error " + own + "GitHub's API answered POST with status 401"}, summary: "1 changed"},
+			fails: true, commands: []string{"::error " + own + "the API answered GET with status 401"}, summary: "1 changed"},
 		"an outage": {prepare: func(j *job) { j.api.refuse = http.StatusBadGateway },
-			fails: true, commands: []string{"::error " + own + "GitHub's API answered POST with status 502"}, summary: "1 changed"},
+			fails: true, commands: []string{"::error " + own + "the API answered POST with status 502"}, summary: "1 changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j := newJob(newMachine(t), startAPI(t), pr, files{"args": "--fetch"})

@@ -3,6 +3,7 @@
 package ci
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -63,9 +64,9 @@ func startAPI(t *testing.T) *commentAPI {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 			a.Lock()
 			defer a.Unlock()
-			var request struct{ Body, Query string }
+			var request struct{ Body string }
 			err := json.NewDecoder(r.Body).Decode(&request)
-			writes := r.Method != http.MethodGet && r.URL.Path != "/graphql"
+			writes := r.Method != http.MethodGet
 			if writes {
 				a.writes++
 			}
@@ -79,15 +80,14 @@ func startAPI(t *testing.T) *commentAPI {
 			case writes && (err != nil || request.Body == "" || len(utf16.Encode([]rune(request.Body))) > 65536):
 				status, result = http.StatusUnprocessableEntity, files{"message": "Validation Failed"}
 			default:
-				status, result = answer(r, request.Body+request.Query)
+				status, result = answer(r, request.Body)
 			}
 			w.WriteHeader(status)
 			_ = json.NewEncoder(w).Encode(result)
 		})
 	}
-	handle("POST /graphql", func(_ *http.Request, query string) (int, any) {
-		contains(t, query, "{viewer{login}}")
-		return http.StatusOK, json.RawMessage(`{"data": {"viewer": {"login": "` + bot + `"}}}`)
+	handle("GET /user", func(*http.Request, string) (int, any) {
+		return http.StatusForbidden, files{"message": "Resource not accessible by integration"}
 	})
 	handle("GET /repos/example/values/issues/7/comments", func(r *http.Request, _ string) (int, any) {
 		size, page := min(must(strconv.Atoi(r.FormValue("per_page"))), 100), must(strconv.Atoi(r.FormValue("page")))
@@ -119,6 +119,9 @@ type job struct {
 	pr                           pullRequest
 	workspace, ref               string
 	event, actor, headRepository string
+	// token and number are those of commentAPI, unless they are set.
+	token  string
+	number int
 }
 
 // newJob returns a job for a pull request, with its merge checked out at depth 2.
@@ -161,9 +164,9 @@ func (j *job) ends(passes bool) result {
 	write(t, actionPath, j.source)
 
 	context := files{
-		"github.token": token, "github.event_name": j.event, "github.event.pull_request.number": "7",
+		"github.token": cmp.Or(j.token, token), "github.event_name": j.event, "github.event.pull_request.number": strconv.Itoa(cmp.Or(j.number, 7)),
 		"github.event.pull_request.base.sha": j.pr.base, "github.event.pull_request.base.ref": "main",
-		"github.event.pull_request.head.repo.full_name": j.headRepository,
+		"github.event.pull_request.head.repo.full_name": j.headRepository, "github.event.pull_request.head.sha": j.pr.head,
 	}
 	lookup := func(name string) string {
 		value, ok := context[name]
@@ -206,7 +209,7 @@ func (j *job) ends(passes bool) result {
 		}
 		write(t, work, files{"output": "", "path": "", "summary": "", "script": step.Run})
 		m := j.with("GITHUB_ACTION_PATH="+actionPath, "GITHUB_EVENT_NAME="+j.event, "GITHUB_SHA="+j.pr.merge, "GITHUB_ACTOR="+j.actor,
-			"GITHUB_REPOSITORY=example/values", "GITHUB_API_URL="+j.api.url, "GITHUB_GRAPHQL_URL="+j.api.url+"/graphql", "RUNNER_TEMP="+work,
+			"GITHUB_REPOSITORY=example/values", "GITHUB_API_URL="+j.api.url, "RUNNER_TEMP="+work,
 			"GITHUB_OUTPUT="+work+"/output", "GITHUB_PATH="+work+"/path", "GITHUB_STEP_SUMMARY="+work+"/summary")
 		for _, name := range slices.Sorted(maps.Keys(step.Env)) {
 			m = m.with(name + "=" + expand(step.Env[name]))
@@ -224,7 +227,7 @@ func (j *job) ends(passes bool) result {
 		t.Fatalf("the job passed: %v, want %v:\n%s\n%s", !failed, passes, r.log, r.summary)
 	}
 	r.commands = commands(t, r.log)
-	lacks(t, r.log+r.summary, token)
+	lacks(t, r.log+r.summary, context["github.token"])
 	return r
 }
 
