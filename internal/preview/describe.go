@@ -76,6 +76,7 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c.stateAssumptions()
 	c.describeDeclaration()
 	c.describeRelations(synced)
+	c.stateDoubt()
 	c.Files = c.changedFiles()
 	return c
 }

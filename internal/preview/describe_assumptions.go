@@ -2,11 +2,15 @@ package preview
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // stateAssumptions gives the entry the assumptions of both sides, and those of its owners, on which its spec rests.
@@ -18,9 +22,38 @@ func (c *description) stateAssumptions() {
 			}
 		}
 	}
+	if c.Pair.IsPassedOver() && c.Reason == "" {
+		detail := "something applies " + c.Pair.Root().Node().File + ", which no known app does"
+		c.Assume(result.Assumption{Kind: result.AssumedApplication, Detail: detail})
+	}
 	c.assumeBuildOptions()
 	if c.Assumptions != nil && c.Result == result.Same && c.onlyDocumentationChanges() {
 		c.Untouched = true
+	}
+}
+
+// stateDoubt gives a condition to the risks and the failure of an app that is only assumed to exist.
+func (c *description) stateDoubt() {
+	doubt := c.Pair.Root().Doubt
+	if doubt == "" {
+		return
+	}
+	const ifDeployed = "if the app is deployed as assumed"
+	addTo := func(risks []assess.Risk) {
+		for i, r := range risks {
+			if !strings.Contains(r.Condition, doubt) { // A loss has the more exact one already.
+				risks[i].Condition = phrase.Join(", ", ifDeployed, r.Condition)
+			}
+		}
+	}
+	addTo(c.Risks)
+	for _, o := range c.Objects {
+		addTo(o.Risks)
+	}
+	for i, f := range c.Findings {
+		if f.Severity == finding.Error {
+			c.Findings[i].Message += " (" + ifDeployed + ")"
+		}
 	}
 }
 

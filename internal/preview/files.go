@@ -16,8 +16,9 @@ import (
 func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[string]error) (entries []result.App) {
 	const advice = "no known Application reads it; if one that is not in git does, pass that with -f, or else add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
+	omitted := map[graph.Omission]bool{}
 	for _, name := range apps.Changes.Paths {
-		switch {
+		switch omission, isOmitted := omissionOf(apps, l, name); {
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
 		case failedGuesses[name] != nil:
@@ -25,8 +26,10 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case !apps.IsUnowned(name, l):
 		case l.OnOtherBranch.Covers(name):
 			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))
-		case forgetfulKustomization(apps, l, name) != "":
-			entries = append(entries, forgotten(name, forgetfulKustomization(apps, l, name)))
+		case isOmitted && omitted[omission]:
+		case isOmitted:
+			omitted[omission] = true
+			entries = append(entries, unowned(omission.Path, omission.Kustomization+" does not list it, so it is not deployed; add it there, or remove it"))
 		default:
 			entries = append(entries, unowned(name, advice))
 		}
@@ -41,25 +44,25 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 	return entries
 }
 
-// forgetfulKustomization returns the kustomization nearest to an unread manifest of the work tree, if it is in the same
-// folder or an app reads it. Otherwise it returns "".
-func forgetfulKustomization(apps *graph.Graph, l graph.Ledger, name string) string {
-	tree := apps.Work.Tree
-	text, _ := tree.ReadFile(name) // A removed file is no manifest.
-	dir, found := changeset.Nearest(name, func(dir string) bool { return changeset.HasKustomization(tree, dir) })
-	if !found || !changeset.IsManifest(render.AsUTF8(text)) || render.IsKustomization(path.Base(name)) {
-		return ""
+// omissionOf returns the kustomization that passes over an unread file. No app was assumed for the file, so one beside a
+// manifest does not list it either, whoever builds that.
+func omissionOf(apps *graph.Graph, l graph.Ledger, name string) (graph.Omission, bool) {
+	if !apps.IsUnowned(name, l) {
+		return graph.Omission{}, false
+	}
+	if omission, isOmitted := apps.Omits(name, l); isOmitted {
+		return omission, true
+	}
+	text, _ := apps.Work.Tree.ReadFile(name) // A removed file is no manifest.
+	if !changeset.IsManifest(render.AsUTF8(text)) || render.IsKustomization(path.Base(name)) {
+		return graph.Omission{}, false
 	}
 	for _, base := range render.KustomizationFiles() {
-		if file := path.Join(dir, base); changeset.Has(tree, file) && (l.Read[file] || dir == path.Dir(name)) {
-			return file
+		if file := path.Join(path.Dir(name), base); changeset.Has(apps.Work.Tree, file) {
+			return graph.Omission{Kustomization: file, Path: name}, true
 		}
 	}
-	return ""
-}
-
-func forgotten(name, kustomization string) result.App {
-	return unowned(name, kustomization+" does not list it, so it is not deployed; add it there, or remove the file")
+	return graph.Omission{}, false
 }
 
 func unowned(name, reason string) result.App {

@@ -23,7 +23,6 @@ func (c *description) describeDeclaration() {
 		return
 	}
 	for _, r := range assess.RefusalRisks(answer) {
-		r.Condition = p.Doubt
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(p.After.Tree)))
 	}
 	c.noteAnswer(fmt.Sprint(p.After.Tree["kind"], " ", p.After.Name), answer, p.After.Tree)

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
@@ -147,10 +148,7 @@ func (s *Source) Render(ctx context.Context, options Options) ([]chart.Document,
 // Sources returns the sources of an Application that render objects, in Argo CD's order. It returns an error if Argo CD
 // refuses the whole spec.
 func Sources(a *argocd.Application) ([]argocd.Source, error) {
-	if kube.NestedMap(a.Object(), "spec", "sourceHydrator") != nil {
-		return nil, Unsupported("the source hydrator is not supported")
-	}
-	sources, _, err := a.Sources()
+	sources, err := AllSources(a)
 	if err != nil {
 		return nil, err
 	}
@@ -158,6 +156,27 @@ func Sources(a *argocd.Application) ([]argocd.Source, error) {
 		return nil, err
 	}
 	return slices.DeleteFunc(sources, func(s argocd.Source) bool { return !s.Renders() }), nil
+}
+
+// AllSources also returns the sources that only lend their files. With a source hydrator, Argo CD renders the dry source
+// alone, and syncs the result.
+func AllSources(a *argocd.Application) ([]argocd.Source, error) {
+	hydrator := kube.NestedMap(a.Object(), "spec", "sourceHydrator")
+	if hydrator == nil {
+		sources, _, err := a.Sources()
+		return sources, err
+	}
+	dry := maps.Clone(a.Object())
+	dry["spec"] = map[string]any{"source": hydrator["drySource"]}
+	plain, err := argocd.New(dry)
+	if err != nil {
+		return nil, err
+	}
+	sources, _, err := plain.Sources()
+	for i := range sources {
+		sources[i].At = "spec.sourceHydrator.drySource"
+	}
+	return sources, err
 }
 
 // Load reads the files of one of the Sources of an Application. The namespace is that of the Application itself, which

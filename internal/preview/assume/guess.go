@@ -149,19 +149,6 @@ func failure(ctx context.Context, n *graph.Node) error {
 	return err
 }
 
-// withOwned returns some nodes and all that they own.
-func withOwned(nodes ...*graph.Node) (all []*graph.Node) {
-	seen := map[*graph.Node]bool{}
-	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
-		if n := queue[0]; !seen[n] {
-			seen[n] = true
-			all = append(all, n)
-			queue = append(queue, n.Children...)
-		}
-	}
-	return all
-}
-
 // readBy returns what some nodes have read.
 func readBy(nodes ...*graph.Node) changeset.Paths {
 	read := changeset.Paths{}
@@ -177,7 +164,7 @@ func readBy(nodes ...*graph.Node) changeset.Paths {
 func withoutOwned(guesses []*guess) []*guess {
 	owned := map[*guess]changeset.Paths{}
 	for _, g := range guesses {
-		owned[g] = readBy(withOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
+		owned[g] = readBy(graph.WithOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
 	}
 	var kept []*guess
 	for _, g := range guesses {

@@ -95,6 +95,9 @@ func (w ownerGuesser) guessOwners(ctx context.Context, known []*graph.Pair) (gue
 		if !w.IsUnowned(name, l) || l.OnOtherBranch.Covers(name) {
 			continue
 		}
+		if _, isOmitted := w.Omits(name, l); isOmitted {
+			continue
+		}
 		g := w.guessOwner(ctx, name, l)
 		if g == nil || environments[name] {
 			continue

@@ -61,7 +61,7 @@ func addRoots(guesses []*guess, base, work *graph.Forest) {
 
 // reachOf returns the paths that the known apps and sets of both sides read, or may read.
 func reachOf(base, work *graph.Forest) changeset.Paths {
-	known := withOwned(slices.Concat(base.Tops(), work.Tops())...)
+	known := graph.WithOwned(slices.Concat(base.Tops(), work.Tops())...)
 	read := readBy(known...)
 	for _, n := range known {
 		read.Add(n.ScopedPaths()...)

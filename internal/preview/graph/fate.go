@@ -178,16 +178,18 @@ func (p *Pair) ConditionOf(f Fate) (condition, detail string) {
 		race = cmp.Or(race, above.Fate.race)
 		detail = cmp.Or(detail, above.Fate.detail)
 	}
-	root := p
-	for root.Owner != nil {
-		root = root.Owner
-	}
-	return phrase.Join(", ", root.Doubt, p.awaitedBranch(), f.condition, race), detail
+	return phrase.Join(", ", p.Root().Doubt, p.awaitedBranch(), f.condition, race), detail
 }
 
 // awaitedBranch returns the condition for an app that follows a branch which the change may not be for, or "".
 func (p *Pair) awaitedBranch() string {
-	if p.After == nil || !p.SameSpec() {
+	if p.After == nil {
+		return ""
+	}
+	if staging := kube.NestedString(p.After.Tree, "spec", "sourceHydrator", "hydrateTo", "targetBranch"); staging != "" {
+		return "once " + staging + " is promoted"
+	}
+	if !p.SameSpec() {
 		return ""
 	}
 	for _, reader := range p.After.Readers() {

@@ -16,12 +16,17 @@ type Ledger struct {
 	Listed changeset.Paths
 	// Declarations holds the declarations that were compared, by side.
 	Declarations map[*Side]map[*Declaration]bool
+	// Listings holds the kustomizations that they build in the work tree.
+	Listings Listings
 }
 
 // NewLedger returns what some pairs account for.
 func (g *Graph) NewLedger(pairs []*Pair) Ledger {
-	l := Ledger{changeset.Paths{}, changeset.Paths{}, changeset.Paths{}, map[*Side]map[*Declaration]bool{g.Base: {}, g.Work: {}}}
+	l := Ledger{changeset.Paths{}, changeset.Paths{}, changeset.Paths{}, map[*Side]map[*Declaration]bool{g.Base: {}, g.Work: {}}, newListings(g.Work)}
 	for _, p := range pairs {
+		if p.After != nil && !p.Root().Node().Guessed {
+			l.Listings.add(p.Root().Node(), p.After)
+		}
 		for _, n := range []*Node{p.Before, p.After} {
 			if n != nil {
 				l.add(n)

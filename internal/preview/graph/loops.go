@@ -44,7 +44,11 @@ func (n *Node) repeatsOwner() bool {
 
 // sourcesOf returns the sources of an Application, or those of a set's template.
 func sourcesOf(tree object) []any {
-	return slices.Concat(templateSources(tree), []any{kube.NestedMap(tree, "spec", "source")}, kube.Nested[[]any](tree, "spec", "sources"))
+	single := []any{kube.NestedMap(tree, "spec", "source")}
+	if dry := kube.NestedMap(tree, "spec", "sourceHydrator", "drySource"); dry != nil {
+		single = []any{dry}
+	}
+	return slices.Concat(templateSources(tree), single, kube.Nested[[]any](tree, "spec", "sources"))
 }
 
 func (d *Declaration) locations() (locations []string) {

@@ -84,6 +84,8 @@ func (w *pairing) addNewRoots(ctx context.Context, roots []*Node, base, work *Fo
 	for _, n := range roots {
 		switch old := dropped[n.ID()]; {
 		case base.applied[n.File]:
+		case hasRoots[path.Dir(n.File)] && work.doubt(n) != "":
+			w.add(ctx, &Pair{After: n, Doubt: work.doubt(n)})
 		case hasRoots[path.Dir(n.File)], old == nil && work.doubt(n) == "":
 			w.add(ctx, &Pair{After: n})
 		case old != nil && old.Owner == nil && !cascades(old.Before): // If it is applied there, it inherits the objects.

@@ -54,6 +54,17 @@ func (p *Pair) Name() string {
 	return n.Name
 }
 
+// Root returns the topmost owner of the pair, or the pair itself.
+func (p *Pair) Root() *Pair {
+	for p.Owner != nil {
+		p = p.Owner
+	}
+	return p
+}
+
+// IsPassedOver reports whether the root of the pair is in git, but a known app leaves out its file.
+func (p *Pair) IsPassedOver() bool { return p.Root().Doubt != "" && !p.Root().Node().Guessed }
+
 // IsSet reports whether the pair is an ApplicationSet.
 func (p *Pair) IsSet() bool { return p.Node().isSet() }
 

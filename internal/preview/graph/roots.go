@@ -25,6 +25,7 @@ type Forest struct {
 	Given, operated []*Node
 	// applied holds the manifests that known apps apply, and listed the folders in which they look for them.
 	applied, listed changeset.Paths
+	listings        Listings
 }
 
 // FindForests returns the forests of both sides, with all that their declarations own. Their roots are not picked yet.
@@ -53,7 +54,7 @@ func (g *Graph) FindForests(ctx context.Context) (base, work *Forest) {
 func (f *Forest) Tops() []*Node { return slices.Concat(f.inFiles, f.Given, f.operated) }
 
 func (s *Side) findDeclarations(ctx context.Context, operated []*argocd.Application) *Forest {
-	f := &Forest{}
+	f := &Forest{listings: newListings(s)}
 	type file struct {
 		name   string
 		parsed *parsedFile
@@ -161,6 +162,9 @@ func Expand(ctx context.Context, level []*Node) {
 			if n.App != nil {
 				n.Side.trust(n.App.RepoURLs()...)
 			}
+			if url := kube.NestedString(n.Tree, "spec", "sourceHydrator", "drySource", "repoURL"); url != "" {
+				n.Side.trust(url)
+			}
 		}
 		_ = concurrent.Each(ctx, fresh, func(_ int, n *Node) { n.load(ctx) })
 		level = nil
@@ -174,14 +178,7 @@ func Expand(ctx context.Context, level []*Node) {
 // also returns the folders in which they look.
 func appliedBy(nodes ...*Node) (files, folders changeset.Paths) {
 	files, folders = changeset.Paths{}, changeset.Paths{}
-	seen := map[*Node]bool{}
-	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
-		n := queue[0]
-		if seen[n] {
-			continue
-		}
-		seen[n] = true
-		queue = append(queue, n.Children...)
+	for _, n := range WithOwned(nodes...) {
 		for _, in := range n.Inputs {
 			if n.Side.Graph.Repo.Branch(in.RepoURL, source.Head) == "" {
 				continue
@@ -221,10 +218,35 @@ func isBrokenInput(n *Node) bool {
 // doubt returns the condition under which a root exists, if a known app passes over its file, as in apps/disabled.
 func (f *Forest) doubt(n *Node) string {
 	_, own := appliedBy(n)
-	if dir := path.Dir(n.File); !f.listed.Covers(dir) || own.Covers(dir) {
+	dir := path.Dir(n.File)
+	isInListedFolder := f.listed.Covers(dir) && !own.Covers(dir)
+	if _, isOmitted := f.listings.PassesOver(n.File, n); !isInListedFolder && !isOmitted {
 		return ""
 	}
 	return "if something applies " + n.File
+}
+
+// findListings collects the kustomizations of the roots, and of all that they own.
+func (f *Forest) findListings() {
+	clear(f.listings.byFile)
+	for _, root := range slices.Concat(f.Given, f.operated, f.Roots) {
+		for _, n := range WithOwned(root) {
+			f.listings.add(root, n)
+		}
+	}
+}
+
+// WithOwned returns some nodes and all that they own.
+func WithOwned(nodes ...*Node) (all []*Node) {
+	seen := map[*Node]bool{}
+	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
+		if n := queue[0]; !seen[n] {
+			seen[n] = true
+			all = append(all, n)
+			queue = append(queue, n.Children...)
+		}
+	}
+	return all
 }
 
 // FindRoots picks the declarations that no other app applies. An app that nothing applies must not count as applying
@@ -235,6 +257,7 @@ func (f *Forest) FindRoots() {
 	for open := slices.DeleteFunc(slices.Clone(f.inFiles), isBrokenInput); ; {
 		open = slices.DeleteFunc(open, func(n *Node) bool { return f.applied[n.File] })
 		if len(open) == 0 {
+			f.findListings()
 			return
 		}
 		appliers := map[string][]*Node{}

@@ -16,6 +16,10 @@ func Policy(n *Node) object {
 	for _, key := range []string{"source", "sources", "generators", "template", "templatePatch"} {
 		delete(spec, key)
 	}
+	if hydrator := maps.Clone(kube.NestedMap(spec, "sourceHydrator")); hydrator != nil {
+		delete(hydrator, "drySource")
+		spec["sourceHydrator"] = hydrator
+	}
 	own := kube.NestedMap(n.Tree, "metadata")
 	metadata := object{"finalizers": own["finalizers"], "labels": own["labels"], "annotations": own["annotations"]}
 	return object{"metadata": argo.NormalizeSpec(metadata), "spec": argo.NormalizeSpec(spec)}
@@ -27,7 +31,7 @@ func Settings(n *Node) object {
 	if n.App == nil {
 		return tree
 	}
-	sources, _, err := n.App.Sources()
+	sources, err := render.AllSources(n.App)
 	if err != nil {
 		return tree // The app fails.
 	}
@@ -41,10 +45,10 @@ func Settings(n *Node) object {
 		shown := maps.Clone(kube.NestedMap(whole))
 		shown["repoURL"] = argocd.RedactURL(s.RepoURL)
 		shown["helm"] = options
-		if n.App.HasSources() {
+		if at := PathOf(s); at[len(at)-1].IsIndex {
 			spec["sources"] = append(kube.Nested[[]any](spec, "sources"), argo.NormalizeSpec(shown))
 		} else {
-			spec["source"] = argo.NormalizeSpec(shown)
+			values.Put(tree, at, argo.NormalizeSpec(shown))
 		}
 	}
 	return tree

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -77,7 +76,7 @@ func problemsOfAnswer(p *graph.Pair, o manifest.Object, answer dryrun.Answer) (p
 			condition = ""
 		}
 		reason := "with the new CRD: " + problem.Message
-		risk := newRisk(assess.Refused, problem.At, reason, problem.Next, phrase.Join(", ", doubtOf(p), condition))
+		risk := newRisk(assess.Refused, problem.At, reason, problem.Next, condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 	}
 	for _, problem := range answer.Dropped[:min(len(answer.Dropped), assess.MaxReasons)] {

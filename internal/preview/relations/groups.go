@@ -20,7 +20,7 @@ func newGroups(pairs []*graph.Pair) groups {
 	g := groups{of: map[*graph.Pair]string{}, apart: map[[2]string]bool{}}
 	byID := map[string][]string{}
 	for _, p := range pairs {
-		root := rootOf(p).Node()
+		root := p.Root().Node()
 		group := path.Dir(root.File)
 		if root.Guessed {
 			group = "assumed " + root.Name

@@ -98,7 +98,7 @@ func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
 	next = cmp.Or(question(meant), next)
 	if x.knowsNamespaces(p) {
 		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
-		return Problem{Pair: p, Object: o, Risk: newRisk(assess.Refused, metadataField("namespace"), reason, next, doubtOf(p))}
+		return Problem{Pair: p, Object: o, Risk: newRisk(assess.Refused, metadataField("namespace"), reason, next, "")}
 	}
 	severity := finding.Info
 	if meant != "" {

@@ -59,7 +59,7 @@ func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side,
 		if x.groups.shareArgoCD(p, owner) {
 			own = append(own, projectsAmong(objects, name, "")...)
 		} else {
-			others = append(others, projectsAmong(objects, name, doubtOf(owner))...)
+			others = append(others, projectsAmong(objects, name, doubtOfOwner(owner))...)
 		}
 	}
 	switch {
@@ -161,7 +161,7 @@ func (x *index) refusedByAll(ctx context.Context, p *graph.Pair, n *graph.Node, 
 
 func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rules definedProject, objects []manifest.Object) (problems []Problem) {
 	add := func(o manifest.Object, refusal project.Refusal, condition string) {
-		condition = phrase.Join(", ", doubtOf(p), rules.condition, condition, x.doubtOfInheritance(), p.AwaitedSync())
+		condition = phrase.Join(", ", rules.condition, condition, x.doubtOfInheritance(), p.AwaitedSync())
 		risk := newRisk(assess.Refused, refusal.At, refusal.Message, "", condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk, Blocks: "once the project " + rules.Name + " permits the sync"})
 	}
@@ -206,7 +206,7 @@ func (x *index) doubtOfInheritance() string {
 // missingProject reports a project that the change deletes, or that an app gets although nothing is known of it.
 func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) []Problem {
 	refuse := func(reason, next, condition string) []Problem {
-		risk := newRisk(assess.Refused, values.Path{}.Key("spec").Key("project"), reason, next, phrase.Join(", ", doubtOf(p), condition))
+		risk := newRisk(assess.Refused, values.Path{}.Key("spec").Key("project"), reason, next, condition)
 		return []Problem{{Pair: p, Risk: risk, Blocks: "once the project " + name + " exists"}}
 	}
 	if pruned := x.prunesProject(p, name); pruned != nil && name != "default" {
@@ -254,4 +254,13 @@ func question(meant string) string {
 		return ""
 	}
 	return "did you mean " + meant + "?"
+}
+
+// doubtOfOwner returns the condition under which the app that applies a project exists, or "".
+func doubtOfOwner(owner *graph.Pair) string {
+	root := owner.Root()
+	if root.Node().Guessed {
+		return "if an Application applies " + root.Node().File + " as assumed"
+	}
+	return root.Doubt
 }

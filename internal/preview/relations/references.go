@@ -115,8 +115,8 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 
 // broken returns the risk of a reference that worked in the base.
 func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference, alike []references.Offer, condition string) Problem {
-	if doubt := doubtOf(p); doubt != "" {
-		condition = doubt // The condition of a loss has that of an assumed Application too.
+	if p.Root().Doubt != "" {
+		condition = "" // The condition of a loss is about the assumed Application too, and all risks of its app get one later.
 	}
 	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r.Namespace))
 	return Problem{Pair: p, Object: o, Risk: newRisk(assess.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}

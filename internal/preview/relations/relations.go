@@ -113,19 +113,3 @@ func newNote(p *graph.Pair, rule string, severity finding.Severity, message, nex
 func nameOf(id manifest.ID) string { return id.Kind + " " + id.Name }
 
 func metadataField(name string) values.Path { return values.Path{}.Key("metadata").Key(name) }
-
-// doubtOf returns the condition of a risk that rests on an assumed Application, or "".
-func doubtOf(p *graph.Pair) string {
-	root := rootOf(p)
-	if root.Node().Guessed {
-		return "if an Application applies " + root.Node().File + " as assumed"
-	}
-	return root.Doubt
-}
-
-func rootOf(p *graph.Pair) *graph.Pair {
-	for p.Owner != nil {
-		p = p.Owner
-	}
-	return p
-}

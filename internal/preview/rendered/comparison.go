@@ -70,6 +70,7 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 	} else if c.After.Failed == nil {
 		_, c.After.Failed = manifest.Objects(c.After.Texts)
 	}
+	c.doubtPassedOver()
 	return c
 }
 

@@ -13,10 +13,7 @@ import (
 
 // guessedOwner returns the guess that is the topmost owner of a pair, or nil.
 func guessedOwner(p *graph.Pair) *graph.Node {
-	top := p
-	for top.Owner != nil {
-		top = top.Owner
-	}
+	top := p.Root()
 	if top == p || !top.Node().Guessed {
 		return nil
 	}
@@ -32,6 +29,13 @@ func (c *Comparison) doubtGuessedOwner() {
 		return
 	}
 	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
+}
+
+// doubtPassedOver leaves out an app that fails, if a known app passes over its Application. Most likely nothing deploys it.
+func (c *Comparison) doubtPassedOver() {
+	if failed := c.After.Failed; failed != nil && !graph.IsSkipped(failed) && c.Pair.IsPassedOver() {
+		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("%s, it does not render", c.Pair.Root().Doubt), failed)
+	}
 }
 
 // doubtClusters leaves out what only follows from the assumed clusters: that a set has no apps, and that an app fails

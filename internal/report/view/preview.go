@@ -129,7 +129,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		switch kind.RiskKind {
 		case assess.Image:
 			key = func(r risk) string { return r.detail }
-			count = len(report.GroupBy(list, key))
+			count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
 		case assess.Restart:
 			key = func(r risk) string { return r.app }
 			if !v.Wide { // A terminal cuts the row, where it would wrap another.
