@@ -112,6 +112,7 @@ linters:
             - github.com/aymanbagabas/go-udiff
             - github.com/bmatcuk/doublestar/v4
             - github.com/BurntSushi/toml
+            - github.com/distribution/reference
             - github.com/evanphx/json-patch/v5
             - github.com/go-git/
             - github.com/go-logr/logr
@@ -144,6 +145,7 @@ linters:
             - k8s.io/klog/v2
             - k8s.io/kubectl
             - k8s.io/kubernetes/pkg/
+            - k8s.io/pod-security-admission
             - oras.land/oras-go/v2
             - sigs.k8s.io/controller-runtime
             - sigs.k8s.io/json

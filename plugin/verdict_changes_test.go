@@ -20,6 +20,7 @@ const (
 	losesData     verdict = "it loses data"
 	recreatesData verdict = "it forces a claim past an immutable field"
 	breaks        verdict = "it breaks a reference or a CRD"
+	forbidden     verdict = "Pod Security forbids its pods"
 	collides      verdict = "it fails because of another app"
 )
 
@@ -148,6 +149,9 @@ func objectChanges() []objectChange {
 		withSpec(add("permitted-kind", clientSide, syncs, aDeployment), "project: narrow"),
 		withSpec(add("forbidden-kind", clientSide, invalid, aJob), "project: narrow"),
 		add("excluded-kind", clientSide, suspect, aSlice),
+		edit("invalid-image", clientSide, suspect, aDeployment, "a:1", "a:"),
+		edit("forbidden-pods", clientSide, forbidden, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
+		edit("allowed-pods", clientSide, syncs, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		add("second-copy", clientSide, suspect, with(aConfigMap, "info", "debug")),
 		add("shared-object", "FailOnSharedResource=true", collides, aSharedRole),
 

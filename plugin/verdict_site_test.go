@@ -59,7 +59,8 @@ func newVerdictSite(t *testing.T, changes []objectChange, takesNext bool) verdic
 
 const verdictCharts = "https://git.example.test/charts.git"
 
-// recordedFacts returns the files of a repo that has only a recording, as ab18f23a writes it.
+// recordedFacts returns the files of a repo that has only a recording, as ab18f23a writes it and with one level of
+// Pod Security.
 func recordedFacts(t *testing.T, changes []objectChange) map[string]string {
 	namespaces := []string{"argocd", "tools", "neighbour"}
 	for _, c := range changes {
@@ -75,6 +76,7 @@ Capabilities:
 Installation:
   Namespace: argocd
   Namespaces: %s
+  PodSecurity: {forbidden-pods: {Name: baseline}}
   Projects:
   - {Name: default, Spec: {%s}}
   - {Name: narrow, Spec: {%[2]s, namespaceResourceBlacklist: [{group: batch, kind: Job}]}}

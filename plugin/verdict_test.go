@@ -53,6 +53,7 @@ var policies = map[verdict]policy{
 	losesData:     {asks, asks, passes, passes},
 	recreatesData: {asks, asks, passes, blocks},
 	breaks:        {asks, asks, passes, passes},
+	forbidden:     {asks, asks, warns, warns},
 	collides:      {blocks, blocks, passes, passes},
 }
 

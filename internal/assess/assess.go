@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
@@ -13,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -149,6 +151,8 @@ type syncing struct {
 	policy                  syncrules.Policy
 	ignored                 ignoring
 	pruning                 *Pruning
+	// levels and earlierLevels return those that the app itself sets on each side.
+	levels, earlierLevels func() map[string]podsecurity.Level
 	// before and after are set once the edits are found.
 	before, after index
 }
@@ -157,7 +161,7 @@ func (j Judge) start(c Change) *syncing {
 	j.Cache = cmp.Or(j.Cache, &Cache{})
 	return &syncing{
 		Judge: j, Change: c, options: j.optionsOf(c.After.App), earlierOptions: j.optionsOf(c.Before.App), policy: c.After.policy(),
-		ignored: findIgnoring(c), pruning: NewPruning(c, j.ArgoCD),
+		ignored: findIgnoring(c), pruning: NewPruning(c, j.ArgoCD), levels: sync.OnceValue(c.After.Levels), earlierLevels: sync.OnceValue(c.Before.Levels),
 	}
 }
 

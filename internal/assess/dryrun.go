@@ -43,6 +43,7 @@ func (s *syncing) judgeEdits(ctx context.Context) []Edit {
 				edits[i].Answer = s.askAsNew(ctx, e.placed(), e.Before.Tree) // A random name makes a new object in each sync.
 			}
 			s.addPlacement(ctx, &edits[i])
+			s.addPodSecurity(&edits[i])
 			s.addExcluded(&edits[i])
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -18,6 +19,8 @@ import (
 type Repo interface {
 	// Project returns an AppProject among the manifests, and reports whether there is one.
 	Project(name string) (project.Project, bool)
+	// Level returns the Pod Security level of a Namespace among the manifests.
+	Level(namespace string) podsecurity.Level
 	// Mentions reports whether a file has a word, apart from the value files of an app.
 	Mentions(word string, apartFrom *argocd.Application) bool
 }

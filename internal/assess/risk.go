@@ -27,6 +27,7 @@ const (
 	Refused         RiskKind = "refused"
 	Immutable       RiskKind = "immutable"
 	BrokenReference RiskKind = "broken-reference"
+	PodSecurity     RiskKind = "pod-security"
 	BreakingCRD     RiskKind = "breaking-crd"
 	Prune           RiskKind = "prune"
 	Restart         RiskKind = "restart"

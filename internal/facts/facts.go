@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -40,6 +41,8 @@ type Cluster struct {
 	// Namespaces and Clusters are nil if they are not known.
 	Namespaces []string
 	Clusters   []clustersecret.Cluster
+	// PodSecurity holds the levels of the namespaces that enforce one.
+	PodSecurity map[string]podsecurity.Level
 	// Projects holds some AppProjects, or all if AllProjects is true.
 	Projects    []project.Project
 	AllProjects bool

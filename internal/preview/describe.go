@@ -70,6 +70,7 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 			c.warn(c.mask.Hide(warning))
 		}
 	}
+	c.noteSkippedValueFiles()
 	c.setResult()
 	c.explain(ctx)
 	c.noteEncryptedChanges()

@@ -92,6 +92,8 @@ type Source struct {
 	// helm.ignoreMissingValueFiles.
 	ValueFileEntries         []string
 	IgnoresMissingValueFiles bool
+	// MissingValueFiles holds the entries that are skipped for that reason.
+	MissingValueFiles []string
 	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
 	Folders   []string
 	Manifests []File

@@ -98,6 +98,8 @@ func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 	refs := map[string]bool{}
 	for _, s := range sources {
 		switch {
+		case hasTagPrefix(a, s):
+			return Unsupported("%s.tagPrefix is not supported", s.At)
 		case s.RepoURL == "":
 			return fmt.Errorf("%s has no repoURL", s.At)
 		case s.Path == "" && s.Chart == "" && s.Ref == "" && !s.OCI():
@@ -113,6 +115,13 @@ func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 		refs[s.Ref] = true
 	}
 	return nil
+}
+
+// hasTagPrefix reports whether a source has the field with which Argo CD 3.5 picks among other tags.
+func hasTagPrefix(a *argocd.Application, source argocd.Source) bool {
+	at, _ := values.ParsePath(source.At) // It is always valid.
+	tree, _ := values.Lookup(a.Object(), at)
+	return kube.NestedString(tree, "tagPrefix") != ""
 }
 
 // CheckAnnotations returns an error if the repo server cannot add its tracking annotation to an object, because another

@@ -34,6 +34,7 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 		}
 		if errors.Is(err, errMissing) && options.IgnoreMissingValueFiles {
 			found[i] = nil
+			s.MissingValueFiles = append(s.MissingValueFiles, entry)
 			continue
 		}
 		s.fail(err)

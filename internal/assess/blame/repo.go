@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -30,7 +31,7 @@ type Charts interface {
 	Chart(ctx context.Context, source chart.Source) (*chart.Chart, error)
 }
 
-// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It also has the projects
+// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It also has the projects and namespaces
 // among those manifests. For a kind, it renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
 // defines nothing. A Repo keeps what it has read, so make one for each run. It is safe for concurrent use.
 type Repo struct {
@@ -44,6 +45,7 @@ type Repo struct {
 
 	once, manifestsOnce sync.Once
 	projects            map[string]project.Project
+	levels              map[string]podsecurity.Level
 	filtersInFiles      concurrent.Cache[struct{}, []resourcefilter.Filter]
 	manifests           []manifest.Text // those that may hold a CRD
 	sources             []source
@@ -99,6 +101,7 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 
 func (r *Repo) readManifests() {
 	r.projects = map[string]project.Project{}
+	r.levels = map[string]podsecurity.Level{}
 	for _, file := range r.Files.Files {
 		if !strings.HasPrefix(file, layout.ManifestsDir+"/") || !repofiles.IsManifest(file) {
 			continue
@@ -109,6 +112,10 @@ func (r *Repo) readManifests() {
 		}
 		if err == nil && bytes.Contains(text, []byte(project.Kind)) {
 			r.addProjects(text)
+		}
+		if err == nil && bytes.Contains(text, []byte(podsecurity.Label)) {
+			objects, _ := manifest.Objects([]manifest.Text{{Content: string(text)}}) // The checks of manifests report an invalid one.
+			podsecurity.AddLevels(r.levels, objects)
 		}
 	}
 }
@@ -133,6 +140,12 @@ func (r *Repo) Project(name string) (project.Project, bool) {
 	r.manifestsOnce.Do(r.readManifests)
 	found, isKnown := r.projects[name]
 	return found, isKnown
+}
+
+// Level implements assess.Repo.
+func (r *Repo) Level(namespace string) podsecurity.Level {
+	r.manifestsOnce.Do(r.readManifests)
+	return r.levels[namespace]
 }
 
 // Mentions implements assess.Repo.

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -38,6 +39,8 @@ type Installation struct {
 	ServerSideDiff bool
 	// Filter is nil if argocd-cm could not be read, and in the recordings of older versions.
 	Filter *resourcefilter.Filter `json:",omitempty"`
+	// PodSecurity holds the levels of the namespaces that enforce one. The recordings of older versions lack it.
+	PodSecurity map[string]podsecurity.Level `json:",omitempty"`
 	// Unread has one message for each thing that could not be read.
 	Unread []string
 
@@ -60,11 +63,19 @@ func ReadInstallation(ctx context.Context, client *cluster.Client, namespace str
 }
 
 func (in *Installation) readNamespaces(ctx context.Context, client *cluster.Client) error {
-	names, err := client.Namespaces(ctx)
-	if err == nil {
-		in.Namespaces = slices.Sorted(slices.Values(names))
+	namespaces, err := client.ListMetadata(ctx, "", "Namespace")
+	if err != nil {
+		return err
 	}
-	return err
+	in.PodSecurity = map[string]podsecurity.Level{}
+	for _, namespace := range namespaces {
+		in.Namespaces = append(in.Namespaces, namespace.Name)
+		if level := podsecurity.LevelOf(namespace.Labels); level.Name != "" {
+			in.PodSecurity[namespace.Name] = level
+		}
+	}
+	slices.Sort(in.Namespaces)
+	return nil
 }
 
 // readProjects keeps only the rules of each project. Its roles can hold tokens.
@@ -167,6 +178,7 @@ func (c *Cluster) Known() facts.Cluster {
 	known.Time = in.Time
 	known.Namespace = in.Namespace
 	known.Namespaces = in.Namespaces
+	known.PodSecurity = in.PodSecurity
 	known.Clusters = in.Clusters
 	known.Projects = in.Projects
 	known.AllProjects = in.Projects != nil

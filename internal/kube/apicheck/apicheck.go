@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
@@ -47,12 +48,15 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 		return dryrun.Result{Unchecked: failed}
 	}
 	result.Problems = append(result.Problems, refusedMetadata(request)...)
+	if !result.Refused() {
+		result.Problems = append(result.Problems, invalidImages(request.Object, kindOf(request.Object))...)
+	}
 	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result
 }
 
 func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Result {
-	gvk := (&unstructured.Unstructured{Object: request.Object}).GroupVersionKind()
+	gvk := kindOf(request.Object)
 	typed, problems := apitypes.New(gvk, minorOf(request.KubeVersion))
 	problems = append(problems, notServedYet(typed, request.KubeVersion)...)
 	if len(problems) > 0 {
@@ -77,6 +81,10 @@ func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Re
 		return dryrun.Result{Problems: []dryrun.Problem{problem}}
 	}
 	return s.custom(ctx, request, gvk)
+}
+
+func kindOf(object map[string]any) schema.GroupVersionKind {
+	return (&unstructured.Unstructured{Object: object}).GroupVersionKind()
 }
 
 // minorOf returns the minor version of Kubernetes, or the oldest supported one if it is not known.

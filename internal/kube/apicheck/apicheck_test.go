@@ -108,7 +108,7 @@ func TestUnchecked(t *testing.T) {
 	for name, tc := range map[string]struct{ object, kubeVersion, unchecked, want string }{
 		"NoCRD":        {cache + "spec: {size: x}", "", "no CRD", ""},
 		"LabelOfAny":   {strings.Replace(cache, "default", "default, labels: {a: b c}", 1), "", "no CRD", "metadata.labels.a"},
-		"Application":  {application, "", "no CRD", "spec.source.helm.skipCrds"},
+		"Application":  {application, "", "", "spec.source.helm.skipCrds"},
 		"ScaleToZero":  {autoscaler + hpa, "", "depends on a feature gate", ""},
 		"LooseCIDR":    {policy, "", "depends on a feature gate", ""},
 		"MaybeServed":  {flowSchema, "", "no rules for the kind", ""},

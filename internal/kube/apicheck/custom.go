@@ -31,11 +31,16 @@ func (s *Server) custom(ctx context.Context, request dryrun.Request, gvk runtime
 		definitions = request.Definitions.Find(ctx, gvk.Group, gvk.Kind)
 	}
 	if len(definitions) == 0 {
-		problems := slices.Concat(checkMetadata(request.Object), fieldtypes.Problems(request.Object), inWrongGroup(request.Object, gvk))
+		problems := slices.Concat(checkMetadata(request.Object), fieldtypes.Problems(request.Object))
+		misplaced := inWrongGroup(request.Object, gvk)
+		if misplaced == nil {
+			misplaced = inBuiltInGroup(gvk)
+		}
+		problems = append(problems, misplaced...)
 		if fieldtypes.Covers(gvk.GroupVersion().String(), gvk.Kind) {
 			return dryrun.Result{Problems: append(problems, lacksNamespace(request)...)}
 		}
-		return dryrun.Result{Unchecked: noDefinition, Problems: problems}
+		return dryrun.Result{Unchecked: noDefinition, Problems: slices.Concat(problems, outsideMetadata(request.Object, gvk))}
 	}
 	var mildest dryrun.Result
 	for i, definition := range definitions {

@@ -11,18 +11,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Offer is an object that exists once another one is applied: that one itself, or one that a controller makes of it.
+// Offer is an object that exists once another one is applied: that one itself, or one that a controller makes of it. A Secret
+// without a namespace can be in any.
 type Offer struct {
 	Target
 	// Parts holds its keys or ports, in the form of a Reference. It is nil if they are not known.
 	Parts []string
-	// Labels holds those of a pod.
+	// Labels holds those of a pod or a Service.
 	Labels map[string]any
+
+	// hasAnyName is true if the name is encrypted.
+	hasAnyName bool
 }
 
 // Has reports whether the offer is the object that a reference names, whatever its parts.
 func (o Offer) Has(r Reference) bool {
-	if o.Target != r.Target {
+	isInNamespace := o.Namespace == r.Namespace || (o.Kind == secret && o.Namespace == "")
+	hasName := o.Name == r.Name || o.hasAnyName
+	if o.Kind != r.Kind || !isInNamespace || !hasName {
 		return false
 	}
 	for key, value := range r.Selector {
@@ -52,45 +58,33 @@ func (o Offer) Covers(other Offer) bool {
 
 // Offers returns what an object provides.
 func Offers(o manifest.Object) []Offer {
-	named := func(kind, name string, parts []string) Offer {
-		return Offer{Target: Target{Kind: kind, Namespace: o.ID.Namespace, Name: cmp.Or(name, o.ID.Name)}, Parts: parts}
-	}
 	spec := kube.NestedMap(o.Tree, "spec")
-	switch kind := kindOf(o.ID); kind {
+	kind := kindOf(o.ID)
+	switch kind {
 	case secret, configMap:
 		if o.Tree["type"] == "kubernetes.io/service-account-token" {
-			return []Offer{named(kind, "", nil)}
+			return []Offer{named(o, kind, "", nil)}
 		}
-		return []Offer{named(kind, "", keysOf(o.Tree["data"], o.Tree["stringData"], o.Tree["binaryData"]))}
+		return []Offer{named(o, kind, "", keysOf(o.Tree["data"], o.Tree["stringData"], o.Tree["binaryData"]))}
 	case Service:
-		return []Offer{named(kind, "", partsAt(spec, "port", "ports.*.port", "ports.*.name"))}
+		byLabels := Offer{Target: Target{Kind: SelectedService, Namespace: o.ID.Namespace}, Labels: kube.NestedMap(o.Tree, "metadata", "labels")}
+		byLabels.Parts = append([]string{}, partsAt(spec, "port", "ports.*.name")...)
+		return []Offer{named(o, kind, "", partsAt(spec, "port", "ports.*.port", "ports.*.name")), byLabels}
 	case account, claim, "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io":
-		return []Offer{named(o.ID.Kind, "", nil)}
-	case "SealedSecret.bitnami.com":
-		return []Offer{named(secret, "", keysOf(spec["encryptedData"], kube.NestedMap(spec, "template", "data")))}
-	case "ExternalSecret.external-secrets.io":
-		return []Offer{named(secret, kube.NestedString(spec, "target", "name"), externalKeys(spec))}
-	case "Certificate.cert-manager.io":
-		return []Offer{named(secret, kube.NestedString(spec, "secretName"), nil)}
-	case "Cluster.postgresql.cnpg.io":
-		var offers []Offer
-		for _, suffix := range []string{"app", "superuser", "ca", "server", "replication"} {
-			offers = append(offers, named(secret, o.ID.Name+"-"+suffix, nil))
-		}
-		for _, suffix := range []string{"rw", "ro", "r"} {
-			offers = append(offers, named(Service, o.ID.Name+"-"+suffix, nil))
-		}
-		return offers
-	case "Ingress.networking.k8s.io":
-		return issuedCertificates(o)
+		return []Offer{named(o, o.ID.Kind, "", nil)}
 	}
-	if template, hasPods := podSpecOf(kindOf(o.ID)); hasPods {
-		return []Offer{named(o.ID.Kind, "", nil), podsOf(o, template)}
+	if template, hasPods := podSpecOf(kind); hasPods {
+		return []Offer{named(o, o.ID.Kind, "", nil), podsOf(o, template)}
 	}
-	if strings.HasSuffix(o.ID.Kind, secret) || o.ID.Kind == "OnePasswordItem" { // Such as the VaultSecret of an operator.
-		return []Offer{named(secret, cmp.Or(kube.NestedString(spec, "destination", "name"), kube.NestedString(spec, "secretName")), nil)}
+	if provide := providerOf(kind); provide != nil {
+		return provide(o, spec)
 	}
 	return nil
+}
+
+// named returns an offer in the namespace of an object. An empty name stands for that of the object.
+func named(o manifest.Object, kind, name string, parts []string) Offer {
+	return Offer{Target: Target{Kind: kind, Namespace: o.ID.Namespace, Name: cmp.Or(name, o.ID.Name)}, Parts: parts}
 }
 
 // keysOf returns nil if the maps have no keys. Something else fills such an object.
@@ -110,27 +104,6 @@ func partsAt(tree any, word string, paths ...string) (parts []string) {
 		}
 	}
 	return parts
-}
-
-// externalKeys returns the keys of an ExternalSecret's Secret, if it lists them all.
-func externalKeys(spec object) []string {
-	target := kube.NestedMap(spec, "target")
-	if spec["dataFrom"] != nil || target["template"] != nil || target["creationPolicy"] == "Merge" {
-		return nil
-	}
-	return partsAt(spec, "key", "data.*.secretKey")
-}
-
-// issuedCertificates returns the Secrets that cert-manager makes for an Ingress.
-func issuedCertificates(o manifest.Object) (offers []Offer) {
-	annotations := kube.NestedMap(o.Tree, "metadata", "annotations")
-	if annotations["cert-manager.io/cluster-issuer"] == nil && annotations["cert-manager.io/issuer"] == nil && annotations["kubernetes.io/tls-acme"] == nil {
-		return nil
-	}
-	for _, name := range find(o.Tree, "spec.tls.*.secretName") {
-		offers = append(offers, Offer{Target: Target{Kind: secret, Namespace: o.ID.Namespace, Name: fmt.Sprint(name.value)}})
-	}
-	return offers
 }
 
 // podsOf returns the pods of a workload. A webhook can add a container, but rarely one that a Service addresses.

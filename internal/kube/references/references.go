@@ -8,7 +8,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -17,7 +16,7 @@ import (
 
 type object = map[string]any
 
-// Target is an object without its API group. The name of a Pod is empty, since pods are selected by their labels.
+// Target is an object without its API group. The name is empty for what is selected by its labels.
 type Target struct{ Kind, Namespace, Name string }
 
 // Reference is an object that another one needs, or a part of it.
@@ -25,7 +24,7 @@ type Reference struct {
 	Target
 	// Part is a key or a port, as in "key password", or "".
 	Part string
-	// Selector holds the labels by which a Service selects pods.
+	// Selector holds the labels by which a Service selects pods, or a ServiceMonitor Services.
 	Selector map[string]any
 	// At is the field that has the reference. Slot is equal for the same field in two versions of an object, however the
 	// items of its lists move.
@@ -52,7 +51,7 @@ func From(o manifest.Object) (references []Reference) {
 			references = append(references, r.read(o.ID, found)...)
 		}
 	}
-	return append(references, selected(o)...)
+	return slices.Concat(references, selected(o), mountedKeys(o))
 }
 
 func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Group, ".") }
@@ -70,7 +69,11 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 	if whole.Kind == "ClusterRole" {
 		whole.Namespace = ""
 	}
-	if whole.Name == "" || fields["optional"] == true || !isProvidedByGit(whole.Target) {
+	if r.isHost {
+		whole.Target = serviceOfHost(whole.Name, from.Namespace)
+	}
+	isAction := kube.NestedString(fields, "port", "name") == "use-annotation" // AWS's controller then reads an annotation.
+	if whole.Name == "" || isAction || fields["optional"] == true || !isProvidedByGit(whole.Target) {
 		return nil
 	}
 	withPart := func(word, path string) {
@@ -83,6 +86,9 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 	if r.keys != "" {
 		withPart("key", r.keys)
 	}
+	if r.listener != "" {
+		withPart("listener", r.listener)
+	}
 	for _, path := range r.ports {
 		withPart("port", path)
 	}
@@ -90,6 +96,16 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 		return []Reference{whole}
 	}
 	return references
+}
+
+// serviceOfHost returns the Service that Istio takes a host for. It has no name for a host outside the cluster.
+func serviceOfHost(host, namespace string) Target {
+	local, isFull := strings.CutSuffix(host, ".svc.cluster.local")
+	name, rest, hasDot := strings.Cut(local, ".")
+	if isFull != hasDot || strings.Contains(rest, ".") || name == "*" {
+		return Target{}
+	}
+	return Target{Kind: Service, Namespace: cmp.Or(rest, namespace), Name: name}
 }
 
 // isProvidedByGit reports false for what Kubernetes has by itself, and for a kind that Offers does not know.
@@ -103,25 +119,7 @@ func isProvidedByGit(t Target) bool {
 		builtIn := []string{"cluster-admin", "admin", "edit", "view", "extension-apiserver-authentication-reader"}
 		return !slices.Contains(builtIn, t.Name) && !strings.HasPrefix(t.Name, "system:")
 	}
-	return slices.Contains([]string{secret, claim, Service, "Deployment", "StatefulSet", "DaemonSet", "Rollout"}, t.Kind)
-}
-
-// selected returns the pods that a Service needs, with each port that it addresses by name.
-func selected(o manifest.Object) []Reference {
-	selector := kube.NestedMap(o.Tree, "spec", "selector")
-	if kindOf(o.ID) != Service || len(selector) == 0 {
-		return nil
-	}
-	pods := Reference{Target: Target{Kind: Pod, Namespace: o.ID.Namespace}, Selector: selector, At: values.Path{}.Key("spec").Key("selector"), Slot: "selector"}
-	references := []Reference{pods}
-	for _, port := range find(o.Tree, "spec.ports.*.targetPort") {
-		if name, isName := port.value.(string); isName && strings.ContainsFunc(name, unicode.IsLetter) {
-			named := pods
-			named.Part, named.At, named.Slot = "port "+name, port.at, port.slot
-			references = append(references, named)
-		}
-	}
-	return references
+	return slices.Contains([]string{secret, claim, Service, gateway, "Deployment", "StatefulSet", "DaemonSet", "Rollout"}, t.Kind)
 }
 
 // field is a value with its place.

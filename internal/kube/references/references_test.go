@@ -18,7 +18,7 @@ func parse(t *testing.T, kind, rest string) manifest.Object {
 	return objects[0]
 }
 
-const deployment = "apps/v1 Deployment"
+const deployment, monitor = "apps/v1 Deployment", "monitoring.coreos.com/v1 ServiceMonitor"
 
 func pod(spec string) string {
 	return "spec: {template: {metadata: {labels: {app: a}}, spec: {" + spec + "}}}"
@@ -39,6 +39,16 @@ func TestFrom(t *testing.T) {
 		{"rbac.authorization.k8s.io/v1 RoleBinding", "roleRef: {kind: ClusterRole, name: r}, subjects: [{kind: User, name: u}]", "/ClusterRole r"},
 		{"rbac.authorization.k8s.io/v1 RoleBinding", "roleRef: {kind: ClusterRole, name: view}", ""},
 		{"v1 Service", "spec: {selector: {app: a}, ports: [{targetPort: http}, {targetPort: 80}]}", "shop/Pod; shop/Pod  port http"},
+		{deployment, pod("containers: [{volumeMounts: [{name: v, subPath: a.ini}]}], volumes: [{name: v, configMap: {name: c}}]"), "shop/ConfigMap c; shop/ConfigMap c key a.ini"},
+		{deployment, pod("containers: [{volumeMounts: [{name: v, subPath: b}]}], volumes: [{name: v, secret: {secretName: s, items: [{key: a, path: b}]}}]"), "shop/Secret s key a"},
+		{"networking.k8s.io/v1 Ingress", "spec: {defaultBackend: {service: {name: w, port: {name: use-annotation}}}}", ""},
+		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {parentRefs: [{name: g, namespace: b, sectionName: https}]}", "b/Gateway g listener https"},
+		{"gateway.networking.k8s.io/v1 Gateway", "spec: {listeners: [{tls: {certificateRefs: [{name: s}]}}]}", "shop/Secret s"},
+		{"networking.istio.io/v1 VirtualService", "spec: {http: [{route: [{destination: {host: w, port: {number: 80}}}]}]}", "shop/Service w port 80"},
+		{"networking.istio.io/v1 VirtualService", "spec: {tcp: [{route: [{destination: {host: w.b.svc.cluster.local}}, {destination: {host: w.example}}]}]}", "b/Service w"},
+		{"route.openshift.io/v1 Route", "spec: {to: {kind: Service, name: w}}", "shop/Service w"},
+		{monitor, "spec: {selector: {matchLabels: {app: a}}, endpoints: [{port: http}]}", "shop/selected Service; shop/selected Service  port http"},
+		{monitor, "spec: {selector: {matchLabels: {app: a}}, namespaceSelector: {any: true}}", ""},
 	} {
 		var got []string
 		for _, r := range From(parse(t, c.kind, c.rest)) {
@@ -71,6 +81,21 @@ func TestOffers(t *testing.T) {
 		{external, "spec: {target: {name: s}, data: [{secretKey: k}]}", key("a", "k"), false},
 		{external, "spec: {data: [{secretKey: k}]}", key("a", "other"), false},
 		{external, "spec: {data: [{secretKey: k}], dataFrom: [{}]}", key("a", "other"), true},
+		{external, "spec: {target: {template: {data: {url: x}}}, dataFrom: [{}]}", key("a", "url"), true},
+		{external, "spec: {target: {template: {data: {url: x}}}, data: [{secretKey: k}]}", key("a", "k"), false},
+		{external, "spec: {target: {template: {mergePolicy: Merge, data: {url: x}}}, data: [{secretKey: k}]}", key("a", "k"), true},
+		{external, "spec: {target: {template: {type: Opaque}}, data: [{secretKey: k}]}", key("a", "other"), false},
+		{external, "spec: {target: {template: {data: {url: x}, templateFrom: [{}]}}}", key("a", "other"), true},
+		{"external-secrets.io/v1 ClusterExternalSecret", "spec: {externalSecretName: s, namespaceSelectors: [{}]}", key("s", "k"), true},
+		{"external-secrets.io/v1 ClusterExternalSecret", "spec: {externalSecretName: s, namespaces: [other]}", key("s", "k"), false},
+		{"external-secrets.io/v1alpha1 PushSecret", "spec: {}", key("a", "k"), false},
+		{"isindir.github.com/v1alpha3 SopsSecret", "spec: {secretTemplates: [{name: s, stringData: {k: v}}]}", key("s", "k"), true},
+		{"isindir.github.com/v1alpha3 SopsSecret", "spec: {secretTemplates: [{name: 'ENC[x]', stringData: {k: v}}]}", key("s", "k"), true},
+		{"example.test/v1 AcmeSecret", "spec: {}", key("a", "k"), false},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {}", key("a-superuser", "uri"), false},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {enableSuperuserAccess: true}", key("a-superuser", "uri"), true},
+		{"gateway.networking.k8s.io/v1 Gateway", "spec: {listeners: [{name: web}]}", Reference{Target: Target{gateway, "shop", "a"}, Part: "listener https"}, false},
+		{"v1 Service", "spec: {ports: [{port: 80}]}", Reference{Target: Target{SelectedService, "shop", ""}, Part: "port http"}, false},
 		{"cert-manager.io/v1 Certificate", "spec: {secretName: s}", key("s", "tls.crt"), true},
 		{"postgresql.cnpg.io/v1 Cluster", "spec: {}", key("a-app", "uri"), true},
 		{"ricoberger.de/v1alpha1 VaultSecret", "spec: {}", key("a", "k"), true},
@@ -87,6 +112,7 @@ func TestOffers(t *testing.T) {
 func TestAddressOf(t *testing.T) {
 	for text, want := range map[string]bool{
 		"http://web/x": true, "redis://u:p@web.shop.svc:6379": true, "--to=web.shop:8080": true, "web:8080": true,
+		"web.shop.svc": true, "host=web-0.web.shop.svc.cluster.local": true, "my-web.shop.svc": false, "web.shop": false,
 		"web": false, "http://web.example.test": false, "http://my-web:80": false, "registry/web:20": false, "http://web.other:80": false,
 	} {
 		if got := AddressOf(parse(t, "v1 ConfigMap", "data: {a: '"+text+"'}"), Target{Service, "shop", "web"}); (got != nil) != want {

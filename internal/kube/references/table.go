@@ -13,10 +13,15 @@ const (
 	configMap = "ConfigMap"
 	account   = "ServiceAccount"
 	claim     = "PersistentVolumeClaim"
+	gateway   = "Gateway"
 	// Service is the kind of a Service, and Pod that of the pods which one selects.
 	Service = "Service"
 	Pod     = "Pod"
+	// SelectedService is the kind of the Services that a ServiceMonitor selects.
+	SelectedService = "selected Service"
 )
+
+const gatewayKind = gateway + ".gateway.networking.k8s.io"
 
 // row is one place where a kind names another object. Paths have dots, and a * stands for each item of a list.
 type row struct {
@@ -27,9 +32,11 @@ type row struct {
 	hasKind bool
 	// name and namespace are fields. Without a namespace, the named object is in that of the one that names it.
 	name, namespace string
-	// keys and ports are the paths to the keys or ports that the named object must have.
-	keys  string
-	ports []string
+	// isHost is true if the name is the host of a Service, which can have its namespace.
+	isHost bool
+	// keys, listener and ports are the paths to the parts that the named object must have.
+	keys, listener string
+	ports          []string
 	// onlyIfEdited is true if the object still works once the named one is gone.
 	onlyIfEdited bool
 }
@@ -49,7 +56,17 @@ func rowsOf(kind string) []row {
 		}
 	case "HTTPRoute.gateway.networking.k8s.io", "GRPCRoute.gateway.networking.k8s.io",
 		"TCPRoute.gateway.networking.k8s.io", "TLSRoute.gateway.networking.k8s.io", "UDPRoute.gateway.networking.k8s.io":
-		return []row{{at: "spec.rules.*.backendRefs.*", kind: Service, hasKind: true, name: "name", namespace: "namespace", ports: []string{"port"}}}
+		return []row{
+			{at: "spec.rules.*.backendRefs.*", kind: Service, hasKind: true, name: "name", namespace: "namespace", ports: []string{"port"}},
+			{at: "spec.parentRefs.*", kind: gateway, hasKind: true, name: "name", namespace: "namespace", listener: "sectionName", ports: []string{"port"}},
+		}
+	case gatewayKind:
+		return []row{{at: "spec.listeners.*.tls.certificateRefs.*", kind: secret, hasKind: true, name: "name", namespace: "namespace"}}
+	case "VirtualService.networking.istio.io":
+		destination := []row{{at: "route.*.destination", kind: Service, name: "host", isHost: true, ports: []string{"port.number"}}}
+		return slices.Concat(below("spec.http.*.", destination), below("spec.tcp.*.", destination), below("spec.tls.*.", destination))
+	case "Route.route.openshift.io":
+		return []row{{at: "spec.to", kind: Service, hasKind: true, name: "name"}, {at: "spec.alternateBackends.*", kind: Service, hasKind: true, name: "name"}}
 	case "HTTPProxy.projectcontour.io", "IngressRoute.traefik.io":
 		return []row{{at: "spec.routes.*.services.*", kind: Service, hasKind: true, name: "name", namespace: "namespace", ports: []string{"port"}}}
 	case "HorizontalPodAutoscaler.autoscaling", "ScaledObject.keda.sh":

@@ -10,15 +10,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// AddressOf returns the first field of an object that has the address of a Service, as in http://web/ or web.shop:8080,
-// or nil. It does not look into Secrets.
+// AddressOf returns the first field of an object that has the address of a Service, as in http://web/, web.shop:8080
+// or web.shop.svc, or nil. It does not look into Secrets, nor into Certificates, whose names nothing connects to.
 func AddressOf(o manifest.Object, service Target) values.Path {
 	domain := `\.` + regexp.QuoteMeta(service.Namespace) + `(\.svc(\.cluster\.local)?)?`
 	if o.ID.Namespace == service.Namespace {
 		domain = "(" + domain + ")?"
 	}
 	host := regexp.QuoteMeta(service.Name) + domain
-	address := regexp.MustCompile(`://([^/@\s]*@)?` + host + `($|[:/\s"'])|(^|[\s"'=,])` + host + `:\d{2,5}($|[/\s"',])`)
+	inURL := `://([^/@\s]*@)?` + host + `($|[:/\s"'])`
+	withPort := `(^|[\s"'=,])` + host + `:\d{2,5}($|[/\s"',])`
+	fullName := `(^|[^\w-])` + regexp.QuoteMeta(service.Name+"."+service.Namespace) + `\.svc($|[^\w-])`
+	address := regexp.MustCompile(inURL + "|" + withPort + "|" + fullName)
 	var search func(value any, at values.Path) values.Path
 	search = func(value any, at values.Path) values.Path {
 		switch v := value.(type) {
@@ -46,7 +49,7 @@ func AddressOf(o manifest.Object, service Target) values.Path {
 		}
 		return nil
 	}
-	if kindOf(o.ID) == secret {
+	if kind := kindOf(o.ID); kind == secret || kind == "Certificate.cert-manager.io" {
 		return nil
 	}
 	return search(o.Tree, nil)

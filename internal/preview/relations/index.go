@@ -32,6 +32,7 @@ type index struct {
 	inFiles   concurrent.Cache[sideWord, []string]
 
 	losses             func() []loss
+	relabelled         func() []relabelled
 	changedProjects    func() map[string]bool
 	changedDefinitions func() map[*graph.Pair][]artifact.GroupKind
 }
@@ -54,6 +55,7 @@ func newIndex(c Change) *index {
 		}
 	}
 	x.losses = sync.OnceValue(x.findLosses)
+	x.relabelled = sync.OnceValue(x.findRelabelled)
 	x.changedProjects = sync.OnceValue(x.findChangedProjects)
 	x.changedDefinitions = sync.OnceValue(x.findChangedDefinitions)
 	return x

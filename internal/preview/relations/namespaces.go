@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
@@ -96,14 +97,27 @@ func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
 		next = "add the sync option " + syncrules.CreateNamespaceOption
 	}
 	next = cmp.Or(question(meant), next)
+	isSwapped := x.isSwapped(p, o.ID)
+	if isSwapped {
+		next = "check whether its name and its namespace are swapped"
+	}
 	if x.knowsNamespaces(p) {
 		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
 		return Problem{Pair: p, Object: o, Risk: newRisk(assess.Refused, metadataField("namespace"), reason, next, "")}
 	}
 	severity := finding.Info
-	if meant != "" {
+	if meant != "" || isSwapped {
 		severity = finding.Warning
 	}
 	message := nameOf(o.ID) + ": no app creates or uses the namespace " + namespace + ", so the sync fails unless it exists"
 	return newNote(p, RuleUnknownNamespace, severity, message, next)
+}
+
+// isSwapped reports whether an object is named after the namespace of its app, and its namespace after the app or an
+// object that the change edits.
+func (x *index) isSwapped(p *graph.Pair, id manifest.ID) bool {
+	if id.Name != p.After.App.DestinationNamespace() {
+		return false
+	}
+	return strings.Contains(p.After.Name, id.Namespace) || slices.ContainsFunc(x.edits(p), func(e assess.Edit) bool { return e.ID.Name == id.Namespace })
 }

@@ -88,7 +88,8 @@ func (x *index) resolves(ctx context.Context, p *graph.Pair, s *graph.Side, r re
 		return nil, true
 	}
 	for _, other := range x.neighbours(p) {
-		if x.mayHave(other, r.Namespace, r.Name) && provides(other) {
+		mayProvide := x.mayHave(other, r.Namespace, r.Name) || (r.Kind == "Secret" && x.mentions(other, references.ClusterProvider, r.Name))
+		if mayProvide && provides(other) {
 			return nil, true
 		}
 	}
@@ -103,16 +104,24 @@ func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
 		words = append(words, fmt.Sprint(value))
 	}
 	makes := func(e assess.Edit) bool {
-		o := manifest.Object{ID: e.ID, Tree: e.After.Tree}
 		isCustom := strings.Contains(e.ID.Group, ".") && !strings.HasSuffix(e.ID.Group, ".k8s.io") && e.ID.Kind != argocd.Kind
-		if e.Change != manifest.Added || !isCustom || references.From(o) != nil || references.Offers(o) != nil {
+		if e.Change != manifest.Added || !isCustom || references.IsKnown(e.ID) {
 			return false
 		}
-		text := phrase.JSON(o.Tree)
+		text := phrase.JSON(e.After.Tree)
 		isNamedAfterIt := e.ID.Namespace == r.Namespace && strings.HasPrefix(r.Name, e.ID.Name+"-")
 		return isNamedAfterIt || !slices.ContainsFunc(words, func(word string) bool { return word != "" && !strings.Contains(text, `"`+word+`"`) })
 	}
 	return slices.ContainsFunc(append(x.neighbours(p), p), func(other *graph.Pair) bool { return slices.ContainsFunc(x.edits(other), makes) })
+}
+
+// hasUnknownProvider reports whether an app has an object of an unknown kind such as AcmeSecret, with the name of the
+// Secret that a reference needs. Whether that provides it is unknown.
+func (x *index) hasUnknownProvider(ctx context.Context, p *graph.Pair, r references.Reference) bool {
+	return r.Kind == "Secret" && slices.ContainsFunc(x.objectsOf(ctx, p, x.Apps.Work), func(o manifest.Object) bool {
+		isUnknown := o.ID.Group != "" && strings.HasSuffix(o.ID.Kind, r.Kind) && !references.IsKnown(o.ID)
+		return isUnknown && strings.Contains(phrase.JSON(o.Tree), phrase.JSON(r.Name))
+	})
 }
 
 // doubtOfUnrendered returns the condition of a broken reference if a changed app of its namespace did not render, or "".

@@ -80,7 +80,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 				continue
 			}
 			alike, ok := x.resolves(ctx, p, x.Apps.Work, r)
-			if ok {
+			if ok || (holder(r, alike) == nil && x.hasUnknownProvider(ctx, p, r)) {
 				continue
 			}
 			replacesWorking := slices.ContainsFunc(before, func(old references.Reference) bool {
@@ -137,6 +137,10 @@ func lack(r references.Reference, alike []references.Offer) string {
 		return "the selected pods have no " + r.Part
 	case r.Kind == references.Pod:
 		return "no pods have the labels that the Service selects"
+	case r.Kind == references.SelectedService && hasObject:
+		return "the selected Services have no " + r.Part
+	case r.Kind == references.SelectedService:
+		return "no Service has the labels that it selects"
 	case hasObject:
 		return "the " + r.String() + " has no " + r.Part
 	}

@@ -58,7 +58,8 @@ func Find(ctx context.Context, c Change) []Problem {
 	x := newIndex(c)
 	stages := []stage{
 		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces,
-		(*index).brokenByDefinitions, (*index).olderVersions, (*index).brokenByLosses, (*index).newReferences,
+		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).movedSeals,
+		(*index).brokenByLosses, (*index).newReferences,
 	}
 	found := make([][]Problem, len(c.Pairs))
 	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {

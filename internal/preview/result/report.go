@@ -75,7 +75,7 @@ func (r *Report) Warnings() (count int) {
 
 // MayBreak reports whether the change can fail a sync, or break what runs after one.
 func (r *Report) MayBreak() bool {
-	return r.MayFailSync() || len(FailOn{string(assess.BrokenReference), string(assess.BreakingCRD)}.Found(r)) > 0
+	return r.MayFailSync() || len(FailOn{string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD)}.Found(r)) > 0
 }
 
 // Differs reports whether an app is added, removed or changed, or fails to render.

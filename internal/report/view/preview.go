@@ -115,6 +115,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
 		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
 		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", 0},
+		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", 0},
 		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
 		{assess.Prune, "object", "pruned", "PRUNED", report.Few},
 		{assess.Restart, "workload", "restarted", "RESTARTED", report.Few},

@@ -148,7 +148,10 @@ func (v View) changeGroup(changes []change) (g report.Group) {
 		if len(report.Distinct(same, effectOf)) > 1 {
 			first.effect = first.inAnyItem
 		}
-		where := v.pick(phrase.List(places, 1), v.list(places))
+		where := phrase.List(places, 1)
+		if v.ShowsWholeChanges() || len(places) == 2 {
+			where = v.list(places)
+		}
 		if first.cause != "" {
 			g.Lines = append(g.Lines, phrase.Join("  ", where, first.cause))
 			continue

@@ -52,7 +52,7 @@ func TestPreviewShowsOneCauseOnce(t *testing.T) {
 	}
 	previewed := &result.Report{Apps: []result.App{app("a", "steps[1].image"), app("b", "steps[4].image")}}
 	for view, wanted := range map[View][]string{
-		{}:           {"a, b: something applies the folder\n", "2 apps: a, b\n  @@ Job a and 1 more\n  + steps[*].image: 2\n"},
+		{}:           {"a, b: something applies the folder\n", "2 apps: a, b\n  @@ Job a, Job b\n  + steps[*].image: 2\n"},
 		{Wide: true}: {"2 apps: a, b\n  @@ Job a\n  + steps[1].image: 2\n  @@ Job b\n  + steps[4].image: 2\n"},
 	} {
 		got := (&report.Text{}).Render(view.Preview(previewed))

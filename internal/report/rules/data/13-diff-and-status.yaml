@@ -31,8 +31,7 @@ rules:
   severity: warning
   meaning: the app was rendered from other input than Argo CD gets
   cause: >-
-    With `--base`: a chart came from the cache or from a stand-in, a schema's remote `$ref` was not checked, or an
-    unchanged source could not be rendered. The objects of the other sources were compared.
+    With `--base`: a chart came from the cache or from a stand-in, or a schema's remote `$ref` was not checked.
   fix: Pass `--fetch` for current charts, and `--schema-dir` for schemas.
   example: |-
     kubectl apl diff --base main --fetch
@@ -99,7 +98,9 @@ rules:
     or `resource.inclusions` of argocd-cm keeps Argo CD from applying its kind;
     a list has an entry twice, which client-side apply mishandles; an object has the fields of a built-in
     kind, but another API group; a custom resource without a known CRD has an older version than the others of its kind; a
-    new Application is in another namespace than all others; or the API server refuses an object under a condition that only
+    new Application is in another namespace than all others; a field of `metadata` stands beside it; one of Kubernetes' own
+    API groups has no such kind; an image name is invalid; Pod Security forbids the pods; a SealedSecret has the
+    encrypted data of another name or namespace; or the API server refuses an object under a condition that only
     the cluster knows.
   fix: Follow the advice of the finding, and compare with the live object.
   example: |-
@@ -122,7 +123,8 @@ rules:
   meaning: nothing in git creates an object's namespace
   cause: >-
     With `--base`: an added object is in a namespace that no app creates or uses. Its sync fails unless the cluster has
-    the namespace. It is a warning if the name is one letter from a known one.
+    the namespace. It is a warning if the name is one letter from a known one, or seems swapped with
+    the name of the object.
   fix: Correct the name, add a Namespace, or give the Application the sync option `CreateNamespace=true`.
   example: |-
     syncPolicy:
@@ -157,6 +159,16 @@ rules:
   fix: Make sure that the cluster has it. A pod does not start without it.
   example: |-
     kubectl get secret -n shop registry-login
+
+- id: value-file-skipped
+  severity: warning, info
+  meaning: a value file does not exist, and Argo CD skips it
+  cause: >-
+    With `--base`: an app with `ignoreMissingValueFiles` starts to lack a file of `helm.valueFiles`. It is a warning if
+    the entry takes the place of a file that exists. The apps of an ApplicationSet get only the warning.
+  fix: Correct the name, or add the file.
+  example: |-
+    valueFiles: [values-producton.yaml]   # the file is values-production.yaml
 
 - id: key-without-effect
   severity: warning

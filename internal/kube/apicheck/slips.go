@@ -1,0 +1,61 @@
+package apicheck
+
+import (
+	"github.com/distribution/reference"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/kubernetes/scheme"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// outsideMetadata finds the fields of metadata at the top of an object whose CRD is not known.
+func outsideMetadata(object map[string]any, gvk schema.GroupVersionKind) (problems []dryrun.Problem) {
+	for _, key := range []string{"annotations", "finalizers", "labels", "namespace"} {
+		isOwnField := key == "labels" && gvk.Group == "template.openshift.io"
+		if object[key] != nil && !isOwnField {
+			problems = append(problems, dryrun.Problem{
+				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field is beside metadata, where it has no effect", Next: "indent it below metadata",
+			})
+		}
+	}
+	return problems
+}
+
+// inBuiltInGroup finds an unknown kind or version in one of Kubernetes' own API groups. Only a newer Kubernetes can serve it.
+func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
+	if !scheme.Scheme.IsGroupRegistered(gvk.Group) {
+		return nil
+	}
+	return []dryrun.Problem{{
+		Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: "kubectl api-resources lists the apiVersion of each kind",
+		Message: "this API group is built into Kubernetes, and has no such kind in this version",
+	}}
+}
+
+// invalidImages finds the images of a pod template that the kubelet cannot parse. The API server takes any text.
+func invalidImages(object map[string]any, gvk schema.GroupVersionKind) (problems []dryrun.Problem) {
+	keys, hasPods := references.PodTemplate(manifest.ID{Group: gvk.Group, Kind: gvk.Kind})
+	if !hasPods {
+		return nil
+	}
+	var spec values.Path
+	for _, key := range append(keys, "spec") {
+		spec = spec.Key(key)
+	}
+	for _, list := range []string{"initContainers", "containers"} {
+		for i, container := range kube.Nested[[]any](kube.NestedMap(object, keys...), "spec", list) {
+			image := kube.NestedString(container, "image")
+			if _, err := reference.ParseNormalizedNamed(image); err != nil && image != "" {
+				problems = append(problems, dryrun.Problem{
+					Type: dryrun.Suspect, At: spec.Key(list).Index(i).Key("image"),
+					Message: "this is no valid image name, so the pods will not start", Next: "write it as REGISTRY/NAME:TAG",
+				})
+			}
+		}
+	}
+	return problems
+}

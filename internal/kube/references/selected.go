@@ -1,0 +1,80 @@
+package references
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const monitorKind = "ServiceMonitor.monitoring.coreos.com"
+
+// selected returns the pods that a Service needs or the Services that a ServiceMonitor needs, with each port that it
+// addresses by name.
+func selected(o manifest.Object) []Reference {
+	whole := Reference{Target: Target{Namespace: o.ID.Namespace}, At: values.Path{}.Key("spec").Key("selector"), Slot: "selector"}
+	var ports string
+	switch kindOf(o.ID) {
+	case Service:
+		whole.Kind = Pod
+		whole.Selector = kube.NestedMap(o.Tree, "spec", "selector")
+		ports = "spec.ports.*.targetPort"
+	case monitorKind:
+		namespaces := kube.NestedStrings(o.Tree, "spec", "namespaceSelector", "matchNames")
+		if len(namespaces) > 1 || kube.Nested[bool](o.Tree, "spec", "namespaceSelector", "any") {
+			return nil
+		}
+		if len(namespaces) == 1 {
+			whole.Namespace = namespaces[0]
+		}
+		whole.Kind = SelectedService
+		whole.Selector = kube.NestedMap(o.Tree, "spec", "selector", "matchLabels")
+		ports = "spec.endpoints.*.port"
+	}
+	if len(whole.Selector) == 0 {
+		return nil
+	}
+	references := []Reference{whole}
+	for _, port := range find(o.Tree, ports) {
+		if name, isName := port.value.(string); isName && strings.ContainsFunc(name, unicode.IsLetter) {
+			named := whole
+			named.Part, named.At, named.Slot = "port "+name, port.at, port.slot
+			references = append(references, named)
+		}
+	}
+	return references
+}
+
+// mountedKeys returns the keys of ConfigMaps and Secrets that containers mount by subPath. Without such a key, the kubelet
+// mounts an empty folder.
+func mountedKeys(o manifest.Object) (references []Reference) {
+	template, hasPods := podSpecOf(kindOf(o.ID))
+	if !hasPods {
+		return nil
+	}
+	volumes := map[string]Target{}
+	for _, volume := range find(o.Tree, template+"spec.volumes.*") {
+		for _, source := range []struct{ field, name, kind string }{{"configMap", "name", configMap}, {"secret", "secretName", secret}} {
+			fields := kube.NestedMap(volume.value, source.field)
+			target := Target{Kind: source.kind, Namespace: o.ID.Namespace, Name: kube.NestedString(fields, source.name)}
+			hasAllKeys := len(kube.Nested[[]any](fields, "items")) == 0 && fields["optional"] != true
+			if target.Name != "" && hasAllKeys && isProvidedByGit(target) {
+				volumes[kube.NestedString(volume.value, "name")] = target
+			}
+		}
+	}
+	mounts := slices.Concat(find(o.Tree, template+"spec.containers.*.volumeMounts.*"), find(o.Tree, template+"spec.initContainers.*.volumeMounts.*"))
+	for _, mount := range mounts {
+		target, isKnown := volumes[kube.NestedString(mount.value, "name")]
+		key := strings.TrimPrefix(kube.NestedString(mount.value, "subPath"), "./")
+		if isKnown && key != "" && !strings.HasPrefix(key, "..") && key != "." {
+			slot := fmt.Sprint(mount.slot, kube.NestedString(mount.value, "mountPath"))
+			references = append(references, Reference{Target: target, Part: "key " + key, At: mount.at.Key("subPath"), Slot: slot})
+		}
+	}
+	return references
+}

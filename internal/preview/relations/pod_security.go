@@ -1,0 +1,107 @@
+package relations
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// relabelled is a namespace to which an app gives another Pod Security level.
+type relabelled struct {
+	namespace string
+	by        *graph.Pair
+}
+
+func (x *index) findRelabelled() (found []relabelled) {
+	for _, c := range x.Compared {
+		if !c.HasObjects() || c.Pair.After == nil {
+			continue
+		}
+		before, after := c.Before.State().Levels(), c.After.State().Levels()
+		for _, namespace := range slices.Sorted(maps.Keys(after)) {
+			if before[namespace] != after[namespace] {
+				found = append(found, relabelled{namespace, c.Pair})
+			}
+		}
+	}
+	return found
+}
+
+// forbiddenPods finds the workloads whose new pods Pod Security forbids, because they change or their namespace does.
+func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	namespaces := map[string]bool{}
+	for _, r := range x.relabelled() {
+		isNear := r.by == p || x.areNeighbours(p, r.by)
+		if isNear && x.mayHave(p, r.namespace, "") {
+			namespaces[r.namespace] = true
+		}
+	}
+	var workloads []manifest.Object
+	for _, e := range x.edits(p) {
+		before, after := manifest.Object{ID: e.ID, Tree: e.Before.Tree}, manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}
+		if e.IsSent() && !namespaces[e.ID.Namespace] && podsecurity.MayBreakMore(before, after) {
+			workloads = append(workloads, after)
+		}
+	}
+	if len(namespaces) > 0 {
+		for _, o := range x.objectsOf(ctx, p, x.Apps.Work) {
+			if namespaces[o.ID.Namespace] {
+				workloads = append(workloads, o)
+			}
+		}
+	}
+	levels := map[string][2]podsecurity.Level{}
+	for _, o := range workloads {
+		namespace := o.ID.Namespace
+		if _, isKnown := levels[namespace]; !isKnown {
+			levels[namespace] = x.levelsOf(ctx, p, namespace)
+		}
+		earlier, _ := x.earlierVersion(p, o)
+		before, after := assess.Pods{Workload: earlier, Level: levels[namespace][0]}, assess.Pods{Workload: o, Level: levels[namespace][1]}
+		if found, isForbidden := x.Judge.ForbiddenPods(before, after); isForbidden {
+			problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(assess.PodSecurity, found.At, found.Message, found.Next, "")})
+		}
+	}
+	return problems
+}
+
+// levelsOf returns the levels of a namespace in the base and in the work tree. The recording counts where git names none.
+func (x *index) levelsOf(ctx context.Context, p *graph.Pair, namespace string) [2]podsecurity.Level {
+	before, after := x.levelInGit(ctx, p, x.Apps.Base, namespace), x.levelInGit(ctx, p, x.Apps.Work, namespace)
+	if before.Name != "" {
+		return [2]podsecurity.Level{before, after}
+	}
+	recorded := x.Judge.RecordedLevel(p.After.Cluster(), namespace)
+	if after.Name == "" {
+		after = recorded
+	}
+	return [2]podsecurity.Level{recorded, after}
+}
+
+// levelInGit returns the level that an app or one of its neighbours gives a namespace. The namespace of an assumed app
+// is a guess, so only its own objects count.
+func (x *index) levelInGit(ctx context.Context, p *graph.Pair, s *graph.Side, namespace string) podsecurity.Level {
+	apps := []*graph.Pair{p}
+	if !p.After.Guessed {
+		apps = append(apps, x.neighbours(p)...)
+	}
+	for _, other := range apps {
+		n := x.node(other, s)
+		if n.Destination() == nil {
+			continue
+		}
+		state := n.State()
+		if x.synced[other] != nil || (x.mentions(other, podsecurity.Label) && x.mayHave(other, namespace, "")) {
+			state.Texts, _ = n.Objects(ctx) // A source that fails has no objects.
+		}
+		if level, isSet := state.Levels()[namespace]; isSet {
+			return level
+		}
+	}
+	return podsecurity.Level{}
+}

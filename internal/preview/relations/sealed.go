@@ -1,0 +1,48 @@
+package relations
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// movedSeals finds the SealedSecrets whose encrypted data the base has only for another name, namespace or scope.
+func (x *index) movedSeals(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	if p.After.Guessed { // Its namespace is a guess.
+		return nil
+	}
+	for _, e := range x.edits(p) {
+		seal := references.SealOf(manifest.Object{ID: e.ID, Tree: e.After.Tree})
+		earlier := references.SealOf(manifest.Object{ID: e.ID, Tree: e.Before.Tree})
+		if len(seal.Ciphertexts) == 0 || (earlier.For == seal.For && slices.Equal(earlier.Ciphertexts, seal.Ciphertexts)) {
+			continue
+		}
+		origins := x.sealsWith(ctx, p, seal.Ciphertexts)
+		if len(origins) > 0 && !slices.Contains(origins, seal.For) {
+			message := nameOf(e.ID) + ": in the base, its data is sealed for " + origins[0] + ", so it cannot be decrypted for " + seal.For
+			problems = append(problems, newNote(p, dryrun.RuleSuspect, finding.Warning, message, "seal it again with kubeseal"))
+		}
+	}
+	return problems
+}
+
+// sealsWith returns what the SealedSecrets of the base are sealed for, if they have one of the ciphertexts.
+func (x *index) sealsWith(ctx context.Context, p *graph.Pair, ciphertexts []string) (origins []string) {
+	for _, other := range append([]*graph.Pair{p}, x.neighbours(p)...) {
+		if other.Node().Guessed || (x.synced[other] == nil && !x.mentions(other, ciphertexts[0])) {
+			continue
+		}
+		for _, o := range x.objectsOf(ctx, other, x.Apps.Base) {
+			seal := references.SealOf(o)
+			if slices.ContainsFunc(seal.Ciphertexts, func(text string) bool { return slices.Contains(ciphertexts, text) }) {
+				origins = append(origins, seal.For)
+			}
+		}
+	}
+	return origins
+}
