@@ -130,11 +130,11 @@ func (o *exportOptions) toFolder(ctx context.Context, in export.Input) error {
 	case isValuesRepo(root):
 		return fmt.Errorf("--dir %s is inside a values repo; use --repo %s, which validates the files", o.dir, root)
 	}
-	paths, err := folder(o.dir).manifests()
+	paths, err := o.folder().manifests()
 	if err != nil {
 		return err
 	}
-	in.Files, in.Paths = folder(o.dir), paths
+	in.Files, in.Paths = o.folder(), paths
 	plan, err := export.New(ctx, in, o.wanted)
 	if err != nil {
 		return err
@@ -142,7 +142,7 @@ func (o *exportOptions) toFolder(ctx context.Context, in export.Input) error {
 	changes := plan.Changes()
 	did := o.filesOutcome(len(changes), "", nil)
 	if len(changes) > 0 && !o.dry() {
-		did.err = folder(o.dir).write(changes)
+		did.err = o.folder().write(changes)
 		did.text = "Wrote " + finding.Count(len(changes), "file") + " to " + o.dir + "."
 	}
 	return o.finish(o.view().Export(plan), plan, plan.Refused(), did)
@@ -175,3 +175,5 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	plan.Commit = result.Commit
 	return o.finish(o.view().Export(plan), plan, plan.Refused(), did)
 }
+
+func (o *exportOptions) folder() folder { return folder{flag: "--dir", dir: o.dir} }

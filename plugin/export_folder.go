@@ -11,13 +11,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// folder is the directory that export --dir names. Its methods never write outside it, even through symlinks.
-type folder string
+// folder is a directory that a flag names. Its methods never write outside it, even through symlinks.
+type folder struct {
+	flag, dir string
+	// isPrivate is true if only the owner may read the files.
+	isPrivate bool
+}
 
 const (
 	plainFile   = 0o644
+	privateFile = 0o600
 	plainFolder = 0o755
 )
+
+func (f folder) mode() fs.FileMode {
+	if f.isPrivate {
+		return privateFile
+	}
+	return plainFile
+}
 
 // tempName returns the temporary name for the i-th file of a run, in the same folder. It omits the file's own name,
 // which may already have the maximum length.
@@ -27,7 +39,7 @@ func tempName(i int, file string) string {
 
 // ReadFile returns the content of a file, and whether the file exists.
 func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
-	root, err := os.OpenRoot(string(f))
+	root, err := os.OpenRoot(f.dir)
 	if err == nil {
 		defer root.Close() //nolint:errcheck // nothing was written
 		data, err = readRegular(root, name)
@@ -36,7 +48,7 @@ func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, false, nil
 	case err != nil:
-		return nil, false, fmt.Errorf("--dir %s: %w", f, err)
+		return nil, false, fmt.Errorf("%s %s: %w", f.flag, f.dir, err)
 	}
 	return data, true, nil
 }
@@ -44,12 +56,12 @@ func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
 // manifests lists the regular files below env/manifests. A missing folder is not an error.
 func (f folder) manifests() ([]string, error) {
 	var paths []string
-	err := fs.WalkDir(os.DirFS(string(f)), layout.ManifestsDir, func(name string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(os.DirFS(f.dir), layout.ManifestsDir, func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil
 		case err != nil:
-			return fmt.Errorf("--dir %s: %w", f, err)
+			return fmt.Errorf("%s %s: %w", f.flag, f.dir, err)
 		case entry.Type().IsRegular():
 			paths = append(paths, name)
 		}
@@ -73,12 +85,12 @@ func readRegular(root *os.Root, name string) ([]byte, error) {
 // write writes all files or none. It writes temporary files first, and then renames them. If a rename fails, it
 // restores the files that it has already replaced.
 func (f folder) write(changes []gitrepo.Change) (err error) {
-	if err := os.MkdirAll(string(f), plainFolder); err != nil {
-		return fmt.Errorf("--dir: %w", err)
+	if err := os.MkdirAll(f.dir, plainFolder); err != nil {
+		return fmt.Errorf("%s: %w", f.flag, err)
 	}
-	root, err := os.OpenRoot(string(f))
+	root, err := os.OpenRoot(f.dir)
 	if err != nil {
-		return fmt.Errorf("--dir: %w", err)
+		return fmt.Errorf("%s: %w", f.flag, err)
 	}
 	defer root.Close() //nolint:errcheck // each file was already synced and closed
 	defer func() {
@@ -88,14 +100,14 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 			}
 		}
 		if err != nil {
-			err = fmt.Errorf("--dir %s: %w; nothing was written", f, err)
+			err = fmt.Errorf("%s %s: %w; nothing was written", f.flag, f.dir, err)
 		}
 	}()
 	for i, c := range changes {
 		if err := root.MkdirAll(path.Dir(c.Path), plainFolder); err != nil {
 			return err
 		}
-		if err := writeSynced(root, tempName(i, c.Path), c.Data); err != nil {
+		if err := writeSynced(root, tempName(i, c.Path), c.Data, f.mode()); err != nil {
 			return err
 		}
 	}
@@ -125,8 +137,8 @@ func restoreFiles(root *os.Root, before []gitrepo.Change) error {
 	return errors.Join(failed...)
 }
 
-func writeSynced(root *os.Root, name string, data []byte) error {
-	file, err := root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, plainFile)
+func writeSynced(root *os.Root, name string, data []byte, mode fs.FileMode) error {
+	file, err := root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
 	if err != nil {
 		return err
 	}

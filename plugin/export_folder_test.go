@@ -14,7 +14,7 @@ import (
 // TestFolder holds that a folder gets all files or none, and nothing outside of it is touched.
 func TestFolder(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
-	f := folder(dir)
+	f := folder{flag: "--dir", dir: dir}
 	if _, found, err := f.ReadFile("a/b.yaml"); found || err != nil {
 		t.Fatal(found, err)
 	}

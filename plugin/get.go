@@ -24,6 +24,7 @@ type getOptions struct {
 	overrides  bool
 	images     bool
 	charts     chartFlags
+	repoMap    []string
 }
 
 func newCmdGet(streams Streams, env Env) *cobra.Command {
@@ -46,7 +47,9 @@ Exits 1 if a value file is missing, or an Application or custom file is broken.`
 	f.BoolVarP(&o.everywhere, "all-namespaces", "A", false, "list the apps of all namespaces, as without -n")
 	f.complete("namespace", o.completeNamespaces)
 	f.BoolVar(&o.overrides, "overrides", false, "list each override with its state, author and reason")
-	f.BoolVar(&o.images, "images", false, "list the images that the apps run")
+	f.BoolVar(&o.images, "images", false, "list the images of the apps, in any Argo CD repository")
+	f.StringArrayVar(&o.repoMap, "repo-map", nil, "with --images, read a repo from a clone, as URL=DIR; repeatable")
+	f.mark(rare, "repo-map")
 	o.charts.add(f, false)
 	f.readsRepo()
 	return o.cmd

@@ -3,10 +3,13 @@ package plugin
 import (
 	"context"
 	"errors"
+	"path/filepath"
+	"slices"
 
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
@@ -40,8 +43,16 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 	return o.reportLeftOut(apps)
 }
 
-// readImages renders those of the selected apps that have an Application.
+// readImages renders the selected apps: in a values repo those that have an Application, and elsewhere as render does.
 func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.App, error) {
+	renderer := diffOptions{command: o.command, charts: o.charts}
+	renderer.base.repos = o.repoMap
+	if dir, err := findRepo(o.repo.dir); err != nil || !hasPlatformFiles(dir) {
+		if o.everywhere {
+			o.namespace = ""
+		}
+		return renderer.export(ctx, names, export.Options{Form: export.Images, Namespace: o.namespace})
+	}
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return nil, err
@@ -64,7 +75,14 @@ func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.A
 	if deployed == nil {
 		return nil, nil
 	}
-	renderer := diffOptions{command: o.command, charts: o.charts}
 	renderer.repo.dir = tree.Dir
-	return renderer.export(ctx, deployed, export.Images)
+	return renderer.export(ctx, deployed, export.Options{Form: export.Images})
+}
+
+// hasPlatformFiles reports whether a folder is a values repo, and no other repository with a folder env/. The scripts of ci/
+// look for the same folders.
+func hasPlatformFiles(dir string) bool {
+	return slices.ContainsFunc([]string{"manifests", "settings", "values"}, func(name string) bool {
+		return repotree.CheckFolder("", filepath.Join(dir, "env", name)) == nil
+	})
 }

@@ -23,12 +23,13 @@ import (
 type renderOptions struct {
 	diffOptions
 	showSecrets bool
+	outputDir   string
 }
 
 func newCmdRender(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &renderOptions{diffOptions: diffOptions{command: newCommand(streams, env, connection)}}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "render [APP...] [--show-secrets]",
+		Use:   "render [APP...] [--show-secrets] [--output-dir DIR]",
 		Short: "Print the objects of apps as YAML",
 		Long: `Renders the work tree of any Argo CD repository, without a cluster.
 Exits 1 if an app fails to render, and 2 if one is left out for another reason.`,
@@ -40,6 +41,7 @@ Exits 1 if an app fails to render, and 2 if one is left out for another reason.`
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
 	})
 	f.BoolVar(&o.showSecrets, "show-secrets", false, "do not mask secrets")
+	f.dir(&o.outputDir, "output-dir", "write one file for each object into this folder")
 	f.dir(&o.repo.dir, "repo", "any folder of the repository (default: this one)")
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording, or Applications that are not in git")
 	f.StringArrayVar(&o.base.repos, "repo-map", nil, "read a repo from a clone, as URL=DIR; repeatable")
@@ -54,25 +56,23 @@ Exits 1 if an app fails to render, and 2 if one is left out for another reason.`
 }
 
 func (o *renderOptions) run(ctx context.Context, names []string) error {
+	if o.cmd.Flags().Changed("output-dir") && o.outputDir == "" {
+		return errors.New("--output-dir is empty; name a folder")
+	}
 	form := export.MaskedObjects
 	if o.showSecrets {
 		form = export.PlainObjects
 	}
-	apps, err := o.export(ctx, names, form)
+	apps, err := o.export(ctx, names, export.Options{Form: form})
 	if err != nil {
 		return err
 	}
-	out := bufio.NewWriter(o.streams.Out)
-	for _, a := range apps {
-		for _, d := range a.Documents {
-			fmt.Fprintf(out, "---\n# App: %s\n# Source: %s\n", finding.OneLine(a.Name), finding.OneLine(d.Source))
-			if d.StandIns != nil {
-				fmt.Fprintf(out, "# Stand-ins for random values, not to be applied: %s\n", finding.OneLine(strings.Join(d.StandIns, ", ")))
-			}
-			fmt.Fprint(out, d.Text)
-		}
+	if o.outputDir != "" {
+		err = o.writeFiles(apps, len(names) == 0)
+	} else {
+		err = o.printDocuments(apps)
 	}
-	if err := out.Flush(); err != nil {
+	if err != nil {
 		return err
 	}
 	if o.showSecrets {
@@ -82,8 +82,18 @@ func (o *renderOptions) run(ctx context.Context, names []string) error {
 	return o.reportLeftOut(apps)
 }
 
+func (o *renderOptions) printDocuments(apps []export.App) error {
+	out := bufio.NewWriter(o.streams.Out)
+	for _, a := range apps {
+		for _, d := range a.Documents {
+			fmt.Fprint(out, a.YAML(d))
+		}
+	}
+	return out.Flush()
+}
+
 // export renders the named apps of the work tree, or all.
-func (o *diffOptions) export(ctx context.Context, names []string, form export.Form) ([]export.App, error) {
+func (o *diffOptions) export(ctx context.Context, names []string, options export.Options) ([]export.App, error) {
 	silenceHelm()
 	o.streams.busy(ctx, "rendering")
 	defer o.streams.Quiet()
@@ -93,7 +103,7 @@ func (o *diffOptions) export(ctx context.Context, names []string, form export.Fo
 	}
 	defer p.repo.Close()
 	p.request.Apps = names
-	return preview.Render(ctx, p.repo, p.request, form)
+	return preview.Render(ctx, p.repo, p.request, options)
 }
 
 func (o *renderOptions) warnOfStandIns(apps []export.App) {

@@ -8,13 +8,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
-// newImages finds the containers that get another image. It lists each pair of images once.
+// newImages finds the containers that get another image, or pass another one on. It lists each pair of images once.
 func newImages(c change) (risks []Risk) {
 	if len(c.differences) == 0 {
 		return nil
 	}
-	was := images(c.before.Tree, "", map[string][]string{})
-	is := images(c.after.Tree, "", map[string][]string{})
+	was := passedImages(c.before.Tree, images(c.before.Tree, "", map[string][]string{}))
+	is := passedImages(c.after.Tree, images(c.after.Tree, "", map[string][]string{}))
 	listed := map[string]bool{}
 	for _, container := range slices.Sorted(maps.Keys(is)) {
 		gone := slices.DeleteFunc(slices.Clone(was[container]), func(image string) bool { return slices.Contains(is[container], image) })
@@ -37,8 +37,13 @@ func newImages(c change) (risks []Risk) {
 }
 
 // Images returns the images of an object, sorted and each once.
-func Images(tree object) []string {
-	all := slices.Concat(slices.Collect(maps.Values(images(tree, "", map[string][]string{})))...)
+func Images(tree object) []string { return distinct(images(tree, "", map[string][]string{})) }
+
+// PassedImages is like Images for those in arguments, variables and the data of a ConfigMap.
+func PassedImages(tree object) []string { return distinct(passedImages(tree, map[string][]string{})) }
+
+func distinct(byPlace map[string][]string) []string {
+	all := slices.Concat(slices.Collect(maps.Values(byPlace))...)
 	slices.Sort(all)
 	return slices.Compact(all)
 }

@@ -52,9 +52,12 @@ func TestRules(t *testing.T) {
 	corrected.Corrects = true
 	const scaledAway = "data-loss: the claims of the pods that go (whenScaled: Delete)"
 	for name, c := range map[string]ruleCase{
-		"replicas restart nothing":         {object: deployment, edits: edits{"replicas: 3", "replicas: 2"}},
-		"nor does the chart's label":       {object: deployment, edits: edits{"chart: v1", "chart: v2"}},
-		"an image is listed once":          {object: deployment, edits: edits{"a:1", "a:2"}, want: []string{"restart", "image: a:1 → a:2"}},
+		"replicas restart nothing":   {object: deployment, edits: edits{"replicas: 3", "replicas: 2"}},
+		"nor does the chart's label": {object: deployment, edits: edits{"chart: v1", "chart: v2"}},
+		"an image is listed once":    {object: deployment, edits: edits{"a:1", "a:2"}, want: []string{"restart", "image: a:1 → a:2"}},
+		"an image is passed on": {
+			object: "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {image: 'tool:1'}}", edits: edits{"tool:1", "tool:2"}, want: []string{"image: tool:1 → tool:2"},
+		},
 		"a database gets an image":         {object: cluster, edits: edits{"pg:14", "pg:16"}, want: []string{"restart", "image: pg:14 → pg:16"}},
 		"or only more instances":           {object: cluster, edits: edits{"instances: 1", "instances: 3"}},
 		"an image in a list without names": {object: catalog, edits: edits{"15.1", "15.2"}, want: []string{"image: pg:15.1 → pg:15.2"}},

@@ -16,7 +16,7 @@ import (
 
 // Render renders the apps of the work tree, which it finds as Run does, and sorts them by name. It assumes no APIs. What
 // cannot be rendered is part of the result, not an error.
-func Render(ctx context.Context, repo *source.Repo, request Request, form export.Form) ([]export.App, error) {
+func Render(ctx context.Context, repo *source.Repo, request Request, options export.Options) ([]export.App, error) {
 	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
@@ -38,7 +38,8 @@ func Render(ctx context.Context, repo *source.Repo, request Request, form export
 	if err := graph.Select(pairs, request.Apps); err != nil {
 		return nil, err
 	}
-	rendered, err := export.Apps(ctx, pairs, export.Options{Form: form, Detector: request.Detector})
+	options.Detector = request.Detector
+	rendered, err := export.Apps(ctx, pairs, options)
 	slices.SortStableFunc(rendered, func(a, b export.App) int { return strings.Compare(a.Name, b.Name) })
 	return rendered, err
 }

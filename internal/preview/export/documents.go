@@ -21,6 +21,9 @@ type Document struct {
 	StandIns []string
 	// MasksMore is true if something other than the data of a Secret is masked.
 	MasksMore bool
+
+	// stem names the file of one object. It is empty for CRDs that were not parsed.
+	stem string
 }
 
 // documentsOf returns the objects of an app, in the order of its sources. A nil masker leaves the secrets in.
@@ -48,6 +51,7 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 					d.StandIns[i] = m.Hide(field)
 				}
 			}
+			d.stem = stemOfTree(tree)
 			d.Text, err = engine.ToYAML(tree)
 			if err != nil {
 				return nil, err

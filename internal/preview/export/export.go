@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -29,6 +30,8 @@ const (
 type Options struct {
 	Form     Form
 	Detector *secret.Detector
+	// Namespace selects the apps with that destination, unless it is empty.
+	Namespace string
 }
 
 // App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects.
@@ -47,7 +50,8 @@ type App struct {
 func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 	var selected, others []*graph.Pair
 	for _, p := range pairs {
-		if p.Interest == graph.Selected && (!p.IsSet() || p.After.Hidden != nil) {
+		isInNamespace := o.Namespace == "" || kube.NestedString(p.After.Destination(), "namespace") == o.Namespace
+		if p.Interest == graph.Selected && isInNamespace && (!p.IsSet() || p.After.Hidden != nil) {
 			selected = append(selected, p)
 		} else {
 			others = append(others, p)

@@ -27,6 +27,8 @@ type Image struct {
 	Image      string `json:"image"`
 	// Objects holds the objects that name the image, each as "Kind name".
 	Objects []string `json:"objects"`
+	// PassedOn is true if the app has the image only in an argument, a variable or a ConfigMap.
+	PassedOn bool `json:"passedOn,omitempty"`
 }
 
 // ListImages returns the images of all apps.
@@ -46,14 +48,19 @@ func imagesOf(c *rendered.Comparison, m *secrets.Masker) (images []Image) {
 	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has parsed them.
 	names := m.Valid(nil, secrets.Entries{})
 	users := map[string][]string{}
+	isRun := map[string]bool{}
 	for _, o := range objects {
-		for _, image := range assess.Images(o.Tree) {
-			image = names.Hide(image)
-			users[image] = append(users[image], o.ID.Kind+" "+names.Hide(o.ID.Name))
+		own := assess.Images(o.Tree)
+		all := slices.Concat(own, assess.PassedImages(o.Tree))
+		slices.Sort(all)
+		for _, image := range slices.Compact(all) {
+			shown := names.Hide(image)
+			users[shown] = append(users[shown], o.ID.Kind+" "+names.Hide(o.ID.Name))
+			isRun[shown] = isRun[shown] || slices.Contains(own, image)
 		}
 	}
 	for _, image := range slices.Sorted(maps.Keys(users)) {
-		images = append(images, Image{APIVersion: apiVersion, Kind: "Image", Image: image, Objects: users[image]})
+		images = append(images, Image{APIVersion: apiVersion, Kind: "Image", Image: image, Objects: users[image], PassedOn: !isRun[image]})
 	}
 	return images
 }

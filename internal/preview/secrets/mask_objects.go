@@ -2,10 +2,12 @@ package secrets
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
@@ -26,8 +28,8 @@ func (m *Masker) Object(o assess.Object) result.Object {
 		out.Fields = append(out.Fields, f)
 	}
 	for _, r := range o.Risks {
-		if r.Kind == assess.Image && (m.Fields.HasKey(o.ID, "image") || m.Fields.HasKey(o.ID, "imageName")) {
-			r.Detail = m.hideFollowed(r.Detail)
+		if r.Kind == assess.Image {
+			r.Detail = m.maskImages(o, r.Detail, found())
 		}
 		if r.Paths != nil || o.Fields != nil { // The other risks have fixed texts.
 			r = MaskRisk(r, found())
@@ -35,6 +37,24 @@ func (m *Masker) Object(o assess.Object) result.Object {
 		out.Risks = append(out.Risks, r)
 	}
 	return out
+}
+
+// maskImages masks the detail of a risk, which is an image or two. One that is passed on can be any text, so it is masked
+// as its field is.
+func (m *Masker) maskImages(o assess.Object, detail string, found *mask.Masker) string {
+	if m.Fields.HasKey(o.ID, "image") || m.Fields.HasKey(o.ID, "imageName") {
+		detail = m.hideFollowed(detail)
+	}
+	own := slices.Concat(assess.Images(o.Before), assess.Images(o.After))
+	shown := sync.OnceValue(func() string { return phrase.JSON([]any{m.concealed(o.ID, o.Before), m.concealed(o.ID, o.After)}) })
+	images := strings.Split(detail, " → ")
+	for i, image := range images {
+		isPassedOn := !slices.Contains(own, image) && !strings.Contains(image, redact.Mask)
+		if isPassedOn && !strings.Contains(shown(), image) {
+			images[i] = redact.Mask
+		}
+	}
+	return found.Hide(strings.Join(images, " → "))
 }
 
 // MaskRisk returns a risk without the secrets of its object.

@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -13,7 +14,15 @@ func (v View) Images(list *export.ImageList) *report.Report {
 	images := report.Distinct(list.Items, func(i export.Image) string { return i.Image })
 	apps := report.Distinct(list.Items, func(i export.Image) string { return i.App })
 	verdict := fmt.Sprintf("%s in %s.", finding.Count(len(images), "image"), finding.Count(len(apps), "app"))
-	return newReport(verdict, nil, v.ImageTable(list))
+	r := newReport(verdict, nil, v.ImageTable(list))
+	if slices.ContainsFunc(list.Items, isPassedOn) {
+		r.Summary = "One that is passed on stands in an argument, a variable or a ConfigMap."
+	}
+	return r
+}
+
+func isPassedOn(i export.Image) bool {
+	return i.PassedOn
 }
 
 // ImageTable returns a row for each image of each app.
@@ -22,10 +31,16 @@ func (v View) ImageTable(list *export.ImageList) report.Group {
 	if v.Wide {
 		table.Header = append(table.Header, "OBJECTS")
 	}
+	if slices.ContainsFunc(list.Items, isPassedOn) {
+		table.Header = append(table.Header, "NOTE")
+	}
 	for _, item := range list.Items {
 		row := []string{item.App, item.Image}
 		if v.Wide {
 			row = append(row, v.list(item.Objects))
+		}
+		if item.PassedOn {
+			row = append(row, "passed on")
 		}
 		table.Row(row...)
 	}

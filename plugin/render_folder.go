@@ -1,0 +1,50 @@
+package plugin
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// writeFiles writes one file for each object into --output-dir. As helm template does, it removes nothing there.
+func (o *renderOptions) writeFiles(apps []export.App, hasAllApps bool) error {
+	target := folder{flag: "--output-dir", dir: o.outputDir, isPrivate: o.showSecrets}
+	var changes []gitrepo.Change
+	written := map[string]bool{}
+	for _, file := range export.Files(apps) {
+		changes = append(changes, gitrepo.Change{Path: file.Path, Data: []byte(file.Text)})
+		written[file.Path] = true
+	}
+	if err := target.write(changes); err != nil {
+		return err
+	}
+	fmt.Fprintf(o.streams.Out, "Wrote %s to %s.\n", finding.Count(len(changes), "file"), finding.OneLine(o.outputDir))
+	folders := []string{"."}
+	if !hasAllApps {
+		folders = report.Distinct(apps, export.App.Folder)
+	}
+	if others := otherYAML(os.DirFS(o.outputDir), folders, written); others != nil {
+		o.warn("%s also has %s; remove what is left from an earlier run", o.outputDir, phrase.List(others, report.Few))
+	}
+	return nil
+}
+
+// otherYAML returns the YAML files below some folders that were not written.
+func otherYAML(files fs.FS, folders []string, written map[string]bool) (others []string) {
+	for _, dir := range folders {
+		_ = fs.WalkDir(files, dir, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
+			if path.Ext(name) == ".yaml" && !written[name] {
+				others = append(others, name)
+			}
+			return nil
+		})
+	}
+	return others
+}
