@@ -3,6 +3,7 @@ package preview
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -69,7 +70,7 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	err := n.Broken
 	var hidden error // why the Applications of a source that is likely to have some are unknown
 	for _, in := range n.Inputs {
-		if in.Declares == render.Likely && errors.Is(in.Hidden, source.ErrUnavailable) {
+		if mayHideApps(in) {
 			hidden = in.Hidden
 		}
 		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is still the same on both sides.
@@ -97,4 +98,14 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	entry.Cause = graph.CauseOf(err)
 	entry.Untouched = !n.MayBeReached() && (hidden == nil || !changed.AnyDeployable())
 	return entry, true
+}
+
+// mayHideApps reports whether a source that is not available is likely to have unknown Applications. Those in the files of
+// a kustomization are known as they are written, unless a patch can make them read other files.
+func mayHideApps(in *graph.Input) bool {
+	if in.Declares != render.Likely || !errors.Is(in.Hidden, source.ErrUnavailable) {
+		return false
+	}
+	hasThemInFiles := slices.ContainsFunc(in.Parts, func(part render.File) bool { return graph.Declares(part.Text) })
+	return in.ReadsAnything || !hasThemInFiles
 }

@@ -122,7 +122,11 @@ func (m *markdown) fold(title string, isOpen bool, content func()) {
 }
 
 func (m *markdown) content(r *Report, g Group) {
-	for _, line := range g.Lines {
+	lines := g.Lines
+	if g.Folded {
+		lines = m.first(lines, m.diff)
+	}
+	for _, line := range lines {
 		m.write("\n" + prose(line) + "\n")
 	}
 	diff, listings := g.Diff, g.Listings
@@ -144,12 +148,19 @@ func (m *markdown) content(r *Report, g Group) {
 	m.groups(r, g.Groups)
 }
 
+// first returns the first lines, and one that counts the rest.
+func (m *markdown) first(lines []string, most int) []string {
+	more := len(lines) - most
+	if more <= 1 {
+		return lines
+	}
+	m.shortened += more
+	return append(lines[:most:most], fmt.Sprintf("  … %d lines do not fit", more))
+}
+
 // codeBlock writes the first lines of a diff. Its fence is longer than any run of backticks in them.
 func (m *markdown) codeBlock(lines []string, most int) {
-	if more := len(lines) - most; more > 1 {
-		lines = append(lines[:most:most], fmt.Sprintf("  … %d lines do not fit", more))
-		m.shortened += more
-	}
+	lines = m.first(lines, most)
 	fence := "```"
 	for _, line := range lines {
 		for strings.Contains(phrase.Cut(line, maxDiffLine), fence) {

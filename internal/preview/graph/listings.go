@@ -1,6 +1,7 @@
 package graph
 
 import (
+	"errors"
 	"io/fs"
 	"path"
 	"slices"
@@ -22,14 +23,22 @@ type Listings struct {
 	tree *source.Tree
 	// byFile holds the sources that read each kustomization.
 	byFile map[string][]listing
+	// namedBy holds the roots whose kustomizations list each manifest, whether they can be built here or not.
+	namedBy map[string][]*Node
 }
 
-func newListings(s *Side) Listings { return Listings{tree: s.Tree, byFile: map[string][]listing{}} }
+func newListings(s *Side) Listings {
+	return Listings{tree: s.Tree, byFile: map[string][]listing{}, namedBy: map[string][]*Node{}}
+}
 
-// add adds the kustomizations that the node of a root's tree builds. One that does not load lists too little.
+// add adds the kustomizations that the node of a root's tree builds. One that is invalid may list more than was read.
 func (l Listings) add(root, n *Node) {
 	for _, in := range n.Inputs {
-		if in.Err != nil || len(in.Parts) == 0 {
+		for _, part := range in.Parts {
+			l.namedBy[part.Name] = append(l.namedBy[part.Name], root)
+		}
+		isRead := in.Err == nil || errors.Is(in.Err, source.ErrUnavailable)
+		if !isRead || len(in.Parts) == 0 {
 			continue
 		}
 		for _, name := range in.Reads.Paths {
@@ -38,6 +47,11 @@ func (l Listings) add(root, n *Node) {
 			}
 		}
 	}
+}
+
+// lists reports whether the kustomization of another root's app lists the file of a root.
+func (l Listings) lists(root *Node) bool {
+	return slices.ContainsFunc(l.namedBy[root.File], func(other *Node) bool { return other != root })
 }
 
 // Omission is a file or folder that a kustomization does not list, although it lists others like it.

@@ -217,6 +217,9 @@ func isBrokenInput(n *Node) bool {
 
 // doubt returns the condition under which a root exists, if a known app passes over its file, as in apps/disabled.
 func (f *Forest) doubt(n *Node) string {
+	if f.listings.lists(n) {
+		return ""
+	}
 	_, own := appliedBy(n)
 	dir := path.Dir(n.File)
 	isInListedFolder := f.listed.Covers(dir) && !own.Covers(dir)
@@ -229,6 +232,7 @@ func (f *Forest) doubt(n *Node) string {
 // findListings collects the kustomizations of the roots, and of all that they own.
 func (f *Forest) findListings() {
 	clear(f.listings.byFile)
+	clear(f.listings.namedBy)
 	for _, root := range slices.Concat(f.Given, f.operated, f.Roots) {
 		for _, n := range WithOwned(root) {
 			f.listings.add(root, n)

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/bmatcuk/doublestar/v4"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -92,10 +94,23 @@ func (n *Node) scopePatterns(value any) {
 		}
 	case object:
 		for _, pattern := range slices.Concat(kube.Nested[[]any](v, "git", "files"), kube.Nested[[]any](v, "git", "directories")) {
-			n.scope = append(n.scope, fixedPart(kube.NestedString(pattern, "path")))
+			n.scopePattern(kube.NestedString(v, "git", "repoURL"), kube.NestedString(pattern, "path"))
 		}
 		for _, key := range slices.Sorted(maps.Keys(v)) {
 			n.scopePatterns(v[key])
+		}
+	}
+}
+
+// scopePattern adds one pattern. Another repo may be this one after all, so the changed files that match count for it.
+func (n *Node) scopePattern(url, pattern string) {
+	if strings.Contains(url+pattern, "{{") || n.Side.Graph.Repo.Branch(url, "") != "" {
+		n.scope = append(n.scope, fixedPart(pattern))
+		return
+	}
+	for _, name := range n.Side.Graph.Changes.Paths {
+		if doublestar.MatchUnvalidated(pattern, name) || doublestar.MatchUnvalidated(pattern+"/**", name) {
+			n.scope = append(n.scope, name)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (x *index) missingNamespaces(ctx context.Context, p *graph.Pair) (problems 
 		}
 		seen[namespace] = true
 		if !x.hadNamespace(p, namespace) && !x.getsNamespace(ctx, p, namespace) {
-			problems = append(problems, x.missingNamespace(p, o))
+			problems = append(problems, x.missingNamespace(ctx, p, o))
 		}
 	}
 	return problems
@@ -89,7 +89,7 @@ func (x *index) doubtOfNamespace(p *graph.Pair, namespace string) string {
 	return "unless the namespace " + namespace + " exists"
 }
 
-func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
+func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.Object) Problem {
 	namespace := o.ID.Namespace
 	meant := intended(namespace, slices.Concat(x.Judge.Cluster.Namespaces, x.destinations(p)))
 	next := "add a Namespace"
@@ -97,7 +97,7 @@ func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
 		next = "add the sync option " + syncrules.CreateNamespaceOption
 	}
 	next = cmp.Or(question(meant), next)
-	isSwapped := x.isSwapped(p, o.ID)
+	isSwapped := x.isSwapped(ctx, p, o.ID)
 	if isSwapped {
 		next = "check whether its name and its namespace are swapped"
 	}
@@ -113,11 +113,14 @@ func (x *index) missingNamespace(p *graph.Pair, o manifest.Object) Problem {
 	return newNote(p, RuleUnknownNamespace, severity, message, next)
 }
 
-// isSwapped reports whether an object is named after the namespace of its app, and its namespace after the app or an
-// object that the change edits.
-func (x *index) isSwapped(p *graph.Pair, id manifest.ID) bool {
-	if id.Name != p.After.App.DestinationNamespace() {
-		return false
+// isSwapped reports whether an object is named after a namespace of its app, and its namespace after the app or one of
+// its objects.
+func (x *index) isSwapped(ctx context.Context, p *graph.Pair, id manifest.ID) bool {
+	hasNameOfNamespace := id.Name == p.After.App.DestinationNamespace()
+	hasNamespaceOfName := strings.Contains(p.After.Name, id.Namespace)
+	for _, o := range slices.Concat(x.objectsOf(ctx, p, x.Apps.Base), x.objectsOf(ctx, p, x.Apps.Work)) {
+		hasNameOfNamespace = hasNameOfNamespace || o.ID.Namespace == id.Name
+		hasNamespaceOfName = hasNamespaceOfName || o.ID.Name == id.Namespace
 	}
-	return strings.Contains(p.After.Name, id.Namespace) || slices.ContainsFunc(x.edits(p), func(e assess.Edit) bool { return e.ID.Name == id.Namespace })
+	return id.Name != id.Namespace && hasNameOfNamespace && hasNamespaceOfName
 }

@@ -109,17 +109,17 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 	for _, kind := range []struct {
 		assess.RiskKind
 		noun, verb, title string
-		most              int // rows without -o wide; 0 is all
+		isSevere          bool
 	}{
-		{assess.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
-		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
-		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
-		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", 0},
-		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", 0},
-		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
-		{assess.Prune, "object", "pruned", "PRUNED", report.Few},
-		{assess.Restart, "workload", "restarted", "RESTARTED", report.Few},
-		{assess.Image, "image", "changed", "IMAGES", report.Few},
+		{assess.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", true},
+		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
+		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
+		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", true},
+		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", true},
+		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", true},
+		{assess.Prune, "object", "pruned", "PRUNED", false},
+		{assess.Restart, "workload", "restarted", "RESTARTED", false},
+		{assess.Image, "image", "changed", "IMAGES", false},
 	} {
 		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
 		table := report.Table(kind.title)
@@ -143,7 +143,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
 			case kind.RiskKind == assess.Image:
 				table.Row(where, shortImages(same[0].detail))
-			case kind.most == 0:
+			case kind.isSevere:
 				for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
 					table.Row(where, phrase.Join(": ", name, same[0].detail))
 				}
@@ -154,8 +154,8 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 				table.Row(where, v.objectsByDetail(same))
 			}
 		}
-		if more := len(table.Rows) - kind.most; kind.most > 0 && more > 1 && !v.Wide {
-			table.Rows = append(table.Rows[:kind.most], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
+		if more := len(table.Rows) - v.few(); !kind.isSevere && more > 1 && !v.Wide {
+			table.Rows = append(table.Rows[:v.few()], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
 		}
 		unknown := len(slices.DeleteFunc(slices.Clone(list), func(r risk) bool { return r.object != "" }))
 		if count > unknown {
@@ -166,7 +166,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		}
 		if count > 0 {
 			tables = append(tables, table)
-			severe = severe || kind.most == 0
+			severe = severe || kind.isSevere
 		}
 	}
 	if len(parts) == 0 {
@@ -190,7 +190,9 @@ func shortImages(change string) string {
 	before, after, _ := strings.Cut(change, " → ")
 	name, _, _ := strings.Cut(before, "@")
 	if colon := strings.LastIndex(name, ":"); colon > strings.LastIndex(name, "/") {
-		after = strings.TrimPrefix(after, name[:colon+1])
+		if tag := strings.TrimPrefix(after, name[:colon+1]); !strings.Contains(tag, "/") {
+			after = tag
+		}
 	}
 	return phrase.Join(" → ", before, after)
 }
@@ -272,6 +274,15 @@ func (v View) assumed(apps []result.App) report.Group {
 		v.addReason(&g, report.Distinct(same, func(u use) string { return u.app }), text)
 	}
 	return g
+}
+
+// few returns how many entries a list of a preview has without -o wide. The reader of a comment cannot pass that flag.
+func (v View) few() int {
+	const inComment = 50
+	if v.Page {
+		return inComment
+	}
+	return report.Few
 }
 
 func (v View) pick(short, wide string) string {

@@ -39,8 +39,8 @@ func (v View) fileLines(files []result.ChangedFile) []string {
 		alike := slices.DeleteFunc(slices.Clone(files), func(file result.ChangedFile) bool { return file.Change != change })
 		lines = append(lines, report.Distinct(alike, v.fileLine)...)
 	}
-	if more := len(lines) - report.Few; more > 1 && !v.Wide {
-		lines = append(lines[:report.Few], fmt.Sprintf("… and %s (-o wide)", finding.Count(more, "more file")))
+	if more := len(lines) - v.few(); more > 1 && !v.Wide {
+		lines = append(lines[:v.few()], fmt.Sprintf("… and %s (-o wide)", finding.Count(more, "more file")))
 	}
 	folder := commonFolder(files)
 	if len(lines) < 2 || len(folder) < longFolder {
