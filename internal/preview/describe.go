@@ -48,6 +48,8 @@ type description struct {
 	mask *secrets.Masker
 	// unreadKeys holds a finding for each new key that the app's charts do not read.
 	unreadKeys []finding.Finding
+	// isUpgradeChecked is true once the overrides have been tried on the new chart.
+	isUpgradeChecked bool
 }
 
 // describe returns the entry of a compared app. The assumptions are those about its cluster's APIs.
@@ -73,6 +75,7 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c.noteSkippedValueFiles()
 	c.setResult()
 	c.explain(ctx)
+	c.Overrides = c.countOverrides()
 	c.noteEncryptedChanges()
 	c.stateAssumptions()
 	c.describeDeclaration()

@@ -2,10 +2,14 @@ package preview
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -17,6 +21,7 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 		Schemas: c.schemas, Detector: c.detector,
 	}
 	c.checkOverrides(ctx, u, before, after)
+	c.isUpgradeChecked = true
 	if upgrade.ReadsSameKeys(before.Chart, after.Chart) {
 		return
 	}
@@ -26,6 +31,7 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 	}
 	findings, err := u.Findings(ctx)
 	if err != nil {
+		c.isUpgradeChecked = false
 		c.warn("the overrides were not checked against the new chart: " + c.mask.Hide(err.Error()))
 	}
 	for _, f := range findings {
@@ -43,6 +49,39 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 			c.Findings = append(c.Findings, f)
 		}
 	}
+}
+
+// countOverrides returns nil unless a moved app with overrides gets another version of its chart.
+func (c *description) countOverrides() *result.Overrides {
+	isRevision := func(f result.Field) bool { return strings.HasSuffix(f.Path, ".targetRevision") }
+	if !slices.ContainsFunc(c.Settings, isRevision) || c.Pair.After.App == nil {
+		return nil
+	}
+	form, isMoved := c.Pair.After.App.InNewForm()
+	if !isMoved {
+		return nil
+	}
+	file := layout.CustomFile(form.ID)
+	text, _ := c.Pair.After.Side.Tree.ReadFile(file) // The render has reported a file that is missing or invalid.
+	custom, err := values.Parse(file, text)
+	if err != nil || len(custom.Values) == 0 {
+		return nil
+	}
+	counts := &result.Overrides{}
+	for _, leaf := range values.Leaves(custom.Values, nil) {
+		isAbout := func(f finding.Finding) bool {
+			at, _ := values.ParsePath(f.Path) // A finding about a whole app has none.
+			return f.Severity != finding.Info && f.File == file && len(at) > 0 && (leaf.Path.HasPrefix(at) || at.HasPrefix(leaf.Path))
+		}
+		counts.Total++
+		switch {
+		case slices.ContainsFunc(c.Findings, isAbout):
+			counts.Affected++
+		case !c.isUpgradeChecked || c.After.Failed != nil:
+			counts.Unchecked++
+		}
+	}
+	return counts
 }
 
 // checkWrapper reports the dead keys in the values.yaml of a chart of this repo.

@@ -78,6 +78,12 @@ func (r *Report) MayBreak() bool {
 	return r.MayFailSync() || len(FailOn{string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD)}.Found(r)) > 0
 }
 
+// OnlyImmutable reports whether immutable fields change, and nothing else is lost, refused or broken.
+func (r *Report) OnlyImmutable() bool {
+	others := FailOn{string(Failed), string(assess.DataLoss), string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD)}
+	return len(FailOn{string(assess.Immutable)}.Found(r)) > 0 && len(others.Found(r)) == 0
+}
+
 // Differs reports whether an app is added, removed or changed, or fails to render.
 func (r *Report) Differs() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result != Same && a.Result != NotCompared })
@@ -153,11 +159,22 @@ type App struct {
 	Findings []finding.Finding `json:"findings,omitempty"`
 	// Unchecked counts the added and changed objects of which it is unknown whether the API server takes them.
 	Unchecked int `json:"unchecked,omitempty"`
+	// Overrides is set for a moved app that has overrides, and gets another version of its chart.
+	Overrides *Overrides `json:"overrides,omitempty"`
 
 	// Judged counts the added and changed objects by the reason why they were not checked.
 	Judged gate.Counts `json:"-"`
 	// FailsInBase is true if the app does not render without the change.
 	FailsInBase bool `json:"-"`
+}
+
+// Overrides counts the values of a custom file by what an upgrade does to them.
+type Overrides struct {
+	Total int `json:"total"`
+	// Affected counts those with an error or a warning.
+	Affected int `json:"affected"`
+	// Unchecked counts the others, if the new chart could not be tried with them.
+	Unchecked int `json:"unchecked"`
 }
 
 // IsFile reports whether the entry is a file or folder that belongs to no known app.
@@ -179,6 +196,8 @@ type Object struct {
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
 	Fields []Field       `json:"fields,omitempty"`
 	Risks  []assess.Risk `json:"risks,omitempty"`
+	// Steps holds the commands that get a change of an immutable field into the cluster, once git has it.
+	Steps []string `json:"steps,omitempty"`
 	// Hidden is true if preview.hide has the object.
 	Hidden bool `json:"hidden,omitempty"`
 

@@ -111,6 +111,11 @@ func MaskField(d manifest.Difference, found *mask.Masker) result.Field {
 
 // maskField shows an unchanged line of a string only if mayShow reports true for it.
 func maskField(d manifest.Difference, found *mask.Masker, mayShow func(string) bool) result.Field {
+	if namesVersion(d.Path) {
+		lenient := *found
+		lenient.Contents = found.Contents.Without(isPlainWord)
+		found = &lenient
+	}
 	f := result.Field{Path: found.Hide(found.Path(d.Path).String())}
 	a, b := redact.Mask, redact.Mask
 	before, after, ok := found.Changed(d.Path, d.Before, d.After)

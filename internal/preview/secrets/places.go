@@ -35,12 +35,21 @@ var (
 	structureKey    = regexp.MustCompile(`^(apiVersion|group|image|kind|name|namespace|path|project|protocol|repoURL|targetRevision|type)$|[a-z](Name|Policy|Type)$`)
 	structureParent = regexp.MustCompile(`^(labels|matchExpressions|ports|resources|selector)$|[a-z](Labels|Refs?|Selector)$`)
 	portKey         = regexp.MustCompile(`^port$|[a-z]Port$`)
+	// versionKey matches the fields that name an image or a git revision.
+	versionKey = regexp.MustCompile(`^(image|imageName|repository|tag|targetRevision)$`)
 	// toolAnnotation matches the annotations that tell Argo CD, Helm and Kubernetes what to do with an object.
 	toolAnnotation = regexp.MustCompile(`^(argocd\.argoproj\.io|helm\.sh|kubernetes\.io)/`)
 )
 
 // isPlainWord reports whether a text is a lower-case word or name without digits, which manifests also have by chance.
 func isPlainWord(text string) bool { return plainWord.MatchString(text) }
+
+// namesVersion reports whether a path leads to an image or a git revision. A plain word there, such as main, is shown whether
+// or not a Secret has it too, and so tells nothing about that Secret. A field that is made from the Secret's own value is
+// still masked.
+func namesVersion(at values.Path) bool {
+	return len(at) > 0 && versionKey.MatchString(at[len(at)-1].Key)
+}
 
 // placeOf returns the place of the scalar at a path of an object.
 func placeOf(o manifest.Object, at values.Path) place {

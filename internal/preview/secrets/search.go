@@ -260,7 +260,8 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 		for _, v := range p.exposed {
 			// Following a block of lines would mask all that is made of it. The word itself is masked wherever it stands.
 			isBlock := strings.Contains(strings.TrimSpace(v.Text()), "\n")
-			isEditedWord := !isBlock && changes.Touch(v) && contents.HasWord(v.Text())
+			isVersion := namesVersion(v.Path) && isPlainWord(v.Text())
+			isEditedWord := !isBlock && !isVersion && changes.Touch(v) && contents.HasWord(v.Text())
 			isSecret := places[place(v)] || contents.HasToken(v.Text()) || isEditedWord
 			if !isSecret || v.IsKey {
 				continue

@@ -33,7 +33,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
 	changes, anchors := v.changes(p.Apps)
 	r.Add(changes...)
-	r.Add(v.notCompared(p.Apps, true), v.counted(p))
+	r.Add(v.notCompared(p.Apps, true), v.counted(p), v.overridesVerdict(p.Apps))
 	r.Alerts = gaps(p.Apps)
 	r.Index = appLinks(p.Apps, anchors)
 	return r

@@ -1,0 +1,41 @@
+package view
+
+import (
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// overridesVerdict says what an upgrade does to the overrides of the apps that get another chart. It is empty for any
+// other change.
+func (v View) overridesVerdict(apps []result.App) (g report.Group) {
+	var sum result.Overrides
+	for _, a := range apps {
+		if a.Overrides != nil {
+			sum.Total += a.Overrides.Total
+			sum.Affected += a.Overrides.Affected
+			sum.Unchecked += a.Overrides.Unchecked
+		}
+	}
+	part := func(count func(result.Overrides) int, state string) string {
+		names := appNames(apps, func(a result.App) bool { return a.Overrides != nil && count(*a.Overrides) > 0 })
+		if names == nil {
+			return ""
+		}
+		return fmt.Sprintf("%s: %d, of %s.", state, count(sum), v.list(names))
+	}
+	switch fine := sum.Total - sum.Affected - sum.Unchecked; {
+	case sum.Total == 0:
+	case fine == sum.Total && fine == 1:
+		g.Line("Overrides: the only one applies as before.")
+	case fine == sum.Total:
+		g.Line("Overrides: all %d apply as before.", fine)
+	default:
+		g.Line("Overrides: %d of %d apply as before. %s", fine, sum.Total, phrase.Join(" ",
+			part(func(o result.Overrides) int { return o.Affected }, "In need of attention"),
+			part(func(o result.Overrides) int { return o.Unchecked }, "Not checked")))
+	}
+	return g
+}
