@@ -10,6 +10,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -40,6 +41,19 @@ func (c *connection) nonInteractiveClient() (*cluster.Client, error) {
 		return nil, err
 	}
 	return cluster.New(withoutStdin(config))
+}
+
+// clientWithoutLogin returns a client unless that takes a credential plugin, which can open a browser.
+func (c *connection) clientWithoutLogin() (*cluster.Client, error) {
+	if c == nil {
+		return nil, workflow.ErrNoCluster
+	}
+	c.flags.Password = nil // disables the prompt of clientcmd
+	config, err := c.config()
+	if err != nil || config.ExecProvider != nil {
+		return nil, workflow.ErrNoCluster
+	}
+	return cluster.New(config)
 }
 
 // withoutStdin keeps the credential plugin of config from prompting.

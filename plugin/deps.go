@@ -14,7 +14,7 @@ import (
 func (c *command) deps() workflow.Deps {
 	return workflow.Deps{
 		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(), Worker: c.env.Executable,
-		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0), ValuesFlags: c.valuesFlags(),
+		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0), ValuesFlags: c.valuesFlags(), QuietCluster: c.connection.clientWithoutLogin,
 	}
 }
 

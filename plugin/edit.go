@@ -45,9 +45,10 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 		Args:              exactArgs("APP"),
 		ValidArgsFunction: o.completeOneTarget(completeApps(repoApps(&o.repo.dir)).app),
 	})
-	f.StringVar(&o.path, "path", "", `edit only this: a.b, env[name=A], labels["a.b/c"]`)
+	f.StringVar(&o.path, "path", "", "edit only `PATH`: a.b, env[name=A], a[\"b.c\"]")
 	f.complete("path", o.completePaths(itempath.String, "", intoLists))
 	o.addEditFlags(f, "push the commit")
+	delete(f.Lookup("dry-run").Annotations, rare)
 	f.Lookup("yes").Usage = "do not ask before a push, or a loss of data"
 	return o.cmd
 }
@@ -58,11 +59,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
-	if o.rootApp == "" {
-		return errNoRootApp
-	}
-	err = cmp.Or(o.excludes("push", "no-commit", "allow-detached"), o.excludes("message", "no-commit"), o.onlyWith("wait", "timeout"), o.checkWait())
-	if err != nil {
+	if err := o.checkWriteFlags(); err != nil {
 		return err
 	}
 	silenceHelm()

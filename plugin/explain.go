@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,9 +18,10 @@ import (
 func newCmdExplain(streams Streams, env Env) *cobra.Command {
 	c := newCommand(streams, env, nil)
 	c.define(c.explain, &cobra.Command{
-		Use:   "explain [RULE]",
-		Short: "Explain a rule: meaning, cause, fix and an example",
-		Long:  "Explains the rule that a finding names in brackets. Without RULE, lists all.",
+		Use:   "explain [RULE | TERM]",
+		Short: "Explain a rule, a term, or the state of an override",
+		Long: `Explains the rule that a finding names in brackets, a term such as managed, or
+the state of an override such as stale. Without an argument, lists all.`,
 		Example: `  # Why an app is blocked
   kubectl apl explain introduced-keys
 
@@ -27,7 +29,7 @@ func newCmdExplain(streams Streams, env Env) *cobra.Command {
   kubectl apl explain`,
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(_ *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
-			return withPrefix(ruleIDs(), word), cobra.ShellCompDirectiveNoFileComp
+			return withPrefix(append(ruleIDs(), termNames()...), word), cobra.ShellCompDirectiveNoFileComp
 		},
 	})
 	return c.cmd
@@ -35,6 +37,29 @@ func newCmdExplain(streams Streams, env Env) *cobra.Command {
 
 func ruleIDs() []string {
 	return report.Distinct(rules.All(), func(r rules.Rule) string { return strings.TrimSuffix(r.ID, "<id>") })
+}
+
+// termNames returns the terms and the states, with a dash for a space.
+func termNames() (names []string) {
+	for _, term := range slices.Concat(rules.Terms(), rules.States()) {
+		names = append(names, term.IDs()...)
+	}
+	return names
+}
+
+// termReport returns the explanation of a term or a state, or nil.
+func termReport(id string) *report.Report {
+	hasID := func(term rules.Term) bool { return slices.Contains(term.IDs(), strings.ReplaceAll(id, " ", "-")) }
+	all := slices.Concat(rules.Terms(), rules.States())
+	i := slices.IndexFunc(all, hasID)
+	if i < 0 {
+		return nil
+	}
+	r := &report.Report{Verdict: all[i].Name + ": " + rules.Plain(all[i].Meaning)}
+	if all[i].Answer != "" {
+		r.Groups = []report.Group{{Title: "WHAT TO DO", Lines: []string{rules.Plain(all[i].Answer), "`kubectl apl get --overrides` prints the whole command."}}}
+	}
+	return r
 }
 
 func (c *command) explain(_ context.Context, args []string) error {
@@ -47,12 +72,18 @@ func (c *command) explain(_ context.Context, args []string) error {
 			}
 			r.Add(table)
 		}
+		termName := func(term rules.Term) string { return term.Name }
+		r.Add(report.Group{Title: "Terms", Lines: []string{strings.Join(report.Distinct(rules.Terms(), termName), ", ")}})
+		r.Add(report.Group{Title: "States of an override", Lines: []string{strings.Join(report.Distinct(rules.States(), termName), ", ")}})
 		return c.finish(r, nil, false, outcome{next: "kubectl apl explain RULE"})
 	}
 	id := strings.ToLower(strings.Trim(args[0], "[]"))
 	rule, ok := rules.Lookup(id)
+	if r := termReport(id); r != nil && !ok {
+		return c.finish(r, nil, false, outcome{})
+	}
 	if !ok {
-		next := cmp.Or(phrase.Suggest(id, ruleIDs()), "; kubectl apl explain lists them")
+		next := cmp.Or(phrase.Suggest(id, append(ruleIDs(), termNames()...)), "; kubectl apl explain lists them")
 		return fmt.Errorf("unknown rule %q%s", id, next)
 	}
 	return c.finish(&report.Report{Verdict: rule.ID + ": " + rule.Meaning, Groups: []report.Group{

@@ -35,11 +35,20 @@ func (c choiceValue[T]) Type() string   { return "string" }
 func (c choiceValue[T]) String() string { return string(*c.value) }
 
 func (c choiceValue[T]) Set(text string) error {
+	text = formatAmong(c.allowed, text)
 	if T(text) != c.fallback && !slices.Contains(c.allowed, text) {
 		return fmt.Errorf("use one of %s", strings.Join(c.allowed, ", "))
 	}
 	*c.value = T(text)
 	return nil
+}
+
+// formatAmong returns the name that a command has for a format. Some call the one for people text, and others table.
+func formatAmong(allowed []string, name string) string {
+	if synonym := map[string]string{"text": "table", "table": "text"}[name]; !slices.Contains(allowed, name) && slices.Contains(allowed, synonym) {
+		return synonym
+	}
+	return name
 }
 
 func choice[T ~string](f flags, value *T, name string, fallback T, usage string, allowed ...string) *pflag.Flag {

@@ -66,6 +66,7 @@ func (o *getOptions) completeNamespaces(cmd *cobra.Command, _ []string, _ string
 }
 
 func (o *getOptions) run(ctx context.Context, names []string) error {
+	o.output.format = formatAmong(plainGetFormats(), o.output.format)
 	template, err := o.output.template()
 	if err != nil {
 		return err

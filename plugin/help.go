@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,29 +24,63 @@ func marked(f *pflag.Flag, key string) bool {
 	return has
 }
 
+// heading is the annotation that has the title under which the help lists a flag.
+const heading = "kubectl-apl/heading"
+
 // flagSections matches the flag lists and the last line of cobra's usage template.
 var flagSections = regexp.MustCompile(`(?s)\{\{if \.HasAvailable\w+Flags\}\}.*?\{\{end\}\}|\n\nUse ".*command\.`)
 
-// flagList formats flags for a terminal of minWidth columns. It omits rare flags unless the all argument is true.
-func flagList(set *pflag.FlagSet, all bool) string {
-	const column = 28
-	var b strings.Builder
+// ungrouped matches the part of cobra's usage template that lists the commands without a group.
+var ungrouped = regexp.MustCompile(`(?s)\{\{if not \.AllChildCommandsHaveGroup\}\}.*?(\{\{end\}\}){3}`)
+
+// listed returns the flags that a help shows. It omits rare flags unless the all argument is true.
+func listed(set *pflag.FlagSet, all bool) (list []*pflag.Flag) {
 	set.VisitAll(func(f *pflag.Flag) {
-		if f.Name == "help" || f.Hidden || marked(f, rare) && !all {
-			return
+		if f.Name != "help" && !f.Hidden && (all || !marked(f, rare)) {
+			list = append(list, f)
 		}
-		name, usage := "      --"+f.Name, f.Usage
-		if f.Shorthand != "" {
-			name = "  -" + f.Shorthand + ", --" + f.Name
+	})
+	return list
+}
+
+// synopsis returns a flag's names with a placeholder for its value. That is the word of its usage in backticks, as in pflag.
+func synopsis(f *pflag.Flag) string {
+	name := "      --" + f.Name
+	if f.Shorthand != "" {
+		name = "  -" + f.Shorthand + ", --" + f.Name
+	}
+	switch placeholder, _ := pflag.UnquoteUsage(f); {
+	case strings.Contains(f.Usage, "`"):
+		return name + " " + placeholder
+	case marked(f, cobra.BashCompSubdirsInDir):
+		return name + " DIR"
+	case slices.Contains(fileFlags(), f.Name):
+		return name + " FILE"
+	case f.Name == "output":
+		return name + " FORMAT"
+	case f.NoOptDefVal == "":
+		return name + " VALUE"
+	}
+	return name
+}
+
+// usageColumn returns where the descriptions of some flags start. Only a placeholder of their own moves it.
+func usageColumn(list []*pflag.Flag) int {
+	column := 28
+	for _, f := range list {
+		if strings.Contains(f.Usage, "`") {
+			column = max(column, len(synopsis(f))+2)
 		}
-		switch {
-		case marked(f, cobra.BashCompSubdirsInDir):
-			name += " DIR"
-		case slices.Contains(fileFlags(), f.Name):
-			name += " FILE"
-		case f.NoOptDefVal == "":
-			name += " VALUE"
-		}
+	}
+	return column
+}
+
+// flagList formats flags for a terminal of minWidth columns.
+func flagList(list []*pflag.Flag, column int) string {
+	var b strings.Builder
+	for _, f := range list {
+		name := synopsis(f)
+		_, usage := pflag.UnquoteUsage(f)
 		if !slices.Contains([]string{"", "false", "[]", "none"}, f.DefValue) && f.Name != "output" {
 			usage += " (default " + f.DefValue + ")"
 		}
@@ -56,8 +91,44 @@ func flagList(set *pflag.FlagSet, all bool) string {
 			fmt.Fprintf(&b, "%-*s%s\n", column, name, line)
 			name = ""
 		}
-	})
+	}
 	return b.String()
+}
+
+// under lists flags under a title of their own. The help has the titles in the order of these calls.
+func (f flags) under(title string, names ...string) {
+	for _, name := range names {
+		_ = f.SetAnnotation(name, heading, []string{title})
+	}
+	if f.cmd.Annotations == nil {
+		f.cmd.Annotations = map[string]string{}
+	}
+	f.cmd.Annotations[heading] += title + "\n"
+}
+
+// writeFlags writes the flags of a command's help, by title.
+func writeFlags(out io.Writer, cmd *cobra.Command) {
+	all := listed(cmd.LocalNonPersistentFlags(), false)
+	for title := range strings.SplitSeq(cmd.Annotations[heading], "\n") { // The last one is empty.
+		isElsewhere := func(f *pflag.Flag) bool { return strings.Join(f.Annotations[heading], "") != title }
+		if list := slices.DeleteFunc(slices.Clone(all), isElsewhere); len(list) > 0 {
+			fmt.Fprintf(out, "\n%s:\n%s", cmp.Or(title, "Flags"), flagList(list, usageColumn(all)))
+		}
+	}
+}
+
+// writeOtherCommands names the commands that are in no group. With a line for each, the help would not fit a screen.
+func writeOtherCommands(out io.Writer, root *cobra.Command) {
+	var names []string
+	for _, cmd := range root.Commands() {
+		if cmd.GroupID == "" && cmd.IsAvailableCommand() {
+			names = append(names, cmd.Name())
+		}
+	}
+	fmt.Fprintln(out, "\nMore commands, each with --help:")
+	for _, line := range report.Wrap(strings.Join(names, ", "), minWidth-2) {
+		fmt.Fprintln(out, "  "+line)
+	}
 }
 
 // setUpHelp hides rare flags and connection flags from the help, and adds suggestions for mistyped flags.
@@ -65,16 +136,17 @@ func setUpHelp(root *cobra.Command) {
 	template := strings.Replace(root.UsageTemplate(), "{{if .Runnable}}", "{{if not .HasAvailableSubCommands}}", 1)
 	// "kubectl apl help" still works, but a line for it would make the list of commands longer than a screen.
 	template = strings.ReplaceAll(template, `(or .IsAvailableCommand (eq .Name "help"))`, ".IsAvailableCommand")
+	template = ungrouped.ReplaceAllLiteralString(template, "")
 	root.SetUsageTemplate(flagSections.ReplaceAllLiteralString(template, ""))
 	usage := root.UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		err, out := usage(cmd), cmd.OutOrStderr()
-		if list := flagList(cmd.LocalNonPersistentFlags(), false); list != "" {
-			fmt.Fprintf(out, "\nFlags:\n%s", list)
+		if !cmd.HasParent() {
+			writeOtherCommands(out, cmd)
+			return err
 		}
-		if cmd.HasParent() { // The list of commands has just named options, and has no room to repeat that.
-			fmt.Fprintf(out, "\nAll flags: kubectl apl options%s\n", strings.TrimPrefix(cmd.CommandPath(), "kubectl apl"))
-		}
+		writeFlags(out, cmd)
+		fmt.Fprintf(out, "\nAll flags: kubectl apl options%s\n", strings.TrimPrefix(cmd.CommandPath(), "kubectl apl"))
 		return err
 	})
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
@@ -97,6 +169,17 @@ func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 		cmd.GroupID = title
 	}
 	root.AddCommand(commands...)
+}
+
+// suggestCommands answers the names that kubectl, helm and git have for a command.
+func suggestCommands(root *cobra.Command) {
+	others := map[string][]string{
+		"diff": {"preview", "plan"}, "render": {"template"}, "get": {"describe", "list"}, "history": {"log"},
+		"validate": {"lint"}, "undo": {"revert"},
+	}
+	for _, cmd := range root.Commands() {
+		cmd.SuggestFor = others[cmd.Name()]
+	}
 }
 
 // onlySubcommands rejects unknown subcommands with a suggestion. cobra itself does that only for the root command.
@@ -130,10 +213,11 @@ func newCmdOptions() *cobra.Command {
 			if len(rest) > 0 {
 				return onlySubcommands(named, rest)
 			}
-			if list := flagList(named.LocalNonPersistentFlags(), true); list != "" {
-				fmt.Fprintf(cmd.OutOrStdout(), "Flags of %s:\n%s\n", named.CommandPath(), list)
+			own, inherited := listed(named.LocalNonPersistentFlags(), true), listed(cmd.InheritedFlags(), true)
+			if own != nil {
+				fmt.Fprintf(cmd.OutOrStdout(), "Flags of %s:\n%s\n", named.CommandPath(), flagList(own, usageColumn(own)))
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "Flags of every command:\n%s", flagList(cmd.InheritedFlags(), true))
+			fmt.Fprintf(cmd.OutOrStdout(), "Flags of every command:\n%s", flagList(inherited, usageColumn(inherited)))
 			return nil
 		},
 	}

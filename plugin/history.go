@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -27,19 +28,19 @@ type historyOptions struct {
 func newCmdHistory(streams Streams, env Env) *cobra.Command {
 	o := &historyOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "history APP [--path KEY]",
+		Use:   "history [APP [--path KEY]]",
 		Short: "Show who changed an app's values and chart, when and why",
 		Long: `Lists each change of an app's values and chart, newest first, with the command
-that undoes it. It reads the clone's commits, and needs no cluster and no chart.`,
+that undoes it. Without APP, lists the recent commits of all apps.`,
 		Example: `  # Show all changes of an app
   kubectl apl history wiki
 
   # Show the changes of one key, for a script
   kubectl apl history wiki --path replicas -o json`,
-		Args:              exactArgs("APP"),
+		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
 	})
-	f.StringVar(&o.path, "path", "", `show only this key: a.b, env[0], labels["a.b/c"]`)
+	f.StringVar(&o.path, "path", "", "show only `KEY`: a.b, env[0], a[\"b.c\"]")
 	f.complete("path", o.completePaths)
 	f.readsRepo()
 	o.charts.add(f, false)
@@ -72,6 +73,9 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	if len(args) == 0 {
+		return o.listRecent(ctx, tree, clone)
+	}
 	request, err := o.request(ctx, tree, clone, args[0])
 	if err != nil {
 		return err
@@ -90,6 +94,27 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	}
 	result := read.Report(path, o.repo.dir)
 	return o.finish(o.view().History(result), result, false, outcome{})
+}
+
+// listRecent lists the latest commits of all apps.
+func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, clone *history.Repo) error {
+	if o.path != "" {
+		return errors.New("--path needs an app; name one")
+	}
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return err
+	}
+	repo.Helm = o.helm
+	most := 20
+	if o.format != printer.Table {
+		most = 100
+	}
+	recent, err := clone.Recent(ctx, repo, most, o.repo.args())
+	if err != nil {
+		return err
+	}
+	return o.finish(o.view().Recent(recent, o.repo.args()), recent, false, outcome{})
 }
 
 // request finds the named app in the work tree or, since a rollback removes its files, in earlier commits.

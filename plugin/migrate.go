@@ -55,7 +55,7 @@ type migrateOptions struct {
 func NewCmdMigrate(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &migrateOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
-		Use: `migrate [APP...] [--dry-run | --push [--wait]]
+		Use: `migrate [APP...] [--with-artifacts] [--dry-run | --push [--wait]]
   kubectl apl migrate --artifacts [APP...] [--hold]`,
 		Short: "Move live apps to managed and custom value files in git",
 		Long: `Splits each app's live values into managed and custom value files, proves that
@@ -251,6 +251,9 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 	if result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil {
 		did.next = o.holdStep()
 	}
+	if result.OffersFix && plan.Artifacts == nil {
+		did.next = cmp.Or(o.stepWithFix(result.Written), did.next)
+	}
 	if len(plan.Git) > 0 {
 		did.text += " Note: " + strings.TrimSuffix(phrase.List(plan.Git, 1), ".") + "."
 	}
@@ -268,4 +271,27 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 		did.idle = false
 	}
 	return did
+}
+
+// stepWithFix returns the step after a plan or a commit whose plain push could stall the root app, or "".
+func (o *migrateOptions) stepWithFix(written workflow.Written) string {
+	var flags []string
+	for _, name := range []string{"push", "wait", "fix-root-app"} {
+		if !o.has(name) {
+			flags = append(flags, "--"+name)
+		}
+	}
+	step := "run the same command with " + strings.Join(flags, " ")
+	switch {
+	case written.Status == workflow.Planned:
+		step += " in place of --dry-run"
+	case written.Status == workflow.Committed && len(o.filenames) == 0:
+		return "a plain push can stall the root app, so run " + o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit)) + ", and then " + step
+	default:
+		return ""
+	}
+	if len(o.filenames) > 0 {
+		step += ", and without -f"
+	}
+	return step
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -45,7 +46,8 @@ func NewCmdRollback(streams Streams, env Env, connection *connection) *cobra.Com
   kubectl apl rollback [APP...] -f BACKUP | --list`,
 		Short: "Take moved apps back to inline values",
 		Long: `Removes the apps' files from git and hands the apps back to apl-operator, or
-restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
+restores a backup; no resource is deleted. Exits 1 if an app is refused, or
+cannot sync until you delete an object.`,
 		Example: `  # Take all moved apps back, without asking
   kubectl apl rollback --push --yes --repo values
 
@@ -146,7 +148,16 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	if asks && err == nil {
 		r = &report.Report{} // the plan was printed before the prompt
 	}
-	return o.finish(r, result, isRefused, did)
+	isCarriedOut := err == nil && !o.dry() && !idle
+	steps := view.StepsAfterSwitch(result.Effect)
+	if !isCarriedOut || steps == nil {
+		return o.finish(r, result, isRefused, did)
+	}
+	// Argo CD will show such an app as Synced, and status does not check an inline app.
+	did.text += " Not all of it will sync: an immutable field changes."
+	did.next = ""
+	r.Next = append(steps, r.Next...)
+	return o.finish(r, result, true, did)
 }
 
 // confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.

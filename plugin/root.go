@@ -90,9 +90,17 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 // NewCmdRoot returns the command kubectl apl.
 func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:           "kubectl-apl",
-		Short:         "Move an Akamai App Platform to a git layout in which every app is a file",
-		Long:          "kubectl apl moves a live Akamai App Platform to git without changing what runs.",
+		Use:   "kubectl-apl",
+		Short: "Change the apps of Argo CD through git, and see each change before it syncs",
+		Long:  "Change the apps of Argo CD through git, and see each change before it syncs.",
+		Example: `  # See what more memory for a workload would change
+  kubectl apl set resources deployment/telemetry --limits=memory=3Gi
+
+  # Preview your changes, in any Argo CD repository
+  kubectl apl diff --base origin/main
+
+  # Plan the move of an Akamai App Platform to git
+  kubectl apl migrate --with-artifacts --dry-run`,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl apl"},
 		Version:       env.Version,
 		SilenceErrors: true,
@@ -110,20 +118,21 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	if flag := cmd.Flags().Lookup("version"); flag != nil {
 		flag.Annotations[rare] = nil // the help lists the version command
 	}
-	addGroup(cmd, "Move to git, and keep it running", NewCmdMigrate(streams, env, connection), NewCmdStatus(streams, env, connection),
+	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
+		newCmdSet(streams, env, connection), newCmdWhy(streams, env), newCmdEdit(streams, env, connection),
+		newCmdHistory(streams, env), newCmdUndo(streams, env, connection), NewCmdDiff(streams, env, connection),
+		newCmdRender(streams, env, connection), NewCmdValidate(streams, env), NewCmdStatus(streams, env, connection),
+		newCmdExplain(streams, env))
+	addGroup(cmd, "Move a platform to git, and operate it", NewCmdMigrate(streams, env, connection),
 		NewCmdRollback(streams, env, connection), newCmdController(streams, env, connection), NewCmdWebhook(streams),
 		newCmdReconcile(streams, env, connection), newCmdSuspend(streams, env, connection),
 		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),
-		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
-	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
-		newCmdSet(streams, env, connection), newCmdWhy(streams, env),
-		newCmdEdit(streams, env, connection), newCmdHistory(streams, env), NewCmdDiff(streams, env, connection),
-		newCmdRender(streams, env, connection), NewCmdValidate(streams, env), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
-	addGroup(cmd, "Environments, instances, and optional steps of a move", newCmdChart(streams, env, connection),
-		newCmdRun(streams, env, connection), newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
+		newCmdChart(streams, env, connection), newCmdRun(streams, env, connection))
+	cmd.AddCommand(NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection),
+		NewCmdSchema(streams, env, connection), newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
 		NewCmdArtifacts(streams, env, connection), NewCmdBootstrap(streams, env, connection),
-		NewCmdHandoff(streams, env, connection), NewCmdExport(streams, env, connection))
-	cmd.AddCommand(newCmdOptions(), NewCmdVersion(streams, env))
+		NewCmdHandoff(streams, env, connection), NewCmdExport(streams, env, connection), newCmdOptions(), NewCmdVersion(streams, env))
+	suggestCommands(cmd)
 	return cmd
 }
 

@@ -51,6 +51,7 @@ var commands = map[string]func(ts *testscript.TestScript, neg bool, args []strin
 	"examples":     examples,
 	"exits":        exits,
 	"fits":         fits,
+	"heed":         heed,
 	"keeps-fields": keepsFields,
 	"migrate":      migrateRecorded,
 	"paste":        paste,
@@ -205,7 +206,9 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) >= 2, "exits CODE PROGRAM [ARG...]")
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
+	ts.Setenv(lastCommand, strings.Join(args[1:], "\n"))
 	got := runInScript(ts, args[1], args[2:])
+	ts.Setenv(lastReport, got.out+got.errOut)
 	if got.code != want {
 		ts.Fatalf("exit code %d, want %d", got.code, want)
 	}

@@ -65,16 +65,18 @@ func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 
 // addEditFlags adds the flags of all commands that edit an app's overrides.
 func (o *valuesOptions) addEditFlags(f flags, pushUsage string) {
-	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
+	f.StringVarP(&o.message, "message", "m", "", "your `REASON`, for the commit message")
 	f.BoolVar(&o.push, "push", false, pushUsage)
 	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
+	f.BoolVar(&o.allowImmutable, "allow-immutable", false, "accept an edit of an immutable field, such as a volume's size, and print the steps")
+	f.addDryRun()
 	f.addWait()
 	f.rootApp(&o.rootApp)
 	o.charts.add(f, false)
 	f.schemaDir(&o.schemaDir)
 	f.writesRepo()
 	f.output(printer.Formats()...)
-	f.mark(rare, "root-app", "schema-dir")
+	f.mark(rare, "root-app", "schema-dir", "allow-immutable", "dry-run")
 }
 
 func (o *setOptions) run(ctx context.Context, args []string) error {

@@ -47,7 +47,10 @@ type valuesOptions struct {
 	apply, yes                             bool
 	message, rootApp                       string
 	// asksToPush is true for edit, whose effect the user has not seen before.
-	asksToPush bool
+	asksToPush     bool
+	allowImmutable bool
+	// preface is a line for the top of the report of an edit.
+	preface string
 }
 
 // NewCmdValues returns the command kubectl apl values, without a cluster for --wait.
@@ -70,25 +73,30 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 		Args:              o.checkArgs,
 		ValidArgsFunction: o.completeTargets(completeApps(repoApps(&o.repo.dir)).apps),
 	})
-	f.StringVar(&o.search, "search", "", "find keys by their path, value or description")
+	f.StringVar(&o.search, "search", "", "find keys with `TEXT` in path, value or comment")
 	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "leave out the chart's defaults")
-	f.StringVar(&o.path, "path", "", `show only this: a.b, env[name=A], labels["a.b/c"]`)
-	choice(f, &o.layer, "origin", "", "show only values from", origin.Layers()...)
-	f.StringArrayVar(&o.set, "set", nil, "PATH=VALUE as in Helm; null removes a default")
-	f.StringArrayVar(&o.setString, "set-string", nil, "like --set, but the value is always a string")
-	f.StringArrayVar(&o.setJSON, "set-json", nil, "like --set, but the value is JSON")
-	f.StringArrayVar(&o.setFile, "set-file", nil, "PATH=FILE: set the text of a file, or of -")
-	f.StringArrayVar(&o.unset, "unset", nil, "remove the override at PATH")
-	f.StringArrayVar(&o.append, "append", nil, "PATH=VALUE: add an item to a list, and follow")
-	f.StringArrayVar(&o.appendJSON, "append-json", nil, "like --append, but the item is JSON")
-	f.StringArrayVar(&o.remove, "remove", nil, "remove the key PATH, or with PATH=VALUE an item")
-	f.StringArrayVar(&o.removeJSON, "remove-json", nil, "like --remove, with fields of the item as JSON")
-	f.StringArrayVar(&o.follow, "follow", nil, "merge the platform's changes into PATH")
-	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at PATH is meant")
-	f.StringArrayVar(&o.rename, "rename", nil, "OLD=NEW: move an override to another key")
+	f.StringVar(&o.path, "path", "", "show only `PATH`: a.b, env[name=A], a[\"b.c\"]")
+	choice(f, &o.layer, "origin", "", "show only one `ORIGIN`", origin.Layers()...)
+	f.StringArrayVar(&o.set, "set", nil, "set `PATH=VALUE`, as in Helm")
+	f.StringArrayVar(&o.setString, "set-string", nil, "set `PATH=TEXT`, always as a string")
+	f.StringArrayVar(&o.setJSON, "set-json", nil, "set `PATH=JSON`, such as a list or a map")
+	f.StringArrayVar(&o.setFile, "set-file", nil, "set `PATH=FILE` to the file's text, or to stdin with -")
+	f.StringArrayVar(&o.unset, "unset", nil, "take back your override at `PATH`")
+	f.StringArrayVar(&o.append, "append", nil, "add the item `PATH=VALUE` to a list, and follow")
+	f.StringArrayVar(&o.appendJSON, "append-json", nil, "like --append, with `PATH=JSON`")
+	f.StringArrayVar(&o.remove, "remove", nil, "remove a key or an item: `PATH[=VALUE]`")
+	f.StringArrayVar(&o.removeJSON, "remove-json", nil, "like --remove, with fields of the item: `PATH=JSON`")
+	f.StringArrayVar(&o.follow, "follow", nil, "merge the platform's changes into `PATH`")
+	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at `PATH` is meant")
+	f.StringArrayVar(&o.rename, "rename", nil, "move an override to another key: `OLD=NEW`")
 	f.BoolVar(&o.apply, "write", false, "commit the edit to the app's custom file")
 	o.addEditFlags(f, "like --write, and push the commit")
+	f.under("Show", "search", "path", "origin", "blame")
+	f.under("Edit", editFlags()...)
+	f.under("Write", "write", "push", "wait", "message", "yes", "dry-run")
+	f.mark(rare, "append-json", "remove-json", "set-file", "rename", "keep", "skip-charts")
+	delete(f.Lookup("dry-run").Annotations, rare)
 	for _, name := range []string{"path", "remove"} {
 		f.complete(name, o.completePaths(itempath.String, "", intoLists))
 	}
@@ -128,7 +136,7 @@ func (o *valuesOptions) edits() bool { return slices.ContainsFunc(editFlags(), o
 
 // complete checks the flags against each other.
 func (o *valuesOptions) complete() error {
-	for _, name := range []string{"write", "push", "message", "yes"} {
+	for _, name := range []string{"write", "push", "message", "yes", "allow-immutable"} {
 		if o.has(name) && !o.edits() {
 			return fmt.Errorf("--%s needs an edit, such as --set or --unset", name)
 		}
@@ -148,10 +156,20 @@ func (o *valuesOptions) complete() error {
 // checkWriteFlags checks the flags that say how an edit is written.
 func (o *valuesOptions) checkWriteFlags() error {
 	o.apply = o.apply || o.push
+	if o.dry() {
+		o.apply = false
+		o.push = false
+		return nil
+	}
 	if o.rootApp == "" {
 		return errNoRootApp
 	}
-	return cmp.Or(o.onlyWith("write", "no-commit", "allow-detached"), o.excludes("push", "no-commit", "allow-detached"),
+	if !o.asksToPush { // edit always writes.
+		if err := o.onlyWith("write", "no-commit", "allow-detached"); err != nil {
+			return err
+		}
+	}
+	return cmp.Or(o.excludes("push", "no-commit", "allow-detached"), o.excludes("allow-immutable", "wait"),
 		o.excludes("message", "no-commit"), o.onlyWith("wait", "timeout"), o.checkWait())
 }
 

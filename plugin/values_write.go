@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
@@ -35,6 +37,7 @@ func (o *valuesOptions) check(ctx context.Context, apps []*overrides.AppValues, 
 func (o *valuesOptions) editRequest() overrides.EditRequest {
 	request := overrides.EditRequest{Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide}
 	request.Helm = o.helm
+	request.AllowImmutable = o.allowImmutable
 	request.Write.DryRun = !o.apply
 	return request
 }
@@ -44,15 +47,23 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 	if keys := edits.NewSecrets(); len(keys) > 0 {
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
+	o.adviseOnFlags(edits)
 	r := o.view().Edits(edits)
+	if o.preface != "" {
+		r.Groups = slices.Insert(r.Groups, 0, report.Group{Lines: []string{o.preface}})
+	}
 	changes := edits.Changed() != nil
 	switch {
 	case edits.MissesFields() && len(edits.Apps) == 0:
 		return o.finish(r, editData(edits), true, outcome{text: "Nothing was written."})
 	case edits.Refused():
-		return o.finish(r, editData(edits), true, refused())
+		return o.finish(r, editData(edits), true, o.refusal(edits))
 	case o.push, o.apply && changes:
 		return o.writeEdit(ctx, edits, r)
+	case changes && o.dry() && (o.asksToPush || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")):
+		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Dry run: nothing was written.", next: runForReal})
+	case changes && o.dry():
+		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"})
 	case changes:
 		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
 	}
@@ -121,7 +132,13 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 	did.partial = true
 	if written.Pushed != nil && !errors.Is(err, gitrepo.ErrNotPushed) {
 		edits.Pushed = written.Branch.Upstream.String()
-		did.undo = "the history has the command: kubectl apl history " + first.App + o.repo.args()
+		did.undo = ""
+		if written.Files > 0 && edits.ChangesValues() {
+			did.undo = history.UndoCommand(written.Pushed.Commit, edits.Changed()) + " --push" + o.repo.args() + o.charts.args()
+			if o.allowImmutable {
+				did.undo += " --allow-immutable"
+			}
+		}
 	}
 	if written.Files == 0 && written.Pushed != nil && written.Pushed.Already {
 		did.text = o.unchanged(edits).text
@@ -172,6 +189,8 @@ func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) 
 	case effect != nil && effect.Uncertain():
 		question = "The effect of this change is not fully known."
 		cause = "the effect is not fully known"
+	case effect != nil && o.allowImmutable && effect.OnlyImmutable(): // The flag has answered.
+		return nil
 	case effect != nil && effect.MayBreak():
 		question = "This change " + view.Danger(effect) + "."
 		cause = "the change " + view.Danger(effect)

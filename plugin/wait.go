@@ -18,7 +18,7 @@ func (f flags) addPush() { f.BoolVar(&f.push, "push", false, "push the commit, f
 
 // addWait adds --wait, and --timeout unless the command has declared it before.
 func (f flags) addWait() {
-	f.Bool("wait", false, "after --push, wait until the apps read the commit and are Synced")
+	f.Bool("wait", false, "after --push, wait until Argo CD has synced")
 	if f.Lookup("timeout") == nil {
 		f.Duration("timeout", waitTime, "with --wait, how long to wait for Argo CD")
 		f.mark(rare, "timeout")
@@ -51,8 +51,8 @@ func (c *command) waitTimeout() time.Duration {
 	return waitTime
 }
 
-// A log gets a line when the reason for a wait changes, but at most one in logPause. An unchanged reason is repeated
-// after logRepeat, so that a CI job does not look dead.
+// A log gets a line when the reason for a wait changes, but at most one in logPause. While the reason stays, it gets a
+// short line after each logRepeat, so that a CI job does not look dead.
 const (
 	logPause  = 5 * time.Second
 	logRepeat = time.Minute
@@ -81,8 +81,12 @@ func (c *command) progress(delay time.Duration) func(stage string, done, total i
 		if now.Sub(began) < delay || now.Sub(loggedAt) < pause {
 			return
 		}
+		line := stage
+		if stage == logged {
+			line = rootapp.Waiting + "no change"
+		}
 		logged = stage
 		loggedAt = now
-		c.logStep(stage)
+		c.logStep(line)
 	}
 }

@@ -23,6 +23,8 @@ type Edits struct {
 	// Pushed is the branch that has the commit, with --push.
 	Pushed string `json:"pushed,omitempty"`
 
+	// NeedsNewObjects is true if the edit is refused, and only for changes of immutable fields.
+	NeedsNewObjects bool `json:"-"`
 	// Override writes the edit, once it has a RootApp.
 	Override OverrideRequest `json:"-"`
 }
@@ -41,6 +43,23 @@ func EditApps(ctx context.Context, apps []*AppValues, request EditRequest) (*Edi
 	var each []appEdit
 	for _, s := range apps {
 		each = append(each, appEdit{of: s, request: request})
+	}
+	return editEach(ctx, each, request)
+}
+
+// AppEdit is the edit of one app, for EditEach.
+type AppEdit struct {
+	Of      *AppValues
+	Request customedit.Request
+}
+
+// EditEach is like EditApps, but each app has its own edit in place of that of the request.
+func EditEach(ctx context.Context, apps []AppEdit, request EditRequest) (*Edits, error) {
+	var each []appEdit
+	for _, a := range apps {
+		own := request
+		own.Request = a.Request
+		each = append(each, appEdit{of: a.Of, request: own})
 	}
 	return editEach(ctx, each, request)
 }
@@ -117,6 +136,11 @@ func (e *Edits) Changed() (names []string) {
 	return names
 }
 
+// ChangesValues reports whether Argo CD gets other value files for an app.
+func (e *Edits) ChangesValues() bool {
+	return slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.changeValues() })
+}
+
 // NewSecrets returns those of all apps, each key once.
 func (e *Edits) NewSecrets() (keys []string) {
 	for _, a := range e.Apps {
@@ -143,15 +167,17 @@ func (e *Edits) message(reason string) string {
 // preview sets the effect, unless there can be none, and judges the edit by it.
 func (e *Edits) preview(ctx context.Context, request EditRequest) error {
 	base, err := e.previewBase(ctx, request.Write)
-	changesValues := slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.changeValues() })
-	if err != nil || e.Refused() || !changesValues && base == "" {
+	hasNoEffect := !e.ChangesValues() && base == ""
+	if err != nil || e.Refused() || hasNoEffect {
 		return err
 	}
 	e.Effect, err = e.effect(ctx, request, base)
 	if err != nil {
 		return err
 	}
-	e.judge(ctx, base != "")
+	onlyImmutable := e.Effect.OnlyImmutable()
+	e.judge(ctx, base != "", request.AllowImmutable)
+	e.NeedsNewObjects = onlyImmutable && e.Refused() && !request.AllowImmutable
 	if e.Refused() {
 		return ctx.Err()
 	}

@@ -37,6 +37,8 @@ type EditRequest struct {
 	ChartsDir, ChartsCache string
 	// Manifests adds the diff of each changed object to the effect.
 	Manifests bool
+	// AllowImmutable accepts an edit for which objects have to be created again.
+	AllowImmutable bool
 }
 
 // EditResult is the edit of one app, which is checked but not written.

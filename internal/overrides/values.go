@@ -58,6 +58,9 @@ type ValuesRequest struct {
 
 // AppValues holds the values of one app, with its chart and rules. An edit uses it up.
 type AppValues struct {
+	// allowsImmutable is AllowImmutable of the edit that is judged.
+	allowsImmutable bool
+
 	App inventory.App
 
 	deps     workflow.Deps

@@ -36,8 +36,9 @@ type validEdit struct {
 // judge refuses the edit if its effect is certain to fail a sync. An app is only rendered again to find the key behind a
 // problem, or if the effect does not cover it. With earlier commits in the effect, only that search can tell whether the
 // edit is the cause.
-func (e *Edits) judge(ctx context.Context, hasEarlierCommits bool) {
+func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable bool) {
 	for _, a := range e.Apps {
+		a.of.allowsImmutable = allowImmutable
 		entry := e.entryOf(a)
 		switch {
 		case a.of.valid == nil, !a.files.changeValues():
@@ -103,11 +104,24 @@ func hasProblem(entry result.App) bool {
 // search adds the problems that the edit gives to the app's objects, each at its key.
 func (a *EditResult) search(ctx context.Context) {
 	s := a.of
-	checker := s.repo.Checker(s.request.Cluster.Server(&apicheck.Server{}, true))
+	var server dryrun.Server = &apicheck.Server{}
+	if s.allowsImmutable {
+		server = recreatingServer{server}
+	}
+	checker := s.repo.Checker(s.request.Cluster.Server(server, true))
 	checker.OnlyChanged = true
 	found, objects := s.rules.Edit(ctx, gate.Gate(checker), s.chart, s.valid.app, s.valid.before)
 	a.Change.Objects = objects.Report()
 	a.add(withoutNotes(found))
+}
+
+// recreatingServer judges each object as one that is created again.
+type recreatingServer struct{ dryrun.Server }
+
+// DryRun implements dryrun.Server.
+func (s recreatingServer) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+	request.Before = nil
+	return s.Server.DryRun(ctx, request)
 }
 
 // add adds findings about the objects. An error refuses the edit.
@@ -163,7 +177,7 @@ func (s *AppValues) refusals(entry result.App) (found []finding.Finding) {
 	}
 	add := func(subject string, risks []assess.Risk) {
 		for _, r := range risks {
-			if !r.FailsSync() {
+			if !r.FailsSync() || (r.Kind == assess.Immutable && s.allowsImmutable) {
 				continue
 			}
 			found = append(found, finding.Finding{

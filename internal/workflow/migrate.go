@@ -40,6 +40,8 @@ type MigrateResult struct {
 	Plan *migrate.Plan
 	// RootAppFix is a sentence about the remedy that the run has applied, or that a dry run would apply.
 	RootAppFix string
+	// OffersFix is true if the root app can stall, and a run with FixRootApp would prevent that.
+	OffersFix bool
 }
 
 // Migrate moves live apps to value files in git. It plans, applies the root app's remedy and plans again, writes the
@@ -54,7 +56,9 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 	case err != nil:
 		return MigrateResult{}, fmt.Errorf("%w; nothing was written", err)
 	case chosen == nil:
-		return m.finish(ctx, plan, "")
+		result, err := m.finish(ctx, plan, "")
+		result.OffersFix = m.isRemedyOffered
+		return result, err
 	case request.DryRun:
 		plan.Preflight = slices.DeleteFunc(plan.Preflight, isStallWarning)
 		return m.finish(ctx, plan, "A real run would first "+chosen.action()+".")
@@ -82,6 +86,8 @@ type migration struct {
 	objectPlanner
 	request MigrateRequest
 	input   migrate.Input
+	// isRemedyOffered is set by chooseRemedy.
+	isRemedyOffered bool
 }
 
 func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*migration, *migrate.Plan, error) {

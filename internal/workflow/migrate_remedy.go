@@ -29,6 +29,8 @@ const (
 	remedyOption     = "ignoreResourceStatusField: none"
 )
 
+var errNeedsCluster = errors.New("it needs the cluster; leave out -f")
+
 // remedy is the planned way to get remedyOption into argocd-cm.
 type remedy struct {
 	current map[string]string // the data of argocd-cm
@@ -60,10 +62,15 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 	case err != nil && fix.Wanted:
 		return nil, fmt.Errorf("--fix-root-app: %w", err)
 	case err != nil: // The warning keeps its command to run by hand.
+		m.isRemedyOffered = errors.Is(err, errNeedsCluster) && m.write.DryRun
 		return nil, ctx.Err()
 	case fix.Wanted && !plan.Held():
 		return r, nil
-	case !m.write.Push || m.write.DryRun || plan.Held():
+	case !m.write.Push && !m.write.DryRun && !plan.Held(): // The commit will be in the remedy's way.
+		m.isRemedyOffered = true
+		return nil, nil
+	case m.write.DryRun || plan.Held():
+		m.isRemedyOffered = true
 		plan.Preflight[warning].Next = "add --fix-root-app to --push, which prevents that first; or " + plan.Preflight[warning].Next
 		return nil, nil
 	case fix.Ask == nil:
@@ -103,7 +110,7 @@ func (m *migration) planRemedy(ctx context.Context) (*remedy, error) {
 func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, error) {
 	if m.client == nil {
 		if m.input.Cluster == nil || m.write.Push {
-			return nil, errors.New("it needs the cluster; leave out -f")
+			return nil, errNeedsCluster
 		}
 		return map[string]string{compareoptions.Key: m.input.Cluster.ArgoCD.CompareOptions}, nil
 	}

@@ -41,6 +41,8 @@ type Deps struct {
 	Verdicts *Verdicts
 	// Cluster connects to the cluster.
 	Cluster func() (*cluster.Client, error)
+	// QuietCluster is like Cluster, but fails rather than start a login. It can be nil.
+	QuietCluster func() (*cluster.Client, error)
 	// Namespace is the namespace of Argo CD.
 	Namespace string
 	// Worker is the executable that runs Kustomize and Jsonnet for a preview; see tools.New.

@@ -103,6 +103,11 @@ func (d Deps) CommitAndWait(ctx context.Context, write Write, rootApp string, na
 	if err != nil {
 		return Written{Status: Failed}, err
 	}
+	if write.Push && len(names) > 0 {
+		if err := r.checkDestination(ctx, rootApp, names[0]); err != nil {
+			return Written{Status: Failed}, err
+		}
+	}
 	plan, err := planFor(r.repo)
 	if err != nil {
 		return Written{Status: Failed}, err

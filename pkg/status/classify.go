@@ -25,7 +25,13 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	if live := r.live[id]; live != nil {
 		result.arrival = r.judge.Of(ctx, live)
 	}
+	if result.arrival.State == arrival.Refused {
+		result.wayBack = r.wayBack(ctx, id, r.live[id])
+	}
 	result.cloneIsBehind = r.cloneIsBehind(ctx, r.live[id])
+	if result.cloneIsBehind && !r.remoteIsAhead {
+		result.oldClone = r.oldClone(found.Application, r.live[id])
+	}
 	r.checkOverrides(ctx, found, &result)
 	if n != nil && *n > 0 {
 		if result.drifts, err = r.driftReason(ctx, id, r.live[id]); err != nil {
@@ -66,7 +72,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	held := r.held(id)
 	disabled := r.disabled(id, e)
 	otherRepo := r.otherRepo(live)
-	doubt := r.doubt(live, result.arrival)
+	doubt := r.doubt(live, result.arrival, result.wayBack)
 	lag := r.lag(id, live)
 	if lag.code == state.Unconfirmed && result.arrival.State == arrival.Arrived { // The controller has yet to see that.
 		lag = reason{}
@@ -79,6 +85,8 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = held
 	case otherRepo.waits:
 		stage = otherRepo
+	case result.oldClone.waits:
+		stage = result.oldClone
 	case lag.code == state.FilesMissing || lag.code == state.RepoDiffers: // Argo CD's errors are only their effect.
 		stage = lag
 	case disabled.why != "" && !isExcluded:

@@ -1,21 +1,28 @@
 package status
 
 import (
+	"context"
+	"fmt"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // doubt explains why an app's sync status does not show that its values have arrived, or returns the zero reason.
-func (r *reporter) doubt(live *argocd.Application, verdict arrival.Verdict) reason {
+// The last argument is the result of wayBack.
+func (r *reporter) doubt(live *argocd.Application, verdict arrival.Verdict, back string) reason {
 	switch {
 	case verdict.State == arrival.Refused:
-		return reason{state.Refused, r.masked(verdict.Refusal.String()), r.refusalNext(live, verdict.Refusal), true}
+		return reason{state.Refused, mask.WholeMessage(r.in.Detector, verdict.Refusal.String()), r.refusalNext(live, verdict.Refusal, back), true}
 	case verdict.State == arrival.Unconfirmed:
 		const why = "it shows Synced, but has changed since its last sync, and Argo CD also shows that after a failed diff"
 		return reason{state.Unconfirmed, why, r.confirmCommand(), true}
@@ -33,10 +40,40 @@ func (r *reporter) confirmCommand() string {
 	return r.reconcileCommand()
 }
 
+// wayBack says how to take back what has changed in an app's value files since its last sync.
+func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Application) string {
+	const unknown = "undo the change with git revert"
+	clone, hasLog := r.in.Clone.(interface{ FileLog() *filelog.Log })
+	if !hasLog || clone.FileLog() == nil {
+		return unknown
+	}
+	log, synced, custom := clone.FileLog(), arrival.SyncedCommit(live), layout.CustomFile(id)
+	var commits []string
+	for at := log.Head; len(commits) < maxReverted && (synced == "" || !log.SameAt(at, synced, custom)); {
+		last, err := log.LastChange(ctx, at, custom)
+		if err != nil || len(last.Parents) != 1 {
+			return unknown
+		}
+		at = last.Parents[0]
+		if before, _ := log.Version(at, custom); before == "" { // This is the move, which a revert does not undo.
+			break
+		}
+		commits = append(commits, fmt.Sprintf("%.10s", last.ID))
+	}
+	if commits == nil {
+		return "take the platform's change back in the console (kubectl apl history " + id.String() + r.in.RepoFlags + " shows it)"
+	}
+	git := "git -C " + r.in.RepoDir
+	return "undo the change: " + git + " revert --no-edit " + strings.Join(commits, " ") + " && " + git + " push"
+}
+
+// maxReverted is the most commits that wayBack names. If an older one is the cause, the next status names that.
+const maxReverted = 3
+
 // refusalNext returns the way out of a refusal. For an immutable field, it names the object to create again.
-func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal) string {
+func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal, back string) string {
 	if !refused.Immutable || refused.Kind == "" {
-		return "revert the change or remove the cause, then run " + r.reconcileCommand()
+		return "remove the cause and run " + r.reconcileCommand() + ", or " + back
 	}
 	object := manifest.ID{Kind: refused.Kind, Name: refused.Name}
 	for _, resource := range live.Resources() {
@@ -45,16 +82,16 @@ func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal
 			object.Namespace = resource.Namespace
 		}
 	}
-	advice := "undo the change with git revert, or " + dryrun.Recreate(object)
 	if dryrun.HoldsData(object) { // No command that loses data stands ready to be copied.
-		return advice
+		return dryrun.Recreate(object) + "; or " + back
 	}
+	advice := back + "; or " + dryrun.Recreate(object)
 	command := "kubectl delete " + phrase.ShellQuote(strings.ToLower(phrase.Join(".", object.Kind, object.Group))) + " " + phrase.ShellQuote(object.Name)
 	if object.Namespace != "" {
 		command += " -n " + phrase.ShellQuote(object.Namespace)
 	}
 	if object.Kind == "StatefulSet" {
-		return advice + "; its existing claims do not change: " + command + " --cascade=orphan" + r.in.ClusterFlags
+		return advice + "; its existing PVCs do not change: " + command + " --cascade=orphan" + r.in.ClusterFlags
 	}
 	return advice + ": " + command + r.in.ClusterFlags
 }

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -57,11 +57,7 @@ func (r *reporter) cloneIsBehind(ctx context.Context, live *argocd.Application) 
 	}
 	var commits []string
 	if r.root != nil {
-		sync := kube.NestedMap(r.root.Object(), "status", "sync")
-		commits = append(commits, kube.NestedString(sync, "revision"))
-		if revisions := kube.Nested[[]any](sync, "revisions"); len(revisions) > 0 { // The other field can be stale then.
-			commits[0] = kube.NestedString(revisions[0])
-		}
+		commits = append(commits, liveapps.Revision(r.root))
 	}
 	if live != nil {
 		deployed, _ := live.Deployed()
@@ -74,6 +70,20 @@ func (r *reporter) cloneIsBehind(ctx context.Context, live *argocd.Application) 
 		_, _, err := r.in.Clone.FileAt(ctx, commit, layout.ConfigFile)
 		return errors.Is(err, gitrepo.ErrNoCommit)
 	})
+}
+
+// oldClone returns a reason if an app reads another repo or branch than its file in the clone names. No pull helps then, if
+// the clone's remote is the old one. Both Applications can be nil.
+func (r *reporter) oldClone(file, live *argocd.Application) reason {
+	if file == nil || live == nil {
+		return reason{}
+	}
+	named, reads := liveapps.ValuesBranch(file), liveapps.ValuesBranch(live)
+	if reads.URL == "" || !reads.Differs(named) {
+		return reason{}
+	}
+	why := "Argo CD reads " + reads.String() + ", but this clone's Application files name " + named.String()
+	return reason{state.RepoDiffers, why, reads.SwitchCommand("git -C "+r.in.RepoDir, named), true}
 }
 
 // pullAnswers reports whether a reason comes from comparing the clone with the cluster, so that a pull can end it.

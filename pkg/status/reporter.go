@@ -65,6 +65,10 @@ type entry struct {
 	cloneIsBehind bool
 	// arrival is what the app's sync status is worth.
 	arrival arrival.Verdict
+	// wayBack says how to undo a change that is refused.
+	wayBack string
+	// oldClone explains that the clone is of a repo or branch that Argo CD has left.
+	oldClone reason
 	// overrides holds the warnings about the overrides in the repo.
 	overrides []finding.Finding
 }

@@ -88,6 +88,12 @@ func (j *Judge) Of(ctx context.Context, a *argocd.Application) Verdict {
 	return Verdict{State: sinceRefresh}
 }
 
+// SyncedCommit returns the commit of the values repo that an Application has last synced in full, or "".
+func SyncedCommit(a *argocd.Application) string {
+	last, _ := lastSync(a)
+	return last.Commit
+}
+
 // lastSync returns the Application as Argo CD last synced it in full, and reports whether it has.
 func lastSync(a *argocd.Application) (argocd.Deployed, bool) {
 	object := a.Object()

@@ -45,7 +45,7 @@ func Failing(a *argocd.Application) (Refusal, bool) {
 		if match := dryRunFailed.FindStringSubmatch(message); match != nil {
 			refusal.Kind, refusal.Name, message = match[1], match[2], match[3]
 		}
-		refusal.Message = mask.Message(secret.New(), message)
+		refusal.Message = mask.WholeMessage(secret.New(), message)
 		return refusal, true
 	}
 	return Refusal{}, false

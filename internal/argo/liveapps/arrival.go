@@ -3,9 +3,12 @@ package liveapps
 import (
 	"encoding/json"
 	"net/url"
+	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -67,6 +70,40 @@ func (b Branch) String() string {
 		return "branch " + argo.ShortRevision(b.Revision)
 	}
 	return argocd.RedactURL(b.URL) + " at " + argo.ShortRevision(b.Revision)
+}
+
+// SwitchCommand returns the command that takes a clone from an old branch to this one. The first argument starts git there.
+func (b Branch) SwitchCommand(git string, old Branch) string {
+	var commands []string
+	if (Branch{b.URL, "HEAD"}).Differs(old) {
+		commands = append(commands, git+" remote set-url origin "+phrase.ShellQuote(argocd.RedactURL(b.URL)))
+	}
+	if (Branch{"", b.Revision}).Differs(old) {
+		commands = append(commands, git+" fetch", git+" switch "+phrase.ShellQuote(argo.ShortRevision(b.Revision)))
+	}
+	return strings.Join(append(commands, git+" pull"), " && ")
+}
+
+// Revision returns the commit of its first source that an Application was last compared with, or "".
+func Revision(a *argocd.Application) string {
+	sync := kube.NestedMap(a.Object(), "status", "sync")
+	if revisions := kube.Nested[[]any](sync, "revisions"); len(revisions) > 0 { // The other field can be stale then.
+		return kube.NestedString(revisions[0])
+	}
+	return kube.NestedString(sync, "revision")
+}
+
+// HasRead reports whether Argo CD has ever synced an Application from a branch, as far as its history tells.
+func HasRead(a *argocd.Application, b Branch) bool {
+	for _, entry := range kube.Nested[[]any](a.Object(), "status", "history") {
+		for _, source := range append(slices.Clip(kube.Nested[[]any](entry, "sources")), kube.Nested[any](entry, "source")) {
+			read := Branch{kube.NestedString(source, "repoURL"), kube.NestedString(source, "targetRevision")}
+			if read.URL != "" && !read.Differs(b) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func withoutLogin(address string) string {

@@ -16,12 +16,13 @@ import (
 func AwaitApplied(ctx context.Context, push Push, name string, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
 	hasReadHead := false
-	return w.wait(ctx, timeout, func(ctx context.Context) (string, error) {
+	return w.wait(ctx, timeout, func(ctx context.Context) (pending, error) {
 		root, err := liveapps.Get(ctx, w.Cluster, w.Namespace, w.RootApp)
 		if err != nil || root == nil {
-			return "", err
+			return pending{}, err
 		}
 		subject := "the root app " + w.RootApp
+		unread := awaiting(subject + " has not read git yet")
 		c := w.confirmation(root)
 		before := c.before
 		c.before = nil
@@ -29,18 +30,18 @@ func AwaitApplied(ctx context.Context, push Push, name string, timeout time.Dura
 			if before != nil { // An earlier request may have been answered with an older commit.
 				c.before = root
 			}
-			return subject + " has not read git (" + refreshPending + ")", nil
+			return unread.because("its refresh is pending; " + checkController), nil
 		}
 		hasReadHead = root.Compared() && (hasReadHead || before != nil && arrival.ShowsRefresh(before, root))
 		switch {
 		case !hasReadHead && w.round == 1:
-			return subject + " has not read git yet", w.requestRefresh(ctx, root)
+			return unread, w.requestRefresh(ctx, root)
 		case !hasReadHead:
-			return subject + " has not read git yet" + causeSuffix(root), w.retry(ctx, root)
+			return unread.because(causeOf(root)), w.retry(ctx, root)
 		case isOutOfSync(root, name):
-			return subject + " has not applied the file of " + name + ", and " + syncState(root), nil
+			return syncState(root).after(subject + " has not applied the file of " + name + ", and "), nil
 		}
-		return "", nil
+		return pending{}, nil
 	})
 }
 

@@ -23,55 +23,54 @@ const maxNamed = 5
 // maxReadSingly is the most Applications that a check reads one by one. A list costs as much as the cluster has apps.
 const maxReadSingly = 5
 
-const refreshPending = "its refresh is pending; check that argocd-application-controller runs"
-
-// pending describes an Application that is not ready. It is zero for one that is.
-type pending struct {
-	state string
-	final bool // whether the state lasts until a person acts
-}
-
 // checkApps describes the Applications that are not ready, grouped by state. The error wraps ErrStuck if all of their
 // states are final.
-func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) {
+func (w *waiter) checkApps(ctx context.Context, names []string) (pending, error) {
 	if w.root == nil {
-		return "the root app " + w.RootApp + " does not exist", nil
+		return awaiting("the root app " + w.RootApp + " does not exist"), nil
 	}
 	// Read the files at the root app's revision: a later commit may have changed them again.
 	tip, err := w.containing(ctx, revisions(w.root.Object(), "status", "sync"))
 	if err != nil {
-		return "", err
+		return pending{}, err
 	}
 	live, err := w.read(ctx, names)
 	if err != nil {
-		return "", err
+		return pending{}, err
 	}
-	waiting := map[string][]string{}
+	awaited, explained := map[string][]string{}, map[string][]string{}
 	ready := len(names)
 	allFinal := true
 	for _, name := range names {
 		result, err := w.checkApp(ctx, tip, name, live[name])
 		if err != nil {
-			return "", err
+			return pending{}, err
 		}
-		if result.state != "" {
-			waiting[result.state] = append(waiting[result.state], name)
+		if !result.isDone() {
+			awaited[result.awaited] = append(awaited[result.awaited], name)
+			explained[result.explained] = append(explained[result.explained], name)
 			ready--
 			allFinal = allFinal && result.final
 		}
 	}
 	if ready == len(names) {
-		return "", nil
+		return pending{}, nil
 	}
-	var states []string
-	for _, state := range slices.Sorted(maps.Keys(waiting)) {
-		states = append(states, phrase.List(waiting[state], maxNamed)+": "+state)
-	}
-	summary := fmt.Sprintf("%s (%d of %d apps are ready)", strings.Join(states, "; "), ready, len(names))
+	count := fmt.Sprintf(" (%d of %d apps are ready)", ready, len(names))
+	summary := pending{awaited: byState(awaited) + count, explained: byState(explained) + count}
 	if allFinal {
-		return "", fmt.Errorf("%w: %s", ErrStuck, summary)
+		return pending{}, fmt.Errorf("%w: %s", ErrStuck, summary.explained)
 	}
 	return summary, nil
+}
+
+// byState lists the Applications of each state.
+func byState(names map[string][]string) string {
+	var states []string
+	for _, state := range slices.Sorted(maps.Keys(names)) {
+		states = append(states, phrase.List(names[state], maxNamed)+": "+state)
+	}
+	return strings.Join(states, "; ")
 }
 
 // read returns at least the named Applications that exist, by name.
@@ -107,15 +106,14 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	}
 	want := sources(file, "spec")
 	if a == nil || !values.Equal(sources(a.Object(), "spec"), want) {
-		state := fmt.Sprintf("its file is not applied yet by the root app %s, which %s", w.RootApp, syncState(w.root))
-		return pending{state: state}, nil
+		return syncState(w.root).after("its file is not applied yet by the root app " + w.RootApp + ", which "), nil
 	}
 
 	if _, suspended := pause.SuspensionOf(a); suspended {
-		return pending{state: "is suspended until someone runs kubectl apl resume", final: true}, nil
+		return lasting("is suspended", "until someone runs kubectl apl resume"), nil
 	}
 	if kube.NestedString(file, "metadata", "annotations", argo.AwaitsOperator) != "" {
-		return pending{state: "is enabled again, and syncs once git has the values of apl-operator's next round", final: true}, nil
+		return lasting("is enabled again", "it syncs once git has the values of apl-operator's next round"), nil
 	}
 
 	c := w.confirmation(a)
@@ -125,19 +123,31 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	if refreshing {
 		c.before = a
 	}
-	if state, err := w.follow(ctx, a); state != "" || err != nil {
-		return pending{state: state}, err
+	if state, err := w.follow(ctx, a); !state.isDone() || err != nil {
+		return state, err
+	}
+	refreshPending := awaiting("its refresh is pending").because(checkController)
+	if c.refusal != nil { // The refusal stands until this refresh has a result.
+		refreshPending = refused(*c.refusal)
+		refreshPending.final = false
 	}
 	_, refreshed := w.refreshAt[name]
 	switch {
 	case !refreshed:
-		return pending{state: refreshPending}, w.refresh(ctx, a)
+		return refreshPending, w.refresh(ctx, a)
 	case refreshing:
-		return pending{state: refreshPending}, nil
+		return refreshPending, nil
 	case !values.Equal(sources(a.Object(), "status", "sync", "comparedTo"), want):
-		return pending{state: "is not compared with its new sources yet" + causeSuffix(a)}, nil
+		return awaiting("is not compared with its new sources yet").because(causeOf(a)), nil
 	}
 	return w.confirm(ctx, a, before)
+}
+
+// lasting returns a final state.
+func lasting(state, detail string) pending {
+	result := awaiting(state).because(detail)
+	result.final = true
+	return result
 }
 
 // sources returns the sources field at path, normalized for comparison.

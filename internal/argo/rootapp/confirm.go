@@ -37,7 +37,7 @@ func (w *waiter) confirm(ctx context.Context, a, before *argocd.Application) (pe
 		}
 	case !isSynced:
 		c.refusal = nil
-		return pending{state: syncState(a)}, nil
+		return syncState(a), nil
 	case c.arrived:
 		return pending{}, nil
 	default:
@@ -53,11 +53,15 @@ func (w *waiter) confirm(ctx context.Context, a, before *argocd.Application) (pe
 		}
 	}
 
-	result := pending{state: "shows Synced, but no sync or refresh confirms that yet"}
+	result := awaiting("shows Synced, but no sync or refresh confirms that yet")
 	if c.refusal != nil {
-		result = pending{state: c.refusal.String(), final: c.refusal.Final}
+		result = refused(*c.refusal)
 	}
 	return result, w.retry(ctx, a)
+}
+
+func refused(refusal arrival.Refusal) pending {
+	return pending{awaited: "its diff has failed, and is tried again", explained: refusal.String(), final: refusal.Final}
 }
 
 // retry asks for another refresh, ever less often. The cause of a refusal can pass, as when another app brings a CRD.

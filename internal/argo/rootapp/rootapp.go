@@ -70,8 +70,8 @@ func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress P
 // for the commit that it reports. The result of the refresh is recorded on the Application, unless a sync makes it plain.
 func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
-	return w.wait(ctx, timeout, func(ctx context.Context) (string, error) {
-		if state, err := w.checkRoot(ctx); state != "" || err != nil {
+	return w.wait(ctx, timeout, func(ctx context.Context) (pending, error) {
+		if state, err := w.checkRoot(ctx); !state.isDone() || err != nil {
 			return state, err
 		}
 		return w.checkApps(ctx, names)
@@ -82,6 +82,10 @@ const (
 	// refreshRounds is the number of checks between refresh requests. One request is not always enough: a refresh that
 	// began before the push also removes the annotation.
 	refreshRounds = 10
+	// patience is the number of checks without progress after which a wait gives causes and advice. They are a second apart.
+	patience = 60
+	// operatorPatience is a little more than apl-operator needs to create the root app.
+	operatorPatience = 6 * patience
 )
 
 type waiter struct {
@@ -106,16 +110,27 @@ func newWaiter(push Push, progress Progress) *waiter {
 	}
 }
 
-// wait calls the check function until it returns "". Any other result describes what is still pending.
-func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(context.Context) (string, error)) error {
-	var state string
+// wait calls the check function until nothing is pending. Only a state that it has not seen before counts as progress.
+func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(context.Context) (pending, error)) error {
+	var state pending
+	var progressAt int
+	seen := map[string]bool{}
 	done, err := steps.Wait(ctx, timeout, func() (_ bool, err error) {
 		w.round++
 		state, err = check(ctx)
-		if state != "" && err == nil {
-			w.progress(Waiting+state, 0, 0)
+		if state.isDone() || err != nil {
+			return err == nil, err
 		}
-		return state == "" && err == nil, err
+		if !seen[state.awaited] {
+			seen[state.awaited] = true
+			progressAt = w.round
+		}
+		shown := state.awaited
+		if w.round-progressAt >= max(patience, state.usual) {
+			shown = state.explained
+		}
+		w.progress(Waiting+shown, 0, 0)
+		return false, nil
 	})
 	switch {
 	case errors.Is(err, ErrStuck):
@@ -123,39 +138,37 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 	case err != nil:
 		return fmt.Errorf("wait for Argo CD: %w", err)
 	case !done:
-		return fmt.Errorf("%w after %s waiting for Argo CD: %s", ErrTimeout, timeout, state)
+		return fmt.Errorf("%w after %s waiting for Argo CD: %s", ErrTimeout, timeout, state.explained)
 	}
 	return nil
 }
 
-func (w *waiter) checkRoot(ctx context.Context) (state string, err error) {
-	name := "the root app " + w.RootApp
+func (w *waiter) checkRoot(ctx context.Context) (state pending, err error) {
 	switch w.root, err = liveapps.Get(ctx, w.Cluster, w.Namespace, w.RootApp); {
 	case err != nil, w.root == nil && w.RootOptional:
-		return "", err
+		return pending{}, err
 	case w.root == nil:
-		return name + " does not exist; a running apl-operator creates it within about five minutes, " +
-			"or else run kubectl apl bootstrap", nil
+		state = awaiting("does not exist; apl-operator creates it within about five minutes").because("if that does not run, run kubectl apl bootstrap")
+		state.usual = operatorPatience
 	case w.root.Deleting():
-		return name + " is being deleted", nil
+		state = awaiting("is being deleted")
+	default:
+		state, err = w.follow(ctx, w.root)
 	}
-	if state, err = w.follow(ctx, w.root); state != "" {
-		state = name + " " + state
-	}
-	return state, err
+	return state.after("the root app " + w.RootApp + " "), err
 }
 
-// follow returns the state of an Application, and refreshes it if it has not read the commit. The state is "" once the
+// follow returns the state of an Application, and refreshes it if it has not read the commit. The state is zero once the
 // Application has read the commit and is not syncing an older one.
-func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state string, err error) {
+func (w *waiter) follow(ctx context.Context, a *argocd.Application) (pending, error) {
 	read := revisions(a.Object(), "status", "sync")
 	switch tip, err := w.containing(ctx, read); {
 	case err != nil: // keep waiting: the git server may be one of the restarting apps
-		return "is at a commit that cannot be checked: " + err.Error(), ctx.Err()
+		return awaiting("is at a commit that cannot be checked yet").because(err.Error()), ctx.Err()
 	case tip == "":
 		return w.unreadState(a), w.refresh(ctx, a)
 	case !a.Syncing():
-		return "", nil
+		return pending{}, nil
 	}
 	// Argo CD resolves a manual sync's branch name when the sync starts.
 	syncing := revisions(a.Object(), "operation", "sync")
@@ -163,9 +176,9 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state strin
 		syncing = slices.Concat(syncing, revisions(a.Object(), "status", "operationState", "syncResult"))
 	}
 	if tip, _ := w.containing(ctx, syncing); tip == "" { // a commit that cannot be checked counts as older
-		return "is still syncing an older commit" + causeSuffix(a), nil
+		return awaiting("is still syncing an older commit").because(causeOf(a)), nil
 	}
-	return "", nil
+	return pending{}, nil
 }
 
 // containing returns the first of the revisions that has the pushed commit in its history, or "".

@@ -185,6 +185,51 @@ func TestAwait(t *testing.T) {
 	}
 }
 
+func TestProgressAdvisesOnlyAfterAMinute(t *testing.T) {
+	read, synced := root("pushed", ""), web("pushed", "pushed", "pushed", "Synced")
+	refreshing := strings.Replace(synced, "name: web", "name: web, annotations: {argocd.argoproj.io/refresh: normal}", 1)
+	failing := strings.Replace(synced, "status: {",
+		"status: {conditions: [{type: ComparisonError, message: 'Failed to compare desired state to live state: no route'}], ", 1)
+	for name, test := range map[string]struct {
+		states [][]string
+		want   []string // second: stage
+	}{
+		"the root app reads another branch": {[][]string{{root("older", "")}}, []string{
+			"0: the root app root has not read commit pushed",
+			"60: the root app root has not read commit pushed (it reads https://***@git.test/v at main; check that the push went there)",
+		}},
+		"the operator needs some minutes": {[][]string{{}}, []string{
+			"0: the root app root does not exist; apl-operator creates it within about five minutes",
+		}},
+		"a failure alternates with refreshes": {
+			slices.Concat([][]string{{read, synced}}, slices.Repeat([][]string{{read, failing}, {read, refreshing}}, 50)), []string{
+				"0: web: its refresh is pending (0 of 1 apps are ready)",
+				"1: web: its diff has failed, and is tried again (0 of 1 apps are ready)",
+				"61: web: Argo CD's diff fails: no route (0 of 1 apps are ready)",
+			},
+		},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s := &script{states: test.states, start: time.Now()}
+			var got []string
+			last := ""
+			progress := func(stage string, _, _ int) {
+				if stage != last {
+					got = append(got, fmt.Sprintf("%d: %s", s.second(), strings.TrimPrefix(stage, rootapp.Waiting)))
+				}
+				last = stage
+			}
+			push := rootapp.Push{Cluster: s, Repo: history{}, RootApp: "root", Commit: "pushed"}
+			if err := rootapp.AwaitApps(t.Context(), push, []string{"web"}, 90*time.Second, progress); !errors.Is(err, rootapp.ErrTimeout) {
+				t.Errorf("%s: got %v, want a timeout", name, err)
+			}
+			if diff := cmp.Diff(test.want, got); diff != "" {
+				t.Errorf("%s (-want +got):\n%s", name, diff)
+			}
+		})
+	}
+}
+
 func TestAwaitApplied(t *testing.T) {
 	rootWith := func(status, child string) string {
 		return fmt.Sprintf(

@@ -26,35 +26,68 @@ func revisions(object map[string]any, path ...string) (out []string) {
 	return out
 }
 
-func (w *waiter) unreadState(a *argocd.Application) string {
-	state := fmt.Sprintf("has not read commit %.10s", w.Commit)
-	if why := causeSuffix(a); why != "" {
-		return state + why
+// pending describes what a wait is waiting for. It is zero if nothing is.
+type pending struct {
+	// awaited is all that a healthy wait shows. explained adds Argo CD's message, and the advice for a fault.
+	awaited, explained string
+	// final is true if the state lasts until a person acts.
+	final bool
+	// usual is for how many checks the state can last without a fault, if that is more than patience.
+	usual int
+}
+
+func awaiting(state string) pending { return pending{awaited: state, explained: state} }
+
+func (p pending) isDone() bool { return p.awaited == "" }
+
+// because adds a cause or advice, unless that is empty.
+func (p pending) because(detail string) pending {
+	if detail != "" {
+		p.explained += " (" + detail + ")"
+	}
+	return p
+}
+
+// after puts a text before a state that is not zero.
+func (p pending) after(text string) pending {
+	if !p.isDone() {
+		p.awaited = text + p.awaited
+		p.explained = text + p.explained
+	}
+	return p
+}
+
+const checkController = "check that argocd-application-controller runs"
+
+func (w *waiter) unreadState(a *argocd.Application) pending {
+	state := awaiting(fmt.Sprintf("has not read commit %.10s", w.Commit))
+	if why := causeOf(a); why != "" {
+		return state.because(why)
 	}
 	if a.Annotation(argo.Refresh) != "" {
-		return state + " (" + refreshPending + ")"
+		return state.because("its refresh is pending; " + checkController)
 	}
 	url, revision, ok := a.ValuesSource()
 	if folders := a.Directories(); !ok && len(folders) > 0 {
 		url, revision = folders[0].RepoURL, folders[0].Revision
 	}
-	return fmt.Sprintf("%s (it reads %s at %s; check that the push went there)", state, argocd.RedactURL(url), revision)
+	return state.because(fmt.Sprintf("it reads %s at %s; check that the push went there", argocd.RedactURL(url), revision))
 }
 
 // syncState describes an Application that is not fully synced.
-func syncState(a *argocd.Application) string {
+func syncState(a *argocd.Application) pending {
 	status := cmp.Or(a.Reported().Sync, "Unknown")
 	switch {
 	case a.Syncing():
-		return "is syncing" + causeSuffix(a)
+		return awaiting("is syncing").because(causeOf(a))
 	case status == "OutOfSync" && !a.Automated():
-		return "is OutOfSync (auto-sync is off; sync it)"
+		return awaiting("is OutOfSync (auto-sync is off; sync it)")
 	}
-	return "is " + status + causeSuffix(a)
+	return awaiting("is " + status).because(causeOf(a))
 }
 
-// causeSuffix returns Argo CD's error or operation message, masked and in parentheses, or "".
-func causeSuffix(a *argocd.Application) string {
+// causeOf returns Argo CD's error or operation message, masked, or "".
+func causeOf(a *argocd.Application) string {
 	var message string
 	switch reported := a.Reported(); {
 	case len(reported.Errors) > 0:
@@ -65,5 +98,5 @@ func causeSuffix(a *argocd.Application) string {
 	if strings.TrimSpace(message) == "" {
 		return ""
 	}
-	return " (" + mask.Message(secret.New(), message) + ")"
+	return mask.Message(secret.New(), message)
 }

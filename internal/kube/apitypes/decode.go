@@ -92,7 +92,7 @@ func describe(err error, value any) Problem {
 	isScalar := wrong.Value != "object" && wrong.Value != "array"
 	switch {
 	case wrong.Type.Kind() == reflect.String && isScalar:
-		problem.Next = "put it in quotes"
+		problem.Next = Quote
 	case isString && json.Unmarshal([]byte(text), reflect.New(wrong.Type).Interface()) == nil:
 		problem.Next = "remove the quotes"
 	}

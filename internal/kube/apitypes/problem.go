@@ -33,3 +33,6 @@ type Problem struct {
 
 // Refuses reports whether the problem is certain to fail a sync.
 func (p Problem) Refuses() bool { return p.Type == Invalid || p.Type == Immutable }
+
+// Quote is the advice for a value of a file that has to be a string. Package schema gives the same.
+const Quote = "put it in quotes"

@@ -27,6 +27,11 @@ func (m *Masker) Object(o assess.Object) result.Object {
 		f.NotSynced = field.NotSynced
 		out.Fields = append(out.Fields, f)
 	}
+	for _, step := range o.Steps() {
+		if out.ID == o.ID && found().Hide(step) == step { // A command with a mask cannot be typed.
+			out.Steps = append(out.Steps, step)
+		}
+	}
 	for _, r := range o.Risks {
 		if r.Kind == assess.Image {
 			r.Detail = m.maskImages(o, r.Detail, found())

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
@@ -141,22 +143,40 @@ func (v View) Rollback(plan *rollback.Plan) *report.Report {
 }
 
 // RollbackWithEffect is like Rollback, but first shows the risks of the preview.
-func (v View) RollbackWithEffect(result rollbackeffect.Result) *report.Report {
-	r := v.Rollback(result.Plan)
-	if result.Effect == nil {
+func (v View) RollbackWithEffect(planned rollbackeffect.Result) *report.Report {
+	r := v.Rollback(planned.Plan)
+	if planned.Effect == nil {
 		return r
 	}
-	summary, risks, _ := v.risks(result.Effect.Apps)
+	summary, risks, _ := v.risks(planned.Effect.Apps)
 	r.Summary = summary
-	if result.Effect.Uncertain() {
+	if planned.Effect.Uncertain() {
 		r.Summary = phrase.Join(" ", "Its effect on the objects is not fully known.", summary)
 	}
 	ofPlan := r.Groups
 	r.Groups = nil
 	r.Add(risks...)
-	r.Add(v.notCompared(result.Effect.Apps, false))
+	r.Add(v.notCompared(planned.Effect.Apps, false))
 	r.Add(ofPlan...)
 	return r
+}
+
+// StepsAfterSwitch returns what each object needs whose immutable fields a rollback changes. The effect can be nil.
+func StepsAfterSwitch(effect *result.Report) (steps []string) {
+	if effect == nil {
+		return nil
+	}
+	for _, a := range effect.Apps {
+		for _, o := range a.Objects {
+			for _, command := range o.Steps {
+				steps = append(steps, "for "+a.Name+": "+command)
+			}
+			if o.Steps == nil && slices.ContainsFunc(o.Risks, assess.Risk.IsSurelyImmutable) {
+				steps = append(steps, fmt.Sprintf("for %s: %s %s holds data, so keep its value: set it in the platform's settings, or move the app again", a.Name, o.Kind, o.Name))
+			}
+		}
+	}
+	return steps
 }
 
 // Remove reports the resources that are deleted with an Application. It lists all resources that hold data.

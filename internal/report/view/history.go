@@ -34,6 +34,23 @@ func (v View) History(h *history.Report) *report.Report {
 	return r
 }
 
+// Recent lists the latest commits of all apps. The flags are added to the next command.
+func (v View) Recent(recent *history.Recent, flags string) *report.Report {
+	if len(recent.Entries) == 0 {
+		return &report.Report{Verdict: "No commit changes an app."}
+	}
+	r := &report.Report{Verdict: finding.Count(len(recent.Entries), "recent commit") + " of all apps, newest first."}
+	for _, e := range recent.Entries {
+		g := report.Group{Title: commitTitle(e.Commit), Lines: []string{e.Subject, "Apps: " + v.list(e.Apps)}}
+		if e.Undo != "" {
+			g.Undo = []string{e.Undo}
+		}
+		r.Groups = append(r.Groups, g)
+	}
+	r.Next = []string{"see the values: kubectl apl history " + recent.Entries[0].Apps[0] + flags}
+	return r
+}
+
 func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	g := report.Group{Title: commitTitle(e.Commit), Lines: v.reasons(e)}
 	changes := e.Changes

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -43,7 +44,7 @@ func (v View) Status(s *status.Report) *report.Report {
 	r := newReport(verdict, s.Findings, held, reasons, v.Stages(s.Apps))
 	r.Outcome = controllerLine(s.Controller)
 	r.Failed = s.Waiting > 0
-	r.Next = slices.Concat(pull, report.Distinct(waiting, func(a status.App) string { return a.Next }))
+	r.Next = slices.Concat(pull, v.nextSteps(waiting))
 	if more := len(r.Next) - maxRows; more > 0 && !v.Wide {
 		r.Next = append(r.Next[:maxRows], fmt.Sprintf("and %d more (-o wide lists them)", more))
 	}
@@ -54,6 +55,21 @@ func (v View) Status(s *status.Report) *report.Report {
 		r.Next = append(r.Next, "kubectl apl controller manifests --image IMAGE | kubectl apply -f -")
 	}
 	return r
+}
+
+// nextSteps returns each step once. Of several, each names its apps.
+func (v View) nextSteps(waiting []status.App) (steps []string) {
+	waiting = slices.DeleteFunc(slices.Clone(waiting), func(a status.App) bool { return a.Next == "" })
+	groups := report.GroupBy(waiting, func(a status.App) string { return a.Next })
+	for _, same := range groups {
+		step, words := same[0].Next, strings.Fields(same[0].Next)
+		namesApp := slices.Contains(words, same[0].App) || slices.Contains(words, same[0].Application)
+		if len(groups) > 1 && !namesApp {
+			step = "for " + v.list(report.Distinct(same, func(a status.App) string { return a.App })) + ": " + step
+		}
+		steps = append(steps, step)
+	}
+	return steps
 }
 
 // Stages returns the table of apps in the Status report. --watch prints only this table.

@@ -138,7 +138,26 @@ func (v View) withEffect(r *report.Report, edits *overrides.Edits) *report.Repor
 		})
 	}
 	r.Add(report.Group{Findings: rest}, report.Group{Lines: slices.Concat(effect.Notes, v.counted(effect).Lines)})
+	r.Add(recreationSteps(effect))
 	return r
+}
+
+// recreationSteps lists the commands that an edit of immutable fields needs.
+func recreationSteps(effect *result.Report) report.Group {
+	g := report.Group{Title: "AFTER THE PUSH, IN THIS ORDER"}
+	for _, a := range effect.Apps {
+		for _, o := range a.Objects {
+			g.Commands = append(g.Commands, o.Steps...)
+		}
+	}
+	if g.Commands == nil {
+		return g
+	}
+	g.Line("Argo CD creates the objects again at its next sync. Until then, it applies nothing else of their app.")
+	if slices.ContainsFunc(g.Commands, func(command string) bool { return strings.HasPrefix(command, "kubectl patch pvc") }) {
+		g.Line("The pods keep running, and keep their PVCs. A PVC can only grow, and only if its StorageClass has allowVolumeExpansion.")
+	}
+	return g
 }
 
 // Danger says the worst that a change does, to follow "this change". It returns "" if nothing is lost or can break.

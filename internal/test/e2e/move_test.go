@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -51,7 +52,11 @@ func (p *platform) moveApps() {
 	delete(before, "ConfigMap argocd/argocd-cm")
 
 	p.check(contains(inClone("kubectl-apl migrate --dry-run"), "--fix-root-app"))
-	p.check(contains(inClone("kubectl-apl migrate --push --wait --fix-root-app"), "waiting for Argo CD: "))
+	moving := inClone("kubectl-apl migrate --push --wait --fix-root-app")
+	p.check(contains(moving, "waiting for Argo CD: "))
+	if advice := regexp.MustCompile(`(?m)^waiting for .*(check that|run kubectl).*`).FindString(moving); advice != "" {
+		p.t.Errorf("a healthy wait gives advice: %s", advice)
+	}
 	p.wantRemedyFirst()
 	p.check(contains(inClone("kubectl-apl migrate --push --wait"), "Nothing to do"))
 	inClone("kubectl-apl status")

@@ -124,7 +124,13 @@ func (u *unattended) refusedSync() {
 
 // revertLastChange follows the advice of status. An edit with values would be refused, as a claim that shrinks.
 func (u *unattended) revertLastChange() {
-	u.run("cd values; git pull -q; git revert --no-edit $(git log -1 --format=%H -- env/values/docs/wiki/values.custom.yaml); git push -q")
+	status := u.apl("status")
+	_, command, found := strings.Cut(status, "undo the change: ")
+	if !found {
+		u.t.Fatalf("status has no command that undoes the change:\n%s", status)
+	}
+	command, _, _ = strings.Cut(command, "\n")
+	u.run("cd values; " + command)
 }
 
 func countRefreshes(events []watch.Event) (count int) {

@@ -1,0 +1,74 @@
+package rules
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Term explains a word of the reports. `make generate` writes the same text into the manual.
+type Term struct {
+	// Name can hold several words of one meaning, separated by commas.
+	Name string
+	// Meaning is Markdown, whose links start from the page that has the table.
+	Meaning string
+	// Answer says what to do about a state.
+	Answer string
+}
+
+// IDs returns the words of the name as one types them, in lower case and with a dash for a space.
+func (t Term) IDs() (ids []string) {
+	for word := range strings.SplitSeq(t.Name, ", ") {
+		ids = append(ids, strings.ToLower(strings.ReplaceAll(word, " ", "-")))
+	}
+	return ids
+}
+
+var link = regexp.MustCompile(`\[([^]]*)\]\([^)]*\)`)
+
+// Plain returns Markdown without its links.
+func Plain(markdown string) string { return link.ReplaceAllString(markdown, "$1") }
+
+// Terms returns the words of this project, for docs/README.md.
+func Terms() []Term {
+	return []Term{
+		{Name: "app", Meaning: "a Helm release of the platform, named `namespace/releaseName` or [by a shorter name](reference/values.md#names-of-apps)"},
+		{Name: "values repo", Meaning: "the platform's git repository, with `env/` at its root"},
+		{Name: "managed", Meaning: "the values that the platform computes"},
+		{Name: "custom, override", Meaning: "the values that you set; they win over managed ones"},
+		{Name: "inline", Meaning: "values that are in an Application's `spec.source`, as before the move to git"},
+		{Name: "follow", Meaning: "your edit of a list or a multi-line string is [made again](guide/override.md#follow-the-platform) whenever the platform changes that value"},
+		{Name: "held", Meaning: "an app whose update fails a check; it [keeps its old chart and values](guide/controller.md#held-apps)"},
+		{Name: "paused", Meaning: "an app that Argo CD [skips for some minutes](guide/upgrade.md#paused-apps) of an upgrade, until it has its new chart; also the operator while it is scaled to 0"},
+		{Name: "suspended", Meaning: "stopped by you, until you resume it: Argo CD does not sync [the app](guide/operate.md#suspend-an-app-for-maintenance), or [the controller](guide/controller.md#suspend) commits nothing"},
+		{Name: "preview", Meaning: "what a change would do to the objects, [found by rendering](guide/review.md) them before and after"},
+		{Name: "recording", Meaning: "a folder with [what a plan or a preview needs](guide/move.md#plan-offline) of a cluster"},
+		{Name: "root app", Meaning: "the Application that syncs the Application files: `gitops-ns-argocd`, or `--root-app`"},
+		{Name: "artifacts", Meaning: "plain resources that an `<app>-artifacts` release installs"},
+		{Name: "handoff, handover", Meaning: "[two different optional steps](guide/artifacts.md#which-command-does-what) of a move, which give objects to git"},
+		{Name: "operator", Meaning: "apl-operator, which writes the platform's Applications"},
+		{Name: "round", Meaning: "one pass of the operator or the controller; the operator makes one about every five minutes"},
+		{Name: "console", Meaning: "the platform's web interface"},
+		{Name: "raw values", Meaning: "the overrides that are typed into the console"},
+		{Name: "apl-core", Meaning: "the platform's source repository, with its charts"},
+		{Name: "side", Meaning: "the base or the work tree of a preview"},
+		{Name: "set", Meaning: "an ApplicationSet"},
+		{Name: "owner", Meaning: "the Application or ApplicationSet that applies or generates another one"},
+		{Name: "root", Meaning: "an Application that no known app owns"},
+		{Name: "assumed", Meaning: "taken for granted by a preview because git does not show it, such as the Application of a folder"},
+	}
+}
+
+// States returns the states of an override, for docs/guide/override.md.
+func States() []Term {
+	return []Term{
+		{Name: "ok", Meaning: "the override applies"},
+		{Name: "following", Meaning: "your edits are made again on each new managed value"},
+		{"stale", "the managed value has changed since you wrote or kept the override; for a list or a multi-line string, that is a warning", "`--follow`, `--keep` or `--unset`"},
+		{"conflict", "a followed edit no longer fits", "[`--follow`, `--keep` or another edit](#answer-a-conflict)"},
+		{"dead", "the chart does not read the key", "`--rename OLD=NEW` or `--unset`"},
+		{"idle", "the chart reads the key, but it reaches no object now, as when its feature is off", "set the switch that the report names, or `--unset`"},
+		{"redundant", "the app has the same value without the override", "`--unset` or `--keep`"},
+		{"reverted", "apl-operator [undoes the override](../rules/override-reverted.md) in every round", "use the platform's setting, and `--unset`"},
+		{"unknown", "the chart or the git history is missing", "`--fetch`, or `git fetch --unshallow`"},
+	}
+}

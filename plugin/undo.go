@@ -1,0 +1,135 @@
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+type undoOptions struct {
+	valuesOptions
+	commit string
+}
+
+func newCmdUndo(streams Streams, env Env, connection *connection) *cobra.Command {
+	o := &undoOptions{valuesOptions: valuesOptions{command: newCommand(streams, env, connection)}}
+	f := o.define(o.run, &cobra.Command{
+		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
+		Short: "Take back the last change of overrides",
+		Long: `Shows what it does to take back the last change of an app's overrides, or of
+any app's, in all apps of that commit. A second undo takes back the first.`,
+		Example: `  # See what it would do
+  kubectl apl undo
+
+  # Take back the last change of one app, and commit that
+  kubectl apl undo wiki --write`,
+		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
+	})
+	f.StringVar(&o.commit, "commit", "", "take back the commit `ID`, as history lists it")
+	f.BoolVar(&o.apply, "write", false, "commit the edit to the custom files")
+	o.addEditFlags(f, "like --write, and push the commit")
+	return o.cmd
+}
+
+// commitID matches the start of a commit's ID.
+var commitID = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
+
+func (o *undoOptions) run(ctx context.Context, names []string) error {
+	o.commit = strings.ToLower(o.commit)
+	if o.cmd.Flags().Changed("commit") && !commitID.MatchString(o.commit) {
+		return errors.New("--commit takes the ID of a commit; kubectl apl history lists them")
+	}
+	if err := o.checkWriteFlags(); err != nil {
+		return err
+	}
+	silenceHelm()
+	o.streams.busy(ctx, "reading the history")
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	undo, err := o.find(ctx, tree, names)
+	if err != nil {
+		return err
+	}
+	if err := o.confirmOverwriting(ctx, undo); err != nil {
+		return fmt.Errorf("%w; nothing was written", err)
+	}
+	if err := o.loadFacts(ctx, tree); err != nil {
+		return err
+	}
+	var each []overrides.AppEdit
+	for _, edit := range undo.Edits {
+		subject, err := o.read(ctx, tree, edit.App.String())
+		if err != nil {
+			return err
+		}
+		edit.Request.Helm = o.helm
+		each = append(each, overrides.AppEdit{Of: subject, Request: edit.Request})
+	}
+	o.message = cmp.Or(o.message, fmt.Sprintf("Undo %.10s", undo.Commit.ID))
+	o.preface = fmt.Sprintf("This takes back %.10s by %s: %s", undo.Commit.ID, undo.Commit.Author, undo.Commit.Subject)
+	edits, err := overrides.EditEach(ctx, each, o.editRequest())
+	if err != nil {
+		return err
+	}
+	return o.finishEdit(ctx, edits)
+}
+
+// find returns the edits that take back the selected commit.
+func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []string) (*history.Undo, error) {
+	clone, err := history.Open(ctx, tree.Dir)
+	if err != nil {
+		return nil, err
+	}
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return nil, err
+	}
+	request := history.UndoRequest{Commit: o.commit}
+	for _, id := range repo.Apps() {
+		application, _ := applist.Application(repo, id) // The edit reports a broken file.
+		request.Apps = append(request.Apps, o.historyRequest(id, application))
+	}
+	if len(names) > 0 {
+		names, err = o.appsFor(ctx, tree, names)
+		if err != nil {
+			return nil, err
+		}
+		request.Of, err = repo.Select(names)
+		if err != nil {
+			return nil, err
+		}
+	}
+	undo, err := clone.Undo(ctx, request)
+	if errors.Is(err, history.ErrNoChange) {
+		subject := phrase.Join(" of ", "overrides", strings.Join(names, " and "))
+		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history%s lists its commits", phrase.Join(" ", "no commit", o.commit), subject, o.repo.args())
+	}
+	return undo, err
+}
+
+// confirmOverwriting warns if later changes of the same keys are lost, and asks before that is pushed.
+func (o *undoOptions) confirmOverwriting(ctx context.Context, undo *history.Undo) error {
+	if undo.Overwritten == nil {
+		return nil
+	}
+	o.warn("this also undoes later changes of %s", phrase.List(undo.Overwritten, report.Few))
+	if !o.push || o.yes {
+		return nil
+	}
+	return o.streams.confirm(ctx, "Undo those too? [y/N]", "y", "yes")
+}

@@ -1,0 +1,38 @@
+package plugin
+
+import (
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+)
+
+// adviseOnFlags gives advice for a value from a flag where a finding has that for a file. Helm's --set keeps quotes as
+// characters of the value.
+func (o *valuesOptions) adviseOnFlags(edits *overrides.Edits) {
+	var advice string
+	switch {
+	case len(o.set) > 0:
+		advice = "pass it with --set-string in place of --set"
+	case len(o.setJSON)+len(o.appendJSON) > 0:
+		advice = "put it in double quotes in the JSON"
+	case len(o.append) > 0:
+		advice = "pass it with --append-json, in double quotes"
+	default:
+		return
+	}
+	for _, a := range edits.Apps {
+		for i, f := range a.Change.Findings {
+			a.Change.Findings[i].Next = strings.Replace(f.Next, apitypes.Quote, advice, 1)
+		}
+	}
+}
+
+// refusal returns the outcome of a refused edit.
+func (o *valuesOptions) refusal(edits *overrides.Edits) outcome {
+	did := refused()
+	if edits.NeedsNewObjects {
+		did.next = "to have the object created again, run the same command with --allow-immutable"
+	}
+	return did
+}
