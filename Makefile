@@ -29,6 +29,10 @@ comma := ,
 GOLANGCI_VERSION := v2.15.0
 GOLANGCI := .cache/bin/golangci-lint-$(GOLANGCI_VERSION)
 
+# It draws the picture of a terminal.
+FREEZE_VERSION := v0.2.2
+FREEZE := .cache/bin/freeze-$(FREEZE_VERSION)
+
 # What users install plugins by, and the kubectl that they run them by, built from the Go modules that hack/kubectl pins.
 KREW_VERSION := v0.5.0
 KREW := .cache/bin/krew-$(KREW_VERSION)
@@ -141,9 +145,14 @@ demo: build ## Migrate the recorded platform of testdata/ in a scratch folder, a
 	BIN='$(CURDIR)/$(BIN)' hack/demo/demo.sh
 
 .PHONY: check-readme
-check-readme: build ## Fail when the session that the README shows is not what the demo prints
+check-readme: build ## Fail when the output or the picture in the README is not what the demo prints
+	@PATH='$(CURDIR)/$(dir $(BIN))':"$$PATH" hack/demo/picture.sh check docs/set.svg
 	@output=$$(BIN='$(CURDIR)/$(BIN)' hack/demo/demo.sh 2>&1) || { echo "$$output"; exit 1; }; \
 	printf '%s\n' "$$output" | hack/demo/check-readme.sh README.md
+
+.PHONY: picture
+picture: build $(FREEZE) ## Draw the README's picture again, from the demo
+	PATH='$(CURDIR)/$(dir $(BIN))':"$$PATH" FREEZE='$(CURDIR)/$(FREEZE)' hack/demo/picture.sh draw docs/set.svg
 
 .PHONY: generate
 generate: $(CONTROLLER_GEN) ## Write again what is generated from code (the CRDs, and each go:generate line of the tree)
@@ -224,8 +233,8 @@ test-argocd: argocd ## Run the move, the controller and a short judge on a real 
 	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m ./internal/test/e2e
 
 .PHONY: test-e2e
-test-e2e: argocd ## Run all tests on a real Argo CD and its Helm
-	$(E2E_TEST) -tags e2e,long -parallel 16 -timeout 35m ./internal/test/e2e
+test-e2e: argocd $(KUBECTL) ## Run all tests on a real Argo CD and its Helm
+	KUBECTL='$(CURDIR)/$(KUBECTL)' $(E2E_TEST) -tags e2e,long -parallel 16 -timeout 35m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(E2E_TEST) -tags e2e,long -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-judge
@@ -416,6 +425,11 @@ $(ARGOCD)/argocd:
 $(ENGINES): | $(CONTROLLER_GEN)
 	GO='$(GO)' hack/engines/crds.sh '$(CURDIR)/$(@D)' '$(CURDIR)/$(CONTROLLER_GEN)'
 	@touch '$@'
+
+$(FREEZE):
+	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
+	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install github.com/charmbracelet/freeze@$(FREEZE_VERSION)
+	@mv '$@.tmp/freeze' '$@' && rmdir '$@.tmp'
 
 $(APIDIFF):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'

@@ -12,6 +12,12 @@ unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY GIT_COMMON_DIR G
 
 # The exit code is 1, because three apps are blocked.
 kubectl-apl migrate -f ../live --keep-going --backup ../backup.yaml >/dev/null || [ $? -eq 1 ]
+# With the platform's tag, a preview knows that these are the charts that run.
+charts() { git -C ../apl-core -c user.name=Demo -c user.email=demo@example.test -c commit.gpgSign=false -c tag.gpgSign=false "$@"; }
+charts init -q -b main --template=
+charts add -A
+charts commit -q -m 'The charts of the demo platform'
+charts tag v6.2.0
 printf 'inputs:\n  charts: ../apl-core\n' >.apl.yaml
 git add .apl.yaml
 git commit -q -m 'Say where the charts are'

@@ -64,6 +64,10 @@ func untestedCommands(t *testing.T, files fs.FS) (untested []string) {
 		}
 	})
 	eachFile(t, files, []string{"README.md", "docs/guide/*.md", "docs/reference/*.md"}, func(name, page string) {
+		if name == "docs/guide/recipes.md" { // TestRecipes reads the page, and runs it.
+			return
+		}
+		page, _, _ = strings.Cut(page, "\n## Restore one database\n") // So does TestRestore.
 		code := strings.Join(codeBlock.FindAllString(page, -1), "\n")
 		code = strings.ReplaceAll(notACommand.ReplaceAllString(code, ""), "\\\n", "")
 		for _, match := range pageCommand.FindAllStringSubmatch(code, -1) {

@@ -1,5 +1,5 @@
-// Command docs generates DIR/commands from the cobra commands, and DIR/rules from internal/report/rules. To run it: go
-// run ./hack/docs DIR
+// Command docs generates DIR/commands from the cobra commands, and DIR/rules and two tables of the manual from
+// internal/report/rules. To run it: go run ./hack/docs DIR
 package main
 
 //go:generate go run . ../../docs
@@ -26,7 +26,7 @@ func main() {
 		os.Exit(2)
 	}
 	dir := os.Args[1]
-	err := errors.Join(writeCommands(filepath.Join(dir, "commands")), writeRules(filepath.Join(dir, "rules")))
+	err := errors.Join(writeCommands(filepath.Join(dir, "commands")), writeRules(filepath.Join(dir, "rules")), writeTerms(dir))
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(2)

@@ -34,6 +34,7 @@ const (
 )
 
 // TestRestore follows docs/guide/restore.md, from the repo of a lost cluster onto an empty API server (cases RA2 and RA3).
+// It then restores one database there.
 func TestRestore(t *testing.T) {
 	inParallel(t)
 	u := &unattended{
@@ -82,11 +83,15 @@ func TestRestore(t *testing.T) {
 	if strings.Contains(everSeen, "initdb") || strings.Contains(everSeen, lostDomain) {
 		t.Errorf("an object has had an old setting:\n%s", everSeen)
 	}
+
+	u.restoreOneDatabase()
 }
 
 // makeLostRepo leaves in values/ the repo of a moved platform: two apps with overrides, and our chart as the manual installs it.
 func (u *unattended) makeLostRepo() {
 	u.check(os.CopyFS(filepath.Join(u.dir, "platform/config/charts/apl"), os.DirFS("../../../config/charts/apl")))
+	u.Install(u.t, []byte(clusterCRD))
+	u.write("platform/charts/keyval/templates/cluster.yaml", clusterTemplate)
 	u.run("rm values/.apl.yaml; mkdir values/env/databases; echo 'spec: {}' >values/" + databaseSettings)
 	u.commit()
 	u.run("git -C platform tag v1; git -C platform push -q --tags " + u.charts.Dir + " main")
@@ -128,7 +133,11 @@ func (u *unattended) deriveValues(ctx context.Context, commit, name string) (map
 	case name == "docs-db":
 		derived = map[string]any{"config": map[string]any{"bootstrap": "initdb"}}
 	}
-	return derived, errors.Join(errCluster, errDatabase)
+	postgres, errPostgres := u.operator.settings(ctx, commit, clusterSettings)
+	if name == "docs-db" {
+		derived["clusterSpec"] = map[string]any{"bootstrap": bootstrapOf(postgres)}
+	}
+	return derived, errors.Join(errCluster, errDatabase, errPostgres)
 }
 
 // writeHelmfileOutput writes what helmfile would compute from the clone's settings.

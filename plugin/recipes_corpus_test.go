@@ -1,0 +1,137 @@
+//go:build long
+
+package plugin_test
+
+import (
+	"bytes"
+	"cmp"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// promise says that a field of an object, as helm template renders it, matches a pattern.
+type promise struct{ app, chart, object, field, pattern string }
+
+var recipePromises = map[string]promise{
+	"More memory":             {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "resources.limits.memory", `^"2Gi"$`},
+	"A node pool":             {"harbor/harbor", "harbor", "StatefulSet/harbor-trivy", podSpec + "nodeSelector", `"lke.linode.com/pool-id":"1234"`},
+	"No CPU limit":            {"argocd/argocd", "argocd", "Deployment/argocd-repo-server", mainContainer + "resources.limits", `^\{"memory":"\w+"\}$`},
+	"An environment variable": {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "env[name=LOG_LEVEL].value", `^"debug"$`},
+	"An annotation with dots": {"cert-manager/cert-manager", "cert-manager", "Deployment/cert-manager", "spec.template.metadata.annotations", `"example.com/owner":"platform"`},
+	"Another registry":        {"cert-manager/cert-manager", "cert-manager", "Deployment/cert-manager", mainContainer + "image", `^"registry.example.com/jetstack/`},
+	"A line of configuration": {"argocd/argocd", "argocd", "ConfigMap/argocd-rbac-cm", `data["policy.csv"]`, `role:image-updater.*\\ng, auditors, role:readonly`},
+	// This is "legacy.example.com" in base64, at each of its three offsets.
+	"A scrape job": {
+		"monitoring/prometheus-operator", "kube-prometheus-stack", "Secret/po-prometheus-scrape-confg", "data",
+		"ZWdhY3kuZXhhbXBsZS5j|Z2FjeS5leGFtcGxlLmNv|bGVnYWN5LmV4YW1wbGUu",
+	},
+	"A larger volume":   {"harbor/harbor", "harbor", "StatefulSet/harbor-trivy", "spec.volumeClaimTemplates[0].spec.resources.requests.storage", `^"10Gi"$`},
+	"An extra manifest": {"argocd/argocd", "argocd", "ConfigMap/contacts", "data.team", `^"platform"$`},
+	"An undo":           {"cert-manager/cert-manager", "cert-manager", "Deployment/cert-manager", mainContainer + "image", `^"quay.io/jetstack/`},
+	"The next upgrade":  {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "resources.limits.memory", `^"2Gi"$`},
+}
+
+// TestRecipes types the commands of docs/guide/recipes.md, one recipe after the other, on the recorded platform.
+func TestRecipes(t *testing.T) {
+	r, _ := realPlatform(t)
+	helm, err := exec.LookPath(cmp.Or(os.Getenv("HELM"), "helm"))
+	if err != nil {
+		t.Skip("neither HELM nor the PATH has the helm program")
+	}
+	page, err := os.ReadFile(filepath.Join("..", "docs", "guide", "recipes.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	inClone(t, r, `echo "inputs: {charts: `+r.charts+`}" >>.apl.yaml; git commit -qam 'Name the charts'
+		git clone -q --bare . ../values.git; git remote add origin ../values.git; git push -qu origin main
+		echo 'grep -q auditors "$1" || echo "  g, auditors, role:readonly" >>"$1"' >../editor.sh`)
+
+	sections := strings.Split(string(page), "\n## ")[1:]
+	if len(sections) != len(recipePromises) {
+		t.Fatalf("the page has %d recipes, and the test %d", len(sections), len(recipePromises))
+	}
+	for _, section := range sections {
+		title, text, _ := strings.Cut(section, "\n")
+		_, commands, _ := strings.Cut(text, "```sh\n")
+		commands, _, _ = strings.Cut(commands, "```")
+		t.Run(title, func(t *testing.T) {
+			if count := strings.Count(commands, "\n") - strings.Count(commands, "\\\n"); count > 2 {
+				t.Errorf("the recipe has %d commands", count)
+			}
+			want, charts := recipePromises[title], r.charts
+			if strings.Contains(commands, "--helmfile") {
+				charts = previewUpgrade(t, r, commands)
+			} else {
+				t.Log(inClone(t, r, commands+"git diff --exit-code origin/main"))
+			}
+			if got := templatedField(t, r, helm, charts, want); !regexp.MustCompile(want.pattern).MatchString(got) {
+				t.Errorf("%s of %s is %.300s, want %s", want.field, want.object, got, want.pattern)
+			}
+		})
+	}
+}
+
+// inClone runs commands in the values repo, stops at the first that fails, and returns their output.
+func inClone(t *testing.T, r *platformRepo, commands string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "sh", "-ec", strings.ReplaceAll(commands, "kubectl apl ", "kubectl-apl "))
+	cmd.Dir = r.dir
+	cmd.Env = []string{"EDITOR=sh " + filepath.Join(r.dir, "..", "editor.sh")}
+	for name, value := range quietEnv(t) {
+		cmd.Env = append(cmd.Env, name+"="+value)
+	}
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s: %v\n%.4000s", commands, err, out)
+	}
+	return string(out)
+}
+
+// previewUpgrade runs that recipe, and returns the folder with the charts of the new version.
+func previewUpgrade(t *testing.T, r *platformRepo, commands string) string {
+	t.Helper()
+	if _, err := exec.LookPath("helmfile"); err != nil {
+		t.Skip("helmfile is not on the PATH")
+	}
+	inClone(t, r, "ln -s "+phrase.ShellQuote(os.Getenv("APL_CORE"))+` ../apl-core; mkdir ../next; git -C ../apl-core archive v6.2.1 charts/harbor | tar -x -C ../next
+		git rm -q .apl.yaml; sed -i 's/version: main/version: v6.2.0/' env/settings/otomi.yaml; git commit -qam 'Run a release'`)
+	out := inClone(t, r, strings.TrimSpace(commands)+" || [ $? = 1 ]")
+	verdict := regexp.MustCompile(`\nOverrides: all \d+ apply as before.\n$`).FindString(out)
+	if verdict == "" {
+		t.Errorf("the preview does not end with the verdict:\n%s", out)
+	}
+	t.Log(verdict)
+	return filepath.Join(r.dir, "..", "next")
+}
+
+// templatedField returns the field of a promise as JSON, from the output of the helm program.
+func templatedField(t *testing.T, r *platformRepo, helm, charts string, p promise) string {
+	t.Helper()
+	namespace, release, _ := strings.Cut(p.app, "/")
+	files := r.path("env/values/" + p.app + "/values.")
+	cmd := exec.CommandContext(t.Context(), helm, "template", release, filepath.Join(charts, "charts", p.chart), "-n", namespace,
+		"--kube-version", benchKubernetes, "-f", files+"managed.yaml", "-f", files+"custom.yaml")
+	out, err := cmd.Output()
+	path, errPath := itempath.Parse(p.field)
+	if err != nil || errPath != nil {
+		t.Fatalf("helm template: %v; the path: %v", err, errPath)
+	}
+	for document := range bytes.SplitSeq(out, []byte("\n---\n")) {
+		object, _ := values.DecodeObject("", document) // A template can print nothing but comments.
+		if kube.NestedString(object, "kind")+"/"+kube.NestedString(object, "metadata", "name") == p.object {
+			return phrase.JSON(merge.At(object, path))
+		}
+	}
+	t.Fatalf("%s has no %s", p.app, p.object)
+	return ""
+}
