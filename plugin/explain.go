@@ -27,7 +27,6 @@ the state of an override such as stale. Without an argument, lists all.`,
 
   # Every rule
   kubectl apl explain`,
-		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(_ *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
 			return withPrefix(append(ruleIDs(), termNames()...), word), cobra.ShellCompDirectiveNoFileComp
 		},
@@ -77,7 +76,7 @@ func (c *command) explain(_ context.Context, args []string) error {
 		r.Add(report.Group{Title: "States of an override", Lines: []string{strings.Join(report.Distinct(rules.States(), termName), ", ")}})
 		return c.finish(r, nil, false, outcome{next: "kubectl apl explain RULE"})
 	}
-	id := strings.ToLower(strings.Trim(args[0], "[]"))
+	id := strings.ToLower(strings.Trim(strings.Join(args, " "), "[]"))
 	rule, ok := rules.Lookup(id)
 	if r := termReport(id); r != nil && !ok {
 		return c.finish(r, nil, false, outcome{})

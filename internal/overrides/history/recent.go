@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -85,14 +86,15 @@ func (c *commit) owners(known []app.ID) map[string]app.ID {
 	return owners
 }
 
-// overridden returns those of some apps whose custom files a person has edited in the commit.
+// overridden returns those of some apps whose overrides a person has edited in the commit.
 func (c *commit) overridden(known []app.ID) (apps []app.ID) {
 	if cause := c.cause(); cause != Edit && cause != Submission {
 		return nil
 	}
 	for _, id := range known {
 		isEdited := func(file fileChange) bool {
-			return file.path == layout.CustomFile(id) && file.before != "" && file.after != ""
+			isRemoval := file.path == platform.OverridesFile(id) // The removal of a managed key leaves the custom file alone.
+			return isRemoval || file.path == layout.CustomFile(id) && file.before != "" && file.after != ""
 		}
 		if slices.ContainsFunc(c.files, isEdited) {
 			apps = append(apps, id)
@@ -128,7 +130,8 @@ type AppEdit struct {
 // ErrNoChange means that no commit matches an UndoRequest.
 var ErrNoChange = errors.New("no commit changes overrides")
 
-// Undo finds the newest commit in which a person has changed the values of a custom file.
+// Undo finds the newest commit in which a person has changed the values of an app. It does not pass over one that it cannot
+// take back.
 func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 	commits, err := r.log(ctx, []string{layout.ValuesDir}, "--no-merges", "--date-order")
 	if err != nil {
@@ -151,7 +154,9 @@ func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 			if err != nil {
 				return nil, err
 			}
-			h.addInverse(undo, c.id)
+			if err := h.addInverse(undo, c.id); err != nil {
+				return nil, err
+			}
 		}
 		if undo.Edits != nil { // Otherwise it has changed only comments.
 			return undo, nil
@@ -161,10 +166,13 @@ func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 }
 
 // addInverse adds the edit that takes back what a commit did to the app.
-func (h *History) addInverse(undo *Undo, commit string) {
+func (h *History) addInverse(undo *Undo, commit string) error {
 	i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.id == commit })
+	if i >= 0 && h.nodes[i].unreadable != nil {
+		return fmt.Errorf("commit %.10s has left a value file of %s invalid; take it back with git revert %.10s", commit, h.id, commit)
+	}
 	if i < 0 || len(h.nodes[i].changes) == 0 {
-		return
+		return nil
 	}
 	var request customedit.Request
 	for _, edit := range inversesOn(h.nodes[0].state.snapshot, h.nodes[i].changes) {
@@ -184,4 +192,5 @@ func (h *History) addInverse(undo *Undo, commit string) {
 	}
 	undo.Commit = h.nodes[i].describe(h.id, h.masker.text)
 	undo.Edits = append(undo.Edits, AppEdit{h.id, request})
+	return nil
 }

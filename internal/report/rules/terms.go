@@ -42,6 +42,8 @@ func Terms() []Term {
 		{Name: "suspended", Meaning: "stopped by you, until you resume it: Argo CD does not sync [the app](guide/operate.md#suspend-an-app-for-maintenance), or [the controller](guide/controller.md#suspend) commits nothing"},
 		{Name: "preview", Meaning: "what a change would do to the objects, [found by rendering](guide/review.md) them before and after"},
 		{Name: "recording", Meaning: "a folder with [what a plan or a preview needs](guide/move.md#plan-offline) of a cluster"},
+		{Name: "stage", Meaning: "[how far the move of an app has come](guide/status.md), from `inline` to `handed off`, when git alone defines it"},
+		{Name: "drift", Meaning: "the number of values that differ between your clone and the cluster"},
 		{Name: "root app", Meaning: "the Application that syncs the Application files: `gitops-ns-argocd`, or `--root-app`"},
 		{Name: "artifacts", Meaning: "plain resources that an `<app>-artifacts` release installs"},
 		{Name: "handoff, handover", Meaning: "[two different optional steps](guide/artifacts.md#which-command-does-what) of a move, which give objects to git"},
@@ -63,7 +65,7 @@ func States() []Term {
 	return []Term{
 		{Name: "ok", Meaning: "the override applies"},
 		{Name: "following", Meaning: "your edits are made again on each new managed value"},
-		{"stale", "the managed value has changed since you wrote or kept the override; for a list or a multi-line string, that is a warning", "`--follow`, `--keep` or `--unset`"},
+		{"stale", "the managed value has changed since you wrote or kept the override; this is a warning for a list or a multi-line string, and otherwise a note", "`--follow`, `--keep` or `--unset`"},
 		{"conflict", "a followed edit no longer fits", "[`--follow`, `--keep` or another edit](#answer-a-conflict)"},
 		{"dead", "the chart does not read the key", "`--rename OLD=NEW` or `--unset`"},
 		{"idle", "the chart reads the key, but it reaches no object now, as when its feature is off", "set the switch that the report names, or `--unset`"},

@@ -153,9 +153,12 @@ func recreationSteps(effect *result.Report) report.Group {
 	if g.Commands == nil {
 		return g
 	}
-	g.Line("Argo CD creates the objects again at its next sync. Until then, it applies nothing else of their app.")
-	if slices.ContainsFunc(g.Commands, func(command string) bool { return strings.HasPrefix(command, "kubectl patch pvc") }) {
+	g.Line("Run these commands. Until then, Argo CD applies nothing of the app. After them, it creates the objects again.")
+	switch commands := strings.Join(g.Commands, "\n"); {
+	case strings.Contains(commands, "kubectl patch pvc"):
 		g.Line("The pods keep running, and keep their PVCs. A PVC can only grow, and only if its StorageClass has allowVolumeExpansion.")
+	case strings.Contains(commands, "--cascade=orphan"):
+		g.Line("The pods keep running. Their PVCs stay as they are, also in size.")
 	}
 	return g
 }
