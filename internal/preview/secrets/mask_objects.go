@@ -27,10 +27,9 @@ func (m *Masker) Object(o assess.Object) result.Object {
 		f.NotSynced = field.NotSynced
 		out.Fields = append(out.Fields, f)
 	}
-	for _, step := range o.Steps() {
-		if out.ID == o.ID && found().Hide(step) == step { // A command with a mask cannot be typed.
-			out.Steps = append(out.Steps, step)
-		}
+	hasSecret := func(step string) bool { return found().Hide(step) != step }
+	if steps := o.Steps(); out.ID == o.ID && !slices.ContainsFunc(steps, hasSecret) { // They work only unmasked, and all together.
+		out.Steps = steps
 	}
 	for _, r := range o.Risks {
 		if r.Kind == assess.Image {

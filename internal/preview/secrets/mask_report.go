@@ -1,6 +1,8 @@
 package secrets
 
 import (
+	"slices"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -44,6 +46,9 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	for i, o := range a.Objects {
 		a.Objects[i].Kept = secrets.HideTokens(o.Kept)
 		hideInRisks(o.Risks)
+		if slices.ContainsFunc(o.Steps, secrets.HasToken) { // A command with a mask cannot be typed.
+			a.Objects[i].Steps = nil
+		}
 	}
 	for i := range a.Findings {
 		f := &a.Findings[i]
