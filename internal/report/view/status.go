@@ -62,8 +62,8 @@ func (v View) nextSteps(waiting []status.App) (steps []string) {
 	waiting = slices.DeleteFunc(slices.Clone(waiting), func(a status.App) bool { return a.Next == "" })
 	groups := report.GroupBy(waiting, func(a status.App) string { return a.Next })
 	for _, same := range groups {
-		step, words := same[0].Next, strings.Fields(same[0].Next)
-		namesApp := slices.Contains(words, same[0].App) || slices.Contains(words, same[0].Application)
+		step, names := same[0].Next, []string{same[0].App, "app/" + same[0].App, same[0].Application}
+		namesApp := slices.ContainsFunc(strings.Fields(step), func(word string) bool { return slices.Contains(names, word) })
 		if len(groups) > 1 && !namesApp {
 			step = "for " + v.list(report.Distinct(same, func(a status.App) string { return a.App })) + ": " + step
 		}
