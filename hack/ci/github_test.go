@@ -266,6 +266,7 @@ func TestActionChoosesReleaseOrBuild(t *testing.T) {
 	} {
 		j := &job{machine: newMachine(t).withGo(), api: startAPI(t), source: withProgram(source(t, pack("#!/bin/sh\necho released\n"))),
 			inputs: files{"version": c.input}, workspace: t.TempDir(), ref: c.ref, event: "push"}
+		must(0, os.MkdirAll(filepath.Join(j.workspace, "env", "values"), 0o755)) // Only a values repo is validated.
 		r := j.ends(true)
 		if builds := c.want == "source"; builds != strings.Contains(r.log, "built") || builds == strings.Contains(r.log, "released") || builds != (len(r.uses) > 0) {
 			t.Errorf("%+v: used %q:\n%s", c, r.uses, r.log)
