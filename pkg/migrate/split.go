@@ -85,7 +85,12 @@ func (d *decision) acceptedBefore() bool {
 }
 
 // mayPin reports whether --exact might undo the keys that the managed values add. It is true without a local chart.
+// It is false if the app has a custom file, which migrate never changes.
 func (d *decision) mayPin(ctx context.Context) bool {
+	_, hasCustom, _ := d.in.Repo.ReadFile(layout.CustomFile(d.id)) // keepCustom reports read errors
+	if hasCustom {
+		return false
+	}
 	c := d.localChart(ctx)
 	if c == nil {
 		return true
