@@ -43,6 +43,7 @@ func newCommand(streams Streams, env Env, connection *connection) command {
 // define sets up cmd to fill in unset flags from .apl.yaml and then call run(ctx, args). It returns cmd's flags.
 func (c *command) define(run func(ctx context.Context, args []string) error, cmd *cobra.Command) flags {
 	c.cmd, cmd.DisableFlagsInUseLine = cmd, true
+	c.setConnection(c.connection)
 	if cmd.ValidArgsFunction == nil {
 		cmd.ValidArgsFunction = cobra.NoFileCompletions
 	}
@@ -59,9 +60,21 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 				return err
 			}
 		}
-		return run(cmd.Context(), args)
+		return c.errorWithTarget(run(cmd.Context(), args))
 	}
 	return flags{cmd.Flags(), c}
+}
+
+// setConnection gives a defined command its connection, which may be nil. Advice that names it then selects the cluster.
+func (c *command) setConnection(connection *connection) {
+	c.connection = connection
+	if connection == nil {
+		return
+	}
+	if c.cmd.Annotations == nil {
+		c.cmd.Annotations = map[string]string{}
+	}
+	c.cmd.Annotations[usesCluster] = "true"
 }
 
 // newParentCmd returns a command that only groups subcommands.

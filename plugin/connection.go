@@ -121,13 +121,18 @@ func (c *connection) namedNamespace() string {
 }
 
 // args returns the flags that select the cluster, without credentials, to append to a suggested command.
-func (c *connection) args() (text string) {
+func (c *connection) args() string {
+	return strings.Join(slices.Insert(c.given(), 0, ""), " ")
+}
+
+// given returns the flags of args, each as --name=value and quoted for a shell.
+func (c *connection) given() (given []string) {
 	f := c.flags
 	names := []string{"kubeconfig", "context", "cluster", "user", "server", "as"}
 	for i, value := range []*string{f.KubeConfig, f.Context, f.ClusterName, f.AuthInfoName, f.APIServer, f.Impersonate} {
 		if *value != "" {
-			text += " --" + names[i] + "=" + phrase.ShellQuote(*value)
+			given = append(given, "--"+names[i]+"="+phrase.ShellQuote(*value))
 		}
 	}
-	return text
+	return given
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // The variables in which exits keeps its program and arguments, and what that has printed.
@@ -14,40 +16,75 @@ const (
 	lastReport  = "LAST_REPORT"
 )
 
+// shellKubectl lets a shell run kubectl apl without the start of a second process.
+const shellKubectl = `kubectl() { if [ "$1" = apl ]; then shift; kubectl-apl "$@"; else command kubectl "$@"; fi; }; `
+
 var (
-	wholeCommand = regexp.MustCompile(`(?:^|: )((?:kubectl|git) .*?)(?:[;,] or .*)?$`)
-	firstCommand = regexp.MustCompile(`run (git .*), and then `)
-	addedFlags   = regexp.MustCompile(`(?:same command with|^add|, or add) (--[\w-]+(?: --[\w-]+)*)`)
+	adviceLabels = []string{"Next", "Undo", "fix:", "error:"}
+	clauseStart  = regexp.MustCompile(`\n *(?:Next|Undo|fix:)? *|; |, (?:or|then|and) `)
+	wholeCommand = regexp.MustCompile(`(?:^|: |^run |with )((?:kubectl|git) .*?)(?:; or .*|, [a-z]+ .*| to keep .*)?$`)
+	firstCommand = regexp.MustCompile(`run (git .*?)(?:, and then |(?:, review the changes)? and retry)`)
+	addedFlags   = regexp.MustCompile(`\b(?:with|add|pass|use) (--[\w-]+(?:=\S+| --[\w-]+)*(?: \S+$| \S+=\S+)?)`)
 	swappedFlag  = regexp.MustCompile(`with (--[\w-]+(?: --[\w-]+)*) in place of (--[\w-]+)`)
 	droppedFlag  = regexp.MustCompile(`same command without (--[\w-]+)`)
+	sameCommand  = regexp.MustCompile(`same command again| and retry`)
 )
 
-// heed does what the first line Next, Undo or fix: of the last report says, and demands an exit code. That is a whole
-// command, which a shell gets as it is printed, or the last command of exits with other flags. More arguments are added to
-// the latter, such as a short timeout. With error:, it heeds the last error.
+// heed does what the last report advises, and demands an exit code. The advice is the first line with the label Next,
+// Undo, fix: or error:, or else the first clause that holds the given text. It is a whole command, which a shell gets as
+// it is printed, or the last command of exits with other flags. More arguments are added, such as a short timeout.
 func heed(ts *testscript.TestScript, neg bool, args []string) {
-	usage(ts, neg, len(args) >= 2, "heed CODE Next|Undo|fix:|error: [FLAG...]")
-	match := regexp.MustCompile(`(?m)^ *` + regexp.QuoteMeta(args[1]) + ` +(.*)$`).FindStringSubmatch(ts.Getenv(lastReport))
-	if match == nil {
-		ts.Fatalf("the last report has no line %s", args[1])
+	usage(ts, neg, len(args) >= 2, "heed CODE LABEL|TEXT [FLAG...]")
+	advice := findAdvice(ts.Getenv(lastReport), args[1])
+	if advice == "" {
+		ts.Fatalf("the last report has no advice %s", args[1])
 	}
-	advice, last := match[1], strings.Split(ts.Getenv(lastCommand), "\n")
 	ts.Logf("heeding: %s", advice)
 	if found := firstCommand.FindStringSubmatch(advice); found != nil {
 		ts.Check(ts.Exec("sh", "-c", found[1]))
 	}
-	var command []string
-	if found := wholeCommand.FindStringSubmatch(advice); found != nil {
-		command = []string{"sh", "-c", `kubectl() { if [ "$1" = apl ]; then shift; kubectl-apl "$@"; else command kubectl "$@"; fi; }; ` + found[1]}
-	} else if found := swappedFlag.FindStringSubmatch(advice); found != nil && slices.Contains(last, found[2]) {
-		at := slices.Index(last, found[2])
-		command = slices.Replace(last, at, at+1, strings.Fields(found[1])...)
-	} else if found := addedFlags.FindStringSubmatch(advice); found != nil {
-		command = slices.Concat(last, strings.Fields(found[1]))
-	} else if found := droppedFlag.FindStringSubmatch(advice); found != nil {
-		command = slices.DeleteFunc(last, func(word string) bool { return word == found[1] })
-	} else {
+	command := typed(advice, strings.Split(ts.Getenv(lastCommand), "\n"), args[2:])
+	if command == nil {
 		ts.Fatalf("this advice cannot be typed: %s", advice)
 	}
-	exits(ts, false, slices.Concat(args[:1], command, args[2:]))
+	exits(ts, false, slices.Concat(args[:1], command))
+}
+
+// findAdvice returns the line with a label, or the clause with a text. It returns "" if the report has none.
+func findAdvice(report, wanted string) string {
+	if slices.Contains(adviceLabels, wanted) {
+		line := regexp.MustCompile(`(?m)^ *` + wanted + ` +.*$`).FindString(report)
+		return strings.TrimSpace(strings.Replace(line, wanted, "", 1))
+	}
+	for _, clause := range clauseStart.Split(report, -1) {
+		if strings.Contains(clause, wanted) {
+			return clause
+		}
+	}
+	return ""
+}
+
+// typed returns what someone types who has read the advice after the last command, or nil if it names nothing to type.
+func typed(advice string, last, more []string) []string {
+	if sameCommand.MatchString(advice) {
+		return slices.Concat(last, more)
+	}
+	if found := wholeCommand.FindStringSubmatch(advice); found != nil {
+		line := shellKubectl + found[1]
+		for _, word := range more {
+			line += " " + phrase.ShellQuote(word)
+		}
+		return []string{"sh", "-c", line}
+	}
+	if found := swappedFlag.FindStringSubmatch(advice); found != nil && slices.Contains(last, found[2]) {
+		at := slices.Index(last, found[2])
+		return slices.Concat(last[:at], strings.Fields(found[1]), last[at+1:], more)
+	}
+	if found := droppedFlag.FindStringSubmatch(advice); found != nil {
+		return slices.Concat(slices.DeleteFunc(last, func(word string) bool { return word == found[1] }), more)
+	}
+	if found := addedFlags.FindStringSubmatch(advice); found != nil {
+		return slices.Concat(last, strings.Fields(found[1]), more)
+	}
+	return nil
 }

@@ -72,7 +72,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.addDryRun()
 	f.output(printer.Formats()...)
 	f.mark(rare, "charts-repo-url", "values-repo-url", "values-revision", "prune", "revision", "root-app")
-	o.connection = connection // set last, so that the help for --kube-version shows the built-in default
+	o.setConnection(connection) // set last, so that the help for --kube-version shows the built-in default
 	return o.cmd
 }
 

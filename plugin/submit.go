@@ -54,6 +54,7 @@ apl collect commits it. Exits 1 if the values are refused or conflict with git.`
 	f.StringVarP(&o.filename, "filename", "f", "", "file with the custom values, or -")
 	_ = o.cmd.MarkFlagFilename("filename", "yaml", "yml") // the flag exists
 	f.BoolVar(&o.current, "current", false, "print the app's current custom file, as the base of your next submission")
+	f.mark(excludesRepo, "current")
 	f.Bool("wait", false, "wait until the values are committed or refused")
 	f.Duration("timeout", waitTime, "with --wait, how long to wait")
 	f.dir(&o.repo.dir, "repo", "clone that the values are based on, in place of --current")

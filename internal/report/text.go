@@ -19,6 +19,8 @@ type Text struct {
 	Width int  // terminal width in columns; 0 disables cutting and wrapping
 	Color bool // use ANSI colours
 	Wide  bool // list every app and place of a cause
+	// Advice completes the commands in each fix and step before that is wrapped. It may be nil.
+	Advice func(string) string
 
 	out  strings.Builder
 	grid grid // the layout of the last table
@@ -218,6 +220,9 @@ func (t *Text) cause(r *Report, c cause) {
 
 // prose prints a prefix and wrapped text. Continuation lines are indented by the width of the prefix.
 func (t *Text) prose(prefix, text string, commands bool) {
+	if commands && t.Advice != nil {
+		text = t.Advice(text)
+	}
 	for _, line := range wrap(text, t.Width-len(prefix), commands) {
 		if strings.TrimSpace(prefix) == "" {
 			t.line(t.indented(len(prefix), line))

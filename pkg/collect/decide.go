@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -42,7 +43,7 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 		return nil
 	}
 	if !found {
-		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run kubectl apl migrate, or update the clone"))
+		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run kubectl apl migrate "+phrase.ShellQuote(s.App)+", or update the clone"))
 		return nil
 	}
 	live, err := s.application(ctx, in)

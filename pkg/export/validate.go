@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -51,7 +52,7 @@ func (p *planner) checkInline(o object, file string, tree map[string]any) []find
 	}
 	found := slices.DeleteFunc(check.Application(a), func(f finding.Finding) bool { return f.Rule != check.RuleInline })
 	for i := range found {
-		found[i].File, found[i].Next = file, "migrate it with its values: kubectl apl migrate APP"
+		found[i].File, found[i].Next = file, "migrate it with its values: kubectl apl migrate "+phrase.ShellQuote(o.name())
 	}
 	return found
 }

@@ -32,7 +32,7 @@ func Select(registry *release.Registry, names []string) (selected []release.Rele
 		case !ok:
 			return nil, nil, fmt.Errorf("release %s is not in the registry%s", id, appname.Hint(id.String(), known))
 		case !r.Artifacts():
-			return nil, nil, fmt.Errorf("release %s is not an -artifacts release; use kubectl apl migrate", id)
+			return nil, nil, fmt.Errorf("release %s is not an -artifacts release; use kubectl apl migrate %[1]s", id)
 		case app.IsTeam(id.Namespace):
 			return nil, nil, fmt.Errorf("release %s belongs to a team and is not supported", id)
 		}

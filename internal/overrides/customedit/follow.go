@@ -66,6 +66,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 		if a.Choices.Follows(key) && edit.isRepeatedRemoval(a.Managed.Values, tree) {
 			continue
 		}
+		edit.app = a.ID.String()
 		var changed values.Path
 		tree, changed, err = edit.apply(tree)
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -63,7 +64,7 @@ func TestEditsOfAnOverride(t *testing.T) {
 		"a repeated value needs an index":   {"[-o, a, -p, a]", "[-o, a, -p, a]", "[-o, a, -p, a]", item(customedit.Remove, "l", "a"), "--remove 'l[1]'"},
 		"JSON does not name an empty text":  {`["", a, b]`, `["", a, b]`, `["", a, b]`, removeJSON, `["","a"]`},
 		"a list in a text":                  {`"- name: a # why\n  v: x\n"`, `"- name: a # why\n  v: x\n"`, `"- name: a # why\n  v: p\n"`, item(customedit.Set, "l[name=a].w", "u"), `"- name: a # why\n  v: p\n  w: u\n"`},
-		"another text":                      {`"a\nb\n"`, `"a\nb\n"`, `"a\nb\n"`, item(customedit.Append, "l", "u"), "edit APP --path l"},
+		"another text":                      {`"a\nb\n"`, `"a\nb\n"`, `"a\nb\n"`, item(customedit.Append, "l", "u"), "kubectl apl edit shop/web --path l"},
 
 		"a repeated append catches up":     {"[a]", "[a, u]", "[p]", item(customedit.Append, "l", "u"), `["p","u"]`},
 		"so does a repeated removal":       {"[{name: a, v: x}, {name: b}]", "[{name: a, v: x}]", "[{name: a, v: p}, {name: b}]", item(customedit.Remove, "l", "b"), `[{"name":"a","v":"p"}]`},
@@ -88,7 +89,7 @@ func TestEditsOfAnOverride(t *testing.T) {
 			seen, custom := parse(tc.seen).Values, parse(tc.override)
 			tc.request.Choices = state.Choices{}.Following(key, seen["l"], custom.Values["l"])
 			tc.request.Past = state.Change{ManagedBefore: seen, CustomBefore: custom.Values}
-			edit, err := tc.request.Apply(t.Context(), inventory.App{Managed: parse(tc.managed)}, []byte(custom.Text()))
+			edit, err := tc.request.Apply(t.Context(), inventory.App{ID: app.ID{Namespace: "shop", Release: "web"}, Managed: parse(tc.managed)}, []byte(custom.Text()))
 			got := fmt.Sprint(err)
 			if err == nil {
 				got = phrase.JSON(edit.App.Custom.Values["l"])

@@ -40,6 +40,8 @@ type ItemEdit struct {
 	Typed string
 	// following holds the appends that belong to this one: the values of a flag.
 	following []ItemEdit
+	// app is the name that the advice in an error gives to its command.
+	app string
 }
 
 // joinOptions joins each appended flag with the values that are appended after it. Such an option is added whole, although
@@ -83,8 +85,8 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 	items, isList := old.([]any)
 	isOfList := e.Operation == Append || e.Operation == Remove
 	if isOfList && !isList && old != nil {
-		const format = "%s is %s and not a list; change it with --set, or with kubectl apl edit APP --path KEY"
-		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old))
+		const format = "%s is %s and not a list; change it with --set, or with %s"
+		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old), e.command("edit", key))
 	}
 	value := e.Value
 	changed = at
@@ -106,7 +108,7 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 		value = merge.Absent{}
 		changed = at[:len(at)-1]
 		if !found {
-			err = missingError{fmt.Errorf("%s does not exist; kubectl apl values APP --search TEXT prints paths", itempath.String(e.Path))}
+			err = missingError{fmt.Errorf("%s does not exist; see what does: %s", itempath.String(e.Path), e.command("values", key))}
 		}
 	}
 	if err != nil {
@@ -118,6 +120,11 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 	result, err := with(tree, at, 0, value)
 	edited, _ = result.(map[string]any)
 	return edited, changed, err
+}
+
+// command returns the command line of values or edit for a key of the app.
+func (e ItemEdit) command(name string, key values.Path) string {
+	return phrase.Join(" ", "kubectl apl", name, e.app, "--path", phrase.ShellQuote(itempath.String(itempath.Of(key))))
 }
 
 // isRepeatedRemoval reports whether the edit removes something of the platform that the tree lacks already.
@@ -182,7 +189,7 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 	left = slices.DeleteFunc(left, e.names)
 	switch len(items) - len(left) {
 	case 0:
-		return nil, missingError{fmt.Errorf("%s has no such item; kubectl apl values APP --path KEY lists the items", itempath.String(e.Path))}
+		return nil, missingError{fmt.Errorf("%s has no such item; list the items: %s", itempath.String(e.Path), e.command("values", itempath.Key(e.Path)))}
 	case 1:
 		return left, nil
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -17,7 +16,7 @@ func (e ItemEdit) applyInText(tree map[string]any, key values.Path, text string)
 	items, isList := listIn(holder + text)
 	isBlank := strings.TrimSpace(text) == ""
 	if !isList && !isBlank {
-		return nil, nil, errNotEditable(key, "is a text, and no YAML list")
+		return nil, nil, e.errNotEditable(key, "is a text, and no YAML list")
 	}
 	withList := values.Merge(tree, state.Nested(key, items))
 	withList, changed, err = e.apply(withList)
@@ -34,7 +33,7 @@ func (e ItemEdit) applyInText(tree map[string]any, key values.Path, text string)
 	}
 	lines, keepsHolder := strings.CutPrefix(string(revised), holder)
 	if err != nil || !keepsHolder {
-		return nil, nil, errNotEditable(key, "is a text whose lines cannot be changed for this edit alone")
+		return nil, nil, e.errNotEditable(key, "is a text whose lines cannot be changed for this edit alone")
 	}
 	return values.Merge(tree, state.Nested(key, lines)), key, nil
 }
@@ -49,7 +48,6 @@ func listIn(document string) (items []any, isList bool) {
 	return append([]any{}, items...), isList
 }
 
-func errNotEditable(key values.Path, why string) error {
-	name := itempath.String(itempath.Of(key))
-	return fmt.Errorf("%s %s; change it with kubectl apl edit APP --path %s", name, why, phrase.ShellQuote(name))
+func (e ItemEdit) errNotEditable(key values.Path, why string) error {
+	return fmt.Errorf("%s %s; change it with %s", itempath.String(itempath.Of(key)), why, e.command("edit", key))
 }

@@ -44,7 +44,7 @@ func others(items []any) string {
 		}
 	}
 	if len(names) == 0 {
-		return "; kubectl apl values APP --search TEXT prints paths"
+		return "; name an item by its index"
 	}
 	return "; it has " + phrase.List(names, maxNamed)
 }
