@@ -207,9 +207,10 @@ test-race test-race-all:
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh $(@:test-%=%) apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
 
+# The package plugin alone takes up to half an hour on two cores.
 .PHONY: test-draws
 test-draws: ## Run the tests of make test with all random draws, as go test ./... does
-	$(GO_TEST) ./...
+	$(GO_TEST) -timeout 60m ./plugin ./...
 
 .PHONY: test-long
 test-long: controlplane ## Run the long sweeps: load, memory bounds, slow links, and inputs that are large on purpose
