@@ -22,7 +22,7 @@ const shellKubectl = `kubectl() { if [ "$1" = apl ]; then shift; kubectl-apl "$@
 var (
 	adviceLabels = []string{"Next", "Undo", "fix:", "error:"}
 	clauseStart  = regexp.MustCompile(`\n *(?:Next|Undo|fix:)? *|; |, (?:or|then|and) `)
-	wholeCommand = regexp.MustCompile(`(?:^|: |^run |with )((?:kubectl|git) .*?)(?:; or .*|, [a-z]+ .*| to keep .*)?$`)
+	wholeCommand = regexp.MustCompile(`(?:^|: |^run |with )((?:kubectl|git) .*?)(?:; or .*|, [a-z]+ .*| to (?:keep|create) .*| \(in CI.*)?$`)
 	firstCommand = regexp.MustCompile(`run (git .*?)(?:, and then |(?:, review the changes)? and retry)`)
 	addedFlags   = regexp.MustCompile(`\b(?:with|add|pass|use) (--[\w-]+(?:=\S+| --[\w-]+)*(?: \S+$| \S+=\S+)?)`)
 	swappedFlag  = regexp.MustCompile(`with (--[\w-]+(?: --[\w-]+)*) in place of (--[\w-]+)`)

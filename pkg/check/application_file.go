@@ -104,7 +104,7 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
 		f.Next = "add the Application, or remove the file: git rm " + phrase.ShellQuote(a.path)
 	case a.object != nil:
-		p := a.whyInvalid()
+		p := a.whyInvalid(who)
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next
 		f.Line, f.Column = a.position(p.at)
 	case errors.As(a.err, &at):
@@ -115,8 +115,8 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 	return f
 }
 
-// whyInvalid explains why an object that resembles an Application is not a valid one.
-func (a *applicationFile) whyInvalid() placed {
+// whyInvalid explains why an object that resembles an Application is not a valid one. The name of its app may be empty.
+func (a *applicationFile) whyInvalid(who string) placed {
 	version, _ := a.object["apiVersion"].(string)
 	kind, _ := a.object["kind"].(string)
 	metadata, _ := a.object["metadata"].(map[string]any)
@@ -131,7 +131,11 @@ func (a *applicationFile) whyInvalid() placed {
 	case label == "":
 		return errorAt(tree.Path("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
 	}
-	return errorAt(tree.Path("spec"), RuleShape, "spec is missing or not a map", "regenerate it: kubectl apl migrate")
+	next := "restore the file from git"
+	if who != "" { // Without a name, migrate would move all apps.
+		next = "regenerate it: kubectl apl migrate " + who
+	}
+	return errorAt(tree.Path("spec"), RuleShape, "spec is missing or not a map", next)
 }
 
 // textFindings reports extra documents, Argo CD's skip marker and duplicate keys.

@@ -48,7 +48,7 @@ func (r *run) checkOrphans(context.Context) error {
 		case u.application == nil && (installed || !registered) && !r.has(layout.ApplicationFile(u.id)):
 			r.found = append(r.found, finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: u.id.String(),
 				File: u.valueFile(), Message: "no Application reads these values: " + layout.ApplicationFile(u.id) + " not found",
-				Next: "run kubectl apl reconcile or migrate to create it, or remove the values folder"})
+				Next: "run kubectl apl migrate " + u.id.String() + " to create it; if the app is not live, run kubectl apl reconcile; or remove the values folder"})
 		}
 	}
 	return nil
