@@ -42,3 +42,13 @@ func TestAdviceKeepsItsTarget(t *testing.T) {
 		})
 	}
 }
+
+func TestAdviceLeavesOutTheServersPassword(t *testing.T) {
+	root := newParentCmd("other", "", newCmdOptions())
+	c := command{cmd: root, connection: newConnection(root)}
+	*c.connection.flags.APIServer = "https://ada:warm-kettle-19@cluster.example.test:6443"
+	got := c.withTarget("check kubectl get --raw /readyz")
+	if want := "check kubectl get --raw /readyz --server=https://cluster.example.test:6443"; got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}

@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -129,7 +130,8 @@ func (c *connection) args() string {
 func (c *connection) given() (given []string) {
 	f := c.flags
 	names := []string{"kubeconfig", "context", "cluster", "user", "server", "as"}
-	for i, value := range []*string{f.KubeConfig, f.Context, f.ClusterName, f.AuthInfoName, f.APIServer, f.Impersonate} {
+	server := strings.Replace(redact.URL(*f.APIServer), redact.Mask+"@", "", 1)
+	for i, value := range []*string{f.KubeConfig, f.Context, f.ClusterName, f.AuthInfoName, &server, f.Impersonate} {
 		if *value != "" {
 			given = append(given, "--"+names[i]+"="+phrase.ShellQuote(*value))
 		}
