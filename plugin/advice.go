@@ -20,9 +20,9 @@ var (
 	// commandStart matches the first words of a command in a sentence. Those of kubectl itself need an argument.
 	commandStart = regexp.MustCompile(`\bkubectl (?:apl\b|(?:annotate|apply -f|auth|create|delete|describe|get|logs|patch|scale) )`)
 	// nextWord matches a word of a shell command. It stops at the punctuation of the sentence around that.
-	nextWord = regexp.MustCompile(`^ ?((?:'[^']*'|\\.|\$\([^)]*\)|,\S|[^\s;,()|&'])+)`)
-	// plainArgument matches a flag, an app, a path, a quoted word or a placeholder. None of these is a word of a sentence.
-	plainArgument = regexp.MustCompile(`^[-']|/|^[A-Z]{2}`)
+	nextWord = regexp.MustCompile(`^ ?((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\$\([^)]*\)|,\S|[^\s;,()|&'"])+)`)
+	// plainArgument matches a flag, an app, a path, a value or a placeholder. None of these is a word of a sentence.
+	plainArgument = regexp.MustCompile(`^[-'"\d]|[/=]|^[A-Z]{2}`)
 )
 
 // withTarget adds the --repo and the connection flags of this run to each command in a text that takes them. Without
@@ -54,6 +54,9 @@ func (c *command) missingFlags(text string, begin, end int) (int, []string) {
 	if text[begin:end] == "kubectl apl" {
 		var cmd *cobra.Command
 		cmd, count = pluginCommand(c.cmd.Root(), words)
+		if count > 0 && takesValue(cmd, words[count-1]) { // The sentence only names this flag.
+			return end, nil
+		}
 		if cmd.Annotations[usesCluster] == "" {
 			flags = nil
 		}

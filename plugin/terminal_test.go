@@ -118,9 +118,9 @@ func TestRecordedPlanFitsAScreen(t *testing.T) {
 	}
 	commitAll(t, repo)
 	for _, columns := range []int{80, 100, 200} {
-		cmd := exec.CommandContext(t.Context(), "kubectl-apl", "migrate", "-f", "live", "--releases", "releases.json",
-			"--managed", "managed", "--charts", ".", "--repo", repo, "--dry-run", "--no-pager")
-		cmd.Dir, cmd.Env = dir, []string{"NO_COLOR=1", "HOME=" + t.TempDir()}
+		cmd := exec.CommandContext(t.Context(), "kubectl-apl", "migrate", "-f", filepath.Join(dir, "live"),
+			"--releases", filepath.Join(dir, "releases.json"), "--managed", filepath.Join(dir, "managed"), "--charts", dir, "--dry-run", "--no-pager")
+		cmd.Dir, cmd.Env = repo, []string{"NO_COLOR=1", "HOME=" + t.TempDir()}
 		out, err := onTerminal(cmd, columns, 24)
 		if err != nil || !strings.HasPrefix(out, "41 of 44 apps can move") {
 			t.Fatalf("%v: %s", err, out)
