@@ -94,7 +94,11 @@ func pluginCommand(root *cobra.Command, words []string) (cmd *cobra.Command, cou
 		}
 		cmd = children[i]
 	}
-	for count > 0 && count < len(words) && (plainArgument.MatchString(words[count]) || takesValue(cmd, words[count-1])) {
+	if count == 0 {
+		return cmd, 0
+	}
+	isArgument := func(i int) bool { return plainArgument.MatchString(words[i]) || takesValue(cmd, words[i-1]) }
+	for count < len(words) && isArgument(count) {
 		count++
 	}
 	return cmd, count
