@@ -212,9 +212,10 @@ test-race test-race-all:
 test-draws: ## Run the tests of make test with all random draws, as go test ./... does
 	$(GO_TEST) -timeout 60m ./plugin ./...
 
+# On two busy cores, the package plugin needs more than half an hour here too.
 .PHONY: test-long
 test-long: controlplane ## Run the long sweeps: load, memory bounds, slow links, and inputs that are large on purpose
-	$(ASSETS) hack/run-tests.sh long apiserver $(GO_TEST)
+	$(ASSETS) hack/run-tests.sh long apiserver $(GO_TEST) -timeout 60m
 
 # Each check draws ten triples.
 .PHONY: test-helm
