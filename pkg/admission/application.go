@@ -107,8 +107,10 @@ const sourcePath = "spec.source"
 // reverts a migration, it adds a denial, or a warning if the Application gives a reason.
 func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 	var out Verdict
+	migrate := "run kubectl apl migrate APP"
 	for _, f := range v.Denied {
 		if reverts && f.Rule == check.RuleInline && f.Path == sourcePath {
+			migrate = f.Next
 			continue // this denial is replaced by the finding below
 		}
 		out.Warnings = append(out.Warnings, nonBlocking(f))
@@ -127,7 +129,7 @@ func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 		out.Denied = append(out.Denied, f)
 		return out
 	}
-	f.Severity, f.Next = finding.Warning, "allowed by the annotation "+argocd.AllowInlineAnnotation+"; run kubectl apl migrate to undo"
+	f.Severity, f.Next = finding.Warning, "allowed by the annotation "+argocd.AllowInlineAnnotation+"; "+migrate+" to undo"
 	out.Warnings = append(out.Warnings, f)
 	return out
 }

@@ -146,7 +146,7 @@ func TestApplication(t *testing.T) {
 		"leftover, bad":         {reason: "sources win", old: good(), new: leftover(bad()), denied: "(value-files-order)", warned: "spec.source is ignored"},
 		"back":                  {reason: "custom would have no effect", old: good(), new: inlineTree(), denied: "apl.io/allow-inline"},
 		"back from bad":         {reason: "so it was moved", old: bad(), new: inlineTree(), denied: "apl.io/allow-inline"},
-		"back, reason":          {reason: "rollback", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, "s3cr3t"), warned: "allowed by the annotation"},
+		"back, reason":          {reason: "rollback", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, "s3cr3t"), warned: "allow-inline; run kubectl apl migrate harbor/harbor to undo"},
 		"back, blank":           {reason: "a blank reason is none", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, " "), denied: "apl.io/allow-inline"},
 		"reason, bad order":     {reason: "the annotation is for the way back only", old: good(), new: annotate(bad(), argocd.AllowInlineAnnotation, "x"), denied: "(value-files-order)"},
 		"nothing":               {reason: "neither form", old: good(), new: with(good(), func(_, s map[string]any) { delete(s, "sources") }), denied: "no sources"},

@@ -31,7 +31,7 @@ func (p *preparer) prepare(i *Item) {
 	}
 	if i.Object.Kind() == (GroupKind{"argoproj.io", "Application"}) {
 		i.addFinding(finding.Error, ruleApplication, "an Application cannot be a release artifact",
-			"remove it from the release, or use kubectl apl migrate")
+			"remove it from the release, or use kubectl apl migrate APP")
 		return
 	}
 	changes, ok := p.resolveNamespace(i)

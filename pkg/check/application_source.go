@@ -41,7 +41,7 @@ func (s *subject) hydrator() []placed {
 func (s *subject) sourceFields() []placed {
 	switch {
 	case s.inline:
-		next := "run kubectl apl migrate"
+		next := "run kubectl apl migrate APP"
 		if s.known {
 			next = "run kubectl apl migrate " + s.id.String()
 		}
