@@ -31,6 +31,8 @@ type command struct {
 	repo   repoFlags
 	helm   helm.Major
 	push   bool
+	// retry is the command that goes on after a failed push or wait, if that is not the same command.
+	retry string
 
 	stagedDir string                        // the folder with a copy of the git index, if --staged is set
 	checkouts map[string]*checkout.Checkout // by folder

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -25,6 +26,8 @@ type editOptions struct {
 	tree *repotree.Tree
 	app  string
 	key  merge.Path
+	// edited is the app whose files the text comes from.
+	edited app.ID
 	// showsOtherLines is true unless the editor has the custom file, whose lines the findings name.
 	showsOtherLines bool
 }
@@ -55,6 +58,7 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 
 func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	o.app = args[0]
+	o.identity = fmt.Sprint("edit", args, o.path)
 	o.key, err = itempath.Parse(o.path)
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
@@ -94,6 +98,7 @@ func (o *editOptions) editApp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.edited = subject.App.ID
 	return o.editDraft(ctx, o.instructions(ctx, subject, original), original, func(d *draft) (*overrides.Edits, error) { return o.checkDraft(ctx, d) })
 }
 
@@ -154,6 +159,8 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft, check func(*
 		case len(bytes.TrimSpace(d.text)) == 0 && giveUp != nil:
 			d.text = last
 			return cmp.Or(d.save(""), giveUp())
+		case !d.isEdited() && o.isUnfinished(ctx):
+			return o.finishEarlier(ctx, []app.ID{o.edited})
 		case len(bytes.TrimSpace(d.text)) == 0, !d.isEdited():
 			return o.finish(&report.Report{}, printFunc(func(io.Writer) error { return nil }), false, outcome{text: "Edit cancelled. Nothing was written."})
 		case bytes.Equal(d.text, last):
@@ -178,12 +185,21 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft, check func(*
 				problem += linesStartBelow
 			}
 			giveUp = func() error { return o.finishEdit(ctx, edits) }
-		case edits.Changed() == nil:
+		case edits.Changed() == nil && !o.isUnfinished(ctx):
 			return o.finish(&report.Report{}, editData(edits), false, outcome{text: "Nothing to do: the text has the same values."})
 		default:
 			return o.finishEdit(ctx, edits)
 		}
 	}
+}
+
+// isUnfinished reports whether an earlier edit of the app still needs the push or the wait that this run asks for. The
+// editor has shown that edit, so an unchanged text does not cancel it.
+func (o *editOptions) isUnfinished(ctx context.Context) bool {
+	if !o.push {
+		return false
+	}
+	return overrides.Unfinished(o.head(), o.identity) != nil || overrides.HasUnpushed(ctx, o.head(), o.edited)
 }
 
 const linesStartBelow = "\nLine numbers count from the next line."
@@ -192,6 +208,7 @@ var errOutdatedDraft = errors.New("the values have changed while you edited them
 
 // checkDraft validates and previews the saved text. It reads the app again, because a check uses it up.
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
+	o.clone = nil // The branch may have moved while the editor was open.
 	subject, current, err := o.readDraft(ctx)
 	if err != nil {
 		return nil, err

@@ -41,9 +41,11 @@ func (o *editOptions) editObject(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.edited = target.App()
 	const instructions = "%s as the app %s renders it. Your changes become overrides of the keys that reach them.\n%s"
 	return o.editDraft(ctx, fmt.Sprintf(instructions, target.Name(), target.App(), howToEnd), original, func(d *draft) (*overrides.Edits, error) {
 		o.streams.busy(ctx, "finding the keys")
+		o.clone = nil // The branch may have moved while the editor was open.
 		target, current, err := o.readObject(ctx, namespace)
 		if err != nil {
 			return nil, err

@@ -71,8 +71,14 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 		did.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
 	}
 	did.err = err
+	if errors.Is(err, gitrepo.ErrNotPushed) && c.retry != "" {
+		did.err = fmt.Errorf("%w; retry with %s", err, c.retry)
+	}
 	if errors.As(err, &workflow.WaitError{}) {
 		next := "run the same command again to keep waiting, or " + c.statusCommand()
+		if c.retry != "" {
+			next = "keep waiting with " + c.retry
+		}
 		if errors.Is(err, rootapp.ErrStuck) {
 			next = "see what to do with " + c.statusCommand()
 		}

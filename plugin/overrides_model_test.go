@@ -32,7 +32,7 @@ func TestOverridesInATeam(t *testing.T) {
 			for range modelSteps {
 				m.step()
 			}
-			t.Logf("%d keys were compared, %d of them with edits, and %d needed attention", m.compared, m.edited, m.attended)
+			t.Logf("%d keys were compared, %d of them with edits, %d needed attention, and %d commits were undone", m.compared, m.edited, m.attended, m.undone)
 			if m.compared == 0 {
 				t.Error("no key was compared")
 			}
@@ -64,8 +64,12 @@ type model struct {
 	landed   []landing
 	branches [2]branch
 	serial   int
+	// lastCommit is the newest commit of the last landing, and lastWishes the number of its edits. That is 0 once it cannot
+	// be undone by itself.
+	lastCommit string
+	lastWishes int
 
-	compared, edited, attended int
+	compared, edited, attended, undone int
 }
 
 // branch is what a person has not landed yet.
@@ -92,7 +96,7 @@ func (m *model) fresh(prefix string) string {
 
 func (m *model) step() {
 	person := m.random.IntN(len(m.branches))
-	switch n := m.random.IntN(20); {
+	switch n := m.random.IntN(22); {
 	case n < 5:
 		m.edit(person, false)
 	case n < 9:
@@ -103,6 +107,8 @@ func (m *model) step() {
 		m.update()
 	case n < 19:
 		m.revert()
+	case n < 21:
+		m.undo()
 	default:
 		m.reconcile()
 	}
@@ -153,6 +159,10 @@ func (m *model) land(person int) {
 	revert, ok := m.landBranch(person, way)
 	if ok {
 		m.landed = append(m.landed, landing{wishes: b.wishes, revert: revert})
+		m.lastCommit, m.lastWishes = m.headOf(m.people[person]), 1
+	}
+	if ok && way == "squash" {
+		m.lastCommit, m.lastWishes = m.headOf(m.main), len(b.wishes)
 	}
 	if ok && m.random.IntN(3) > 0 {
 		m.reconcile()
@@ -164,8 +174,41 @@ func (m *model) revert() {
 	last := len(m.landed) - 1
 	if last >= 0 && m.landed[last].revert != nil && m.revertOnMain(m.landed[last].revert) {
 		m.landed = m.landed[:last]
+		m.lastWishes = 0
 		m.reconcile()
 	}
+}
+
+// undo takes back the newest commit of the last landing, and types that twice. The plugin may refuse.
+func (m *model) undo() {
+	if m.lastWishes == 0 {
+		return
+	}
+	last := &m.landed[len(m.landed)-1]
+	left := len(last.wishes) - m.lastWishes
+	m.lastWishes = 0
+	if slices.ContainsFunc(last.wishes[left:], m.isSharedRemoval) {
+		return
+	}
+	args := []string{"undo", "--commit", m.lastCommit, "--write"}
+	if code, _ := m.run(m.main, args...); code != 0 {
+		return
+	}
+	head := m.headOf(m.main)
+	m.mustRun(m.main, args...)
+	if m.headOf(m.main) != head {
+		m.fail("the second undo has made a commit")
+	}
+	*last = landing{wishes: last.wishes[:left]}
+	m.undone++
+	m.reconcile()
+}
+
+// isSharedRemoval reports whether both people have removed an item. git merges those edits into one, which an undo takes back.
+func (m *model) isSharedRemoval(w wish) bool {
+	isSame := func(other wish) bool { return other.isRemoval && other.key == w.key && other.name == w.name }
+	hasSame := func(l landing) bool { return slices.ContainsFunc(l.wishes, isSame) }
+	return w.isRemoval && slices.ContainsFunc(m.landed[:len(m.landed)-1], hasSame)
 }
 
 // update lets the platform change one item, or go back to an earlier state.
@@ -264,6 +307,7 @@ func (m *model) answer(key string, wishes map[string]wish) {
 		others = append(others, slices.DeleteFunc(slices.Clone(l.wishes), func(w wish) bool { return w.key == key })...)
 	}
 	m.landed = []landing{{wishes: append(others, left...)}}
+	m.lastWishes = 0
 	lostOwnItem := slices.ContainsFunc(sortedKeys(wishes), func(name string) bool {
 		_, has := got[name]
 		return strings.HasPrefix(name, "mine") && !wishes[name].isRemoval && !has

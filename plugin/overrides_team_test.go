@@ -245,14 +245,18 @@ func (m *team) landBranch(person int, way string) (revert []string, ok bool) {
 	}
 	m.main.Git(m.t, "fetch", "-q", repo.Dir, "topic")
 	flag := map[string]string{"merge": "--no-ff", "squash": "--squash", "rebase": "--ff-only"}[way]
-	before := strings.TrimSpace(m.main.Git(m.t, "rev-parse", "HEAD"))
+	before := m.headOf(m.main)
 	ok = m.tryGit(m.main, "merge", flag, "FETCH_HEAD") && (way != "squash" || m.tryGit(m.main, "commit", "-m", "Squash"))
 	if !ok || m.hasKeyTwice(teamCustom) || m.hasKeyTwice(teamChoices) {
 		m.main.Git(m.t, "reset", "-q", "--hard", before)
 		return nil, false
 	}
-	head := strings.TrimSpace(m.main.Git(m.t, "rev-parse", "HEAD"))
+	head := m.headOf(m.main)
 	return map[string][]string{"merge": {"-m1", head}, "squash": {head}}[way], true
+}
+
+func (m *team) headOf(repo gittest.Repo) string {
+	return strings.TrimSpace(repo.Git(m.t, "rev-parse", "HEAD"))
 }
 
 // hasKeyTwice reports whether git has kept the entries of both branches for one key. validate reports that in a pull request.

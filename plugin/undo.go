@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,7 +28,7 @@ func newCmdUndo(streams Streams, env Env, connection *connection) *cobra.Command
 		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
 		Short: "Take back the last change of overrides",
 		Long: `Shows what it does to take back the last change of an app's overrides, or of
-any app's, in all apps of that commit. A second undo takes back the first.`,
+any app's, in all apps of that commit. Repeat a failed undo to finish it.`,
 		Example: `  # See what it would do
   kubectl apl undo
 
@@ -65,7 +64,7 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	if err := o.confirmOverwriting(ctx, undo); err != nil {
+	if err := o.confirm(ctx, undo); err != nil {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	if err := o.loadFacts(ctx, tree); err != nil {
@@ -80,8 +79,7 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 		edit.Request.Helm = o.helm
 		each = append(each, overrides.AppEdit{Of: subject, Request: edit.Request})
 	}
-	o.message = cmp.Or(o.message, fmt.Sprintf("Undo %.10s", undo.Commit.ID))
-	o.preface = fmt.Sprintf("This takes back %.10s by %s: %s", undo.Commit.ID, undo.Commit.Author, undo.Commit.Subject)
+	o.describe(undo)
 	edits, err := overrides.EditEach(ctx, each, o.editRequest())
 	if err != nil {
 		return err
@@ -99,7 +97,9 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	if err != nil {
 		return nil, err
 	}
-	request := history.UndoRequest{Commit: o.commit}
+	files, _ := o.openHistory(tree.Dir) // The history has been opened with git.
+	request := history.UndoRequest{Commit: o.commit, Log: files.FileLog()}
+	request.HasFailed = func(mark string) bool { return overrides.HasFailed(files, mark) }
 	for _, id := range repo.Apps() {
 		application, _ := applist.Application(repo, id) // The edit reports a broken file.
 		request.Apps = append(request.Apps, o.historyRequest(id, application))
@@ -120,6 +120,60 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history%s lists its commits", phrase.Join(" ", "no commit", o.commit), subject, o.repo.args())
 	}
 	return undo, err
+}
+
+// describe sets what the report and the commit say about an undo.
+func (o *undoOptions) describe(undo *history.Undo) {
+	commandFor := func(commit string) string { return history.UndoCommand(commit, undo.Apps()) + o.writeFlags() }
+	o.identity = history.UndoMark(undo.Commit.ID)
+	o.retry = commandFor(undo.Commit.ID)
+	if undo.DoneBy != "" {
+		o.isFinishing = true
+		o.preface = fmt.Sprintf("Commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID)
+		o.finished = outcome{text: fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID), undo: commandFor(undo.DoneBy)}
+		if !o.push {
+			o.finished.next = history.UndoCommand(undo.Commit.ID, undo.Apps()) + " --push" + o.charts.args()
+		}
+		return
+	}
+	if o.message == "" {
+		o.message = o.identity
+	} else {
+		o.mark = o.identity
+	}
+	o.preface = fmt.Sprintf("This takes back %.10s by %s: %s", undo.Commit.ID, undo.Commit.Author, undo.Commit.Subject)
+	if undo.BringsBack != "" {
+		o.caution = "This takes back an undo, so the change of " + undo.BringsBack + " comes back."
+	}
+}
+
+// writeFlags returns the flags of this run that say how an edit is written, each after a space.
+func (o *undoOptions) writeFlags() (flags string) {
+	if o.apply && !o.push {
+		flags = " --write"
+	}
+	for _, name := range []string{"push", "wait", "yes", "allow-immutable"} {
+		if o.has(name) {
+			flags += " --" + name
+		}
+	}
+	if o.cmd.Flags().Changed("root-app") {
+		flags += " --root-app=" + phrase.ShellQuote(o.rootApp)
+	}
+	return flags + o.charts.args()
+}
+
+// confirm asks about what the user may not expect of an undo.
+func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
+	isUnnamedUndo := undo.BringsBack != "" && o.commit == ""
+	mayAsk := o.apply && !o.yes && o.streams.interactive()
+	if isUnnamedUndo && mayAsk {
+		question := "The last change was an undo. Bring back the change of " + undo.BringsBack + "? [y/N]"
+		if err := o.streams.confirm(ctx, question, "y", "yes"); err != nil {
+			return err
+		}
+	}
+	return o.confirmOverwriting(ctx, undo)
 }
 
 // confirmOverwriting warns if later changes of the same keys are lost, and asks before that is pushed.

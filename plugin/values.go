@@ -24,6 +24,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -51,6 +52,16 @@ type valuesOptions struct {
 	allowImmutable bool
 	// preface is a line for the top of the report of an edit.
 	preface string
+	// caution stands before the verdict of an edit.
+	caution string
+	// mark and identity are the Mark and the Command of the edit.
+	mark, identity string
+
+	clone *gitrepo.Repo // See head.
+	// isFinishing is true if an earlier run has committed the edit. isRebased is true once the branch was rebased for it.
+	isFinishing, isRebased bool
+	// finished replaces the outcome of an edit that changes nothing, unless its text is "".
+	finished outcome
 }
 
 // NewCmdValues returns the command kubectl apl values, without a cluster for --wait.
@@ -202,6 +213,10 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if o.search != "" {
 		return o.searchKeys(ctx, tree, args, path)
 	}
+	o.identity = fmt.Sprint("values", args, request)
+	if unfinished := overrides.Unfinished(o.head(), o.identity); unfinished != nil {
+		return o.finishEarlier(ctx, unfinished)
+	}
 	apps, err := o.readAll(ctx, tree, args)
 	if err != nil {
 		return err
@@ -256,7 +271,7 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 
 // valuesRequest says how any app of a tree is read.
 func (o *valuesOptions) valuesRequest(tree *repotree.Tree) (request overrides.ValuesRequest, err error) {
-	request = overrides.ValuesRequest{Tree: tree, Helm: o.helm, Cluster: o.known, Writes: o.apply}
+	request = overrides.ValuesRequest{Tree: tree, Helm: o.helm, Cluster: o.known, Writes: o.apply, Head: o.head()}
 	request.History = sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) })
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")

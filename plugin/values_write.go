@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -37,6 +39,8 @@ func (o *valuesOptions) check(ctx context.Context, apps []*overrides.AppValues, 
 func (o *valuesOptions) editRequest() overrides.EditRequest {
 	request := overrides.EditRequest{Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide}
 	request.Helm = o.helm
+	request.Mark = o.mark
+	request.Command = o.identity
 	request.AllowImmutable = o.allowImmutable
 	request.Write.DryRun = !o.apply
 	return request
@@ -52,13 +56,17 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 	if o.preface != "" {
 		r.Groups = slices.Insert(r.Groups, 0, report.Group{Lines: []string{o.preface}})
 	}
+	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
+		r = &report.Report{Verdict: "An earlier run has committed this edit."}
+	}
+	r.Verdict = phrase.Join(" ", o.caution, r.Verdict)
 	changes := edits.Changed() != nil
 	switch {
 	case edits.MissesFields() && len(edits.Apps) == 0:
 		return o.finish(r, editData(edits), true, outcome{text: "Nothing was written."})
 	case edits.Refused():
 		return o.finish(r, editData(edits), true, o.refusal(edits))
-	case o.push, o.apply && changes:
+	case o.push, o.apply && changes, o.apply && o.isFinishing:
 		return o.writeEdit(ctx, edits, r)
 	case changes && o.dry() && (o.asksToPush || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")):
 		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Dry run: nothing was written.", next: runForReal})
@@ -86,7 +94,9 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 		}
 	}
 	switch sets, several := edits.Apps[0].Sets, len(edits.Apps) > 1; {
-	case edits.Objects != nil:
+	case o.finished.text != "":
+		return o.finished
+	case edits.Objects != nil, o.isFinishing:
 		return outcome{text: "Nothing to do."}
 	case sets && several:
 		return outcome{text: "Nothing to do: the apps already have these values."}
@@ -124,6 +134,9 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 	}
 	edits.Override.RootApp = o.rootApp
 	written, err := overrides.Override(ctx, o.deps(), edits.Override)
+	if errors.Is(err, workflow.ErrRebased) && !o.isRebased {
+		return o.pushRebased(ctx, edits)
+	}
 	for _, a := range edits.Apps {
 		a.Change.Commit = written.Commit
 		a.Change.Written = written.Commit != "" || err == nil && written.Files > 0
@@ -140,12 +153,15 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 			}
 		}
 	}
-	if written.Files == 0 && written.Pushed != nil && written.Pushed.Already {
-		did.text = o.unchanged(edits).text
+	pushedNothing := !o.push || (written.Pushed != nil && written.Pushed.Already)
+	if written.Status == workflow.Unchanged && pushedNothing {
+		unchanged := o.unchanged(edits)
+		did.text = unchanged.text
+		did.next = cmp.Or(unchanged.next, did.next)
 		if written.Synced > 0 {
 			did.text += " Argo CD has synced the app."
 		}
-		did.undo = ""
+		did.undo = unchanged.undo
 	}
 	return o.finish(r, editData(edits), edits.MissesFields(), did)
 }

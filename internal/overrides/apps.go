@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // Edits is one edit of one or more apps, which is checked and previewed, but not written.
@@ -71,7 +72,8 @@ type appEdit struct {
 }
 
 func newEdits(request EditRequest) *Edits {
-	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: OverrideRequest{Write: request.Write}}
+	override := OverrideRequest{Write: request.Write, Command: request.Command}
+	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override}
 }
 
 // editEach is like EditApps, but each app has its own edit. The request says how all are previewed and written.
@@ -104,7 +106,7 @@ func editEach(ctx context.Context, apps []appEdit, request EditRequest) (*Edits,
 	for _, a := range e.Apps {
 		a.warnIfWaiting(request)
 	}
-	e.Override.Message = e.message(request.Reason)
+	e.Override.Message = phrase.Join("\n\n", e.message(request.Reason), request.Mark)
 	return e, nil
 }
 

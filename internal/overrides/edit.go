@@ -9,15 +9,12 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -33,6 +30,10 @@ type EditRequest struct {
 	Write workflow.Write
 	// Reason is the user's part of the commit message.
 	Reason string
+	// Mark is a last line for the commit message, or "".
+	Mark string
+	// Command is the same for two runs that ask for the same edit, however they write it. See Unfinished.
+	Command string
 	// ChartsDir and ChartsCache are the folders in which the preview looks for charts.
 	ChartsDir, ChartsCache string
 	// Manifests adds the diff of each changed object to the effect.
@@ -130,9 +131,6 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) error {
 		return err
 	}
 	s.keepDigits(request.Set)
-	if !request.Write.DryRun && !request.Write.NoCommit {
-		s.resume(ctx, &request.Request)
-	}
 	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	s.releaseCustom()
 	return nil
@@ -141,7 +139,7 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) error {
 // addPresent adds to a request what the app has before the edit.
 func (s *AppValues) addPresent(request *customedit.Request) error {
 	var log *filelog.Log
-	s.choices, _ = s.request.Tree.Read(platform.OverridesFile(s.App.ID)) // The file is optional, and Load reports other errors.
+	s.choices, _ = s.repo.Files.Read(platform.OverridesFile(s.App.ID)) // The file is optional, and Load reports other errors.
 	needsPast := len(request.Rename)+len(request.Follow)+len(request.Items) > 0
 	if needsPast || len(s.choices) > 0 {
 		log = s.request.History()
@@ -153,7 +151,7 @@ func (s *AppValues) addPresent(request *customedit.Request) error {
 	request.Chart = s.chart
 	request.Choices = a.Choices
 	request.Past = a.Past
-	s.managed, _ = s.request.Tree.Read(layout.ManagedFile(s.App.ID)) // ReadValues has warned of a missing file.
+	s.managed, _ = s.repo.Files.Read(layout.ManagedFile(s.App.ID)) // ReadValues has warned of a missing file.
 	request.Managed = s.managed
 	return nil
 }
@@ -204,49 +202,6 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 	}
 	s.hide(checked.Change.Findings)
 	return checked, nil
-}
-
-// resume detects a killed run that left this edit, or a part of it, uncommitted. It then uses the files from HEAD.
-func (s *AppValues) resume(ctx context.Context, request *customedit.Request) {
-	file, choicesFile := layout.CustomFile(s.App.ID), platform.OverridesFile(s.App.ID)
-	repo, err := s.deps.Repo()
-	if err != nil {
-		return // The write reports the error.
-	}
-	custom, hasCustom, errCustom := repo.HeadFile(file)
-	choices, _, errChoices := repo.HeadFile(choicesFile)
-	managed, _, errManaged := repo.HeadFile(layout.ManagedFile(s.App.ID))
-	if slices.EqualFunc(omitted.Keys(string(managed)), omitted.Keys(string(s.managed)), slices.Equal) {
-		managed = s.managed // No edit has changed the file.
-	}
-	isCommitted := charset.SameText(custom, s.custom) && charset.SameText(choices, s.choices) && charset.SameText(managed, s.managed)
-	if errors.Join(errCustom, errChoices, errManaged) != nil || !hasCustom || isCommitted {
-		return
-	}
-	committed := s.App
-	if !charset.SameText(managed, s.managed) {
-		committed.Managed, _ = valuesinput.For(request.Helm).Parse(layout.ManagedFile(s.App.ID), managed) // The edit then gives another file.
-	}
-	fromHead := *request
-	fromHead.Managed = managed
-	fromHead.Choices, err = state.Parse(s.App.ID, choices)
-	if err != nil {
-		return
-	}
-	edit, err := fromHead.Apply(ctx, committed, custom)
-	if err != nil {
-		return
-	}
-	editedChoices, err := edit.Choices.Update(fromHead.Choices, choices)
-	hasOnlyThisEdit := Texts{custom, edit.Text}.has(s.custom) && Texts{choices, editedChoices}.has(s.choices) && Texts{managed, edit.Managed}.has(s.managed)
-	if err == nil && hasOnlyThisEdit {
-		*request = fromHead
-		s.App = committed
-		s.managed = managed
-		s.custom = custom
-		s.choices = choices
-		s.App.Custom, _ = valuesinput.Parse(file, custom) // Apply has parsed it without an error.
-	}
 }
 
 // lines returns the lines that differ between two texts, with secrets masked.

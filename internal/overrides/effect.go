@@ -47,8 +47,13 @@ func (e *Edits) previewBase(ctx context.Context, write workflow.Write) (string, 
 func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allApps bool) error {
 	var files, written []string
 	for _, a := range e.Override.Apps {
-		files = append(files, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
+		files = append(files, layout.ApplicationFile(a.App))
 		written = append(written, layout.CustomFile(a.App), platform.OverridesFile(a.App))
+		if a.Managed.differ() {
+			written = append(written, layout.ManagedFile(a.App))
+		} else {
+			files = append(files, layout.ManagedFile(a.App))
+		}
 	}
 	if allApps {
 		all, err := tree.YAMLFiles(ctx, "env")

@@ -23,6 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
@@ -54,6 +55,8 @@ type ValuesRequest struct {
 	ChartOptional bool
 	// Writes is true if the custom file is going to be written.
 	Writes bool
+	// Head is the clone to which an edit is going to be committed, or nil.
+	Head *gitrepo.Repo
 }
 
 // AppValues holds the values of one app, with its chart and rules. An edit uses it up.
@@ -104,8 +107,10 @@ func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) 
 	s := &AppValues{deps: deps, request: request, config: settings, detector: secret.New()}
 	s.repo = &blame.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
 	s.rules = check.NewCustom(settings, s.detector, request.Schemas)
+	read := request.reader(ids[0])
+	s.repo.Files.Read = read
 	repo.Read = func(file string) ([]byte, error) {
-		text, err := tree.Read(file)
+		text, err := read(file)
 		if len(text) > maxListed {
 			return nil, fmt.Errorf("larger than %d MiB, too large to list; validate still checks it", maxListed>>20)
 		}
@@ -114,7 +119,7 @@ func ReadValues(ctx context.Context, deps workflow.Deps, request ValuesRequest) 
 	if s.App, err = repo.App(ids[0]); err != nil {
 		return nil, err
 	}
-	if s.custom, err = customText(tree, layout.CustomFile(ids[0])); err != nil {
+	if s.custom, err = customText(read, layout.CustomFile(ids[0])); err != nil {
 		return nil, err
 	}
 	if err := s.checkValueFiles(repo.Files); err != nil {
@@ -183,8 +188,8 @@ func (s *AppValues) inlineValues() []string {
 }
 
 // customText returns the text of the app's custom file, or the header of a new file if it does not exist.
-func customText(t *repotree.Tree, file string) ([]byte, error) {
-	text, err := t.Read(file)
+func customText(read func(file string) ([]byte, error), file string) ([]byte, error) {
+	text, err := read(file)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return valuefile.Custom(nil), nil

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
@@ -27,6 +28,8 @@ type OverrideRequest struct {
 	Apps    []AppFiles
 	Message string
 	RootApp string
+	// Command is that of EditRequest.
+	Command string
 }
 
 // AppFiles holds the files of an app that an edit can change: the custom file, overrides.yaml, and the managed file for the
@@ -34,6 +37,11 @@ type OverrideRequest struct {
 type AppFiles struct {
 	App                      app.ID
 	Custom, Choices, Managed Texts
+}
+
+// byPath returns the three files by their paths.
+func (a AppFiles) byPath() map[string]Texts {
+	return map[string]Texts{layout.CustomFile(a.App): a.Custom, platform.OverridesFile(a.App): a.Choices, layout.ManagedFile(a.App): a.Managed}
 }
 
 // changeValues reports whether Argo CD gets other value files.
@@ -55,7 +63,21 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 	for _, a := range request.Apps {
 		names = append(names, a.App.Name())
 	}
-	return deps.CommitAndWait(ctx, request.Write, request.RootApp, names, request.plan)
+	var clone *gitrepo.Repo
+	written, err := deps.CommitAndWait(ctx, request.Write, request.RootApp, names, func(repo *gitrepo.Repo) (git.Plan, error) {
+		clone = repo
+		plan, err := request.plan(repo)
+		commits := err == nil && plan.Refusal == nil && len(plan.Changes) > 0 && !request.NoCommit
+		if commits {
+			_ = request.noteUnfinished(repo) // If the git folder takes no file, the commit fails too, and says why.
+		}
+		return plan, err
+	})
+	lacksCommit := written.Files > 0 && written.Commit == ""
+	if (err == nil || lacksCommit) && HasFailed(clone, request.Command) {
+		err = errors.Join(err, os.Remove(unfinishedFile(clone)))
+	}
+	return written, err
 }
 
 // checkEarlierCommits returns the error with which Override would refuse to push the earlier commits of the branch.
@@ -75,7 +97,7 @@ func (r OverrideRequest) checkEarlierCommits(ctx context.Context, deps workflow.
 }
 
 func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
-	plan := git.Plan{Message: r.Message, Edit: true}
+	plan := git.Plan{Message: r.Message, Edit: true, NoCommit: r.NoCommit}
 	for _, a := range r.Apps {
 		custom, choices := layout.CustomFile(a.App), platform.OverridesFile(a.App)
 		plan.Inputs = append(plan.Inputs, custom, choices, layout.ManagedFile(a.App), layout.ApplicationFile(a.App))
@@ -95,14 +117,17 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 // planEdit adds the change of a file to a plan, or a refusal.
 func planEdit(repo *gitrepo.Repo, plan *git.Plan, file string, texts Texts) error {
 	now, found, err := repo.ReadFile(file) // From this read on, the repo detects changes to the file.
+	isUncommitted := func() bool { return workflow.WorkTree{Repo: repo}.Uncommitted(file) }
 	switch {
 	case err != nil:
 		return fmt.Errorf("read %s: %w", file, err)
+	case found && !texts.has(now) && !plan.NoCommit && isUncommitted():
+		plan.Refusal = fmt.Errorf("%s has uncommitted changes, and nothing was written; commit or stash them first", file)
 	case found && !texts.has(now):
 		plan.Refusal = fmt.Errorf("%s has just changed, and nothing was written; try again", file)
 	case texts.differ():
 		plan.Changes = append(plan.Changes, gitrepo.Change{Path: file, Data: texts.After, Delete: texts.After == nil})
-	case (workflow.WorkTree{Repo: repo}).Uncommitted(file):
+	case isUncommitted():
 		plan.Refusal = fmt.Errorf("%s has uncommitted changes, which a push would leave out; commit them first", file)
 	}
 	return nil

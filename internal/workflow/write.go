@@ -87,6 +87,10 @@ func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, wri
 		d.Progress("writing files", 0, 0)
 	}
 	result, err := git.Apply(ctx, repo, plan)
+	isRejected := errors.Is(err, gitrepo.ErrNotPushed) && d.Push == nil
+	if isRejected && rebaseRemovals(ctx, repo) {
+		return Written{Status: Failed}, fmt.Errorf("%w; run the same command again", ErrRebased)
+	}
 	return write.Classify(len(plan.Changes), result, err)
 }
 

@@ -34,9 +34,11 @@ type Request struct {
 	Set    []values.Assignment
 	// Remove holds the keys that the templates must not see, whoever sets them.
 	Remove []values.Path
-	Follow []values.Path
-	Items  []ItemEdit
-	Keep   []values.Path
+	// Restore holds the keys that an undo writes together with their entries in overrides.yaml.
+	Restore []state.Restored
+	Follow  []values.Path
+	Items   []ItemEdit
+	Keep    []values.Path
 
 	Helm helm.Major
 	// Chart has the default lists, whose items an edit can change. It may be nil.
@@ -93,7 +95,7 @@ func (r Request) Sets() bool { return r.Writes() || len(r.Keep) > 0 }
 
 // Writes reports whether the request can add values to the custom file.
 func (r Request) Writes() bool {
-	return len(r.Rename)+len(r.Set)+len(r.Remove)+len(r.Follow)+len(r.Items) > 0
+	return len(r.Rename)+len(r.Set)+len(r.Remove)+len(r.Restore)+len(r.Follow)+len(r.Items) > 0
 }
 
 // Paths returns the leaves that the assignments name.
@@ -137,6 +139,11 @@ func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit
 	}
 	for _, key := range r.Remove {
 		if err := e.remove(key); err != nil {
+			return nil, err
+		}
+	}
+	for _, restored := range r.Restore {
+		if err := e.takeBack(restored); err != nil {
 			return nil, err
 		}
 	}

@@ -3,7 +3,7 @@ package history
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	overridestate "github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -86,7 +86,7 @@ func (s pathSet) covers(tree map[string]any, path values.Path) bool {
 	return !slices.ContainsFunc(values.Leaves(below, path), func(leaf values.Leaf) bool { return !s.overlaps(leaf.Path) })
 }
 
-// on adapts the edit to what later commits have done. In a list, it undoes only the commit's own changes.
+// on adapts the edit to what later commits have done. In a list or a text, it undoes only the commit's own changes.
 func (e inverse) on(today snapshot) inverse {
 	now := today.at(e.path)
 	isUndone := now != nil && values.Equal(now.Value, e.value)
@@ -97,15 +97,17 @@ func (e inverse) on(today snapshot) inverse {
 		return e
 	}
 	e.overwrites = true
-	if !now.isList() || !e.before.isList() || !e.after.isList() {
+	if !now.isMergeable() || !e.before.isMergeable() || !e.after.isMergeable() {
 		return e
 	}
-	merged, ok := merge.Values(e.after.Value, now.Value, e.before.Value)
-	if !ok {
+	merged, overwrites := overridestate.Invert(e.before.Value, e.after.Value, now.Value)
+	if overwrites {
 		return e
 	}
 	return inverse{path: e.path, value: merged, pins: !now.isCustom(), repeats: e.repeats}
 }
+
+func (v *Value) isMergeable() bool { return v != nil && overridestate.IsMergeable(v.Value) }
 
 func (v *Value) isList() bool {
 	if v == nil {

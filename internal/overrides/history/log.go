@@ -119,9 +119,13 @@ func blobOrNone(id string) string {
 	return id
 }
 
-// unpushed returns a function that reports whether the upstream branch lacks a commit, or there is no such branch.
+// unpushed returns a function that reports whether the upstream branch lacks a commit. If there is no such branch, it
+// reports whether all remote branches lack it.
 func (r *Repo) unpushed(ctx context.Context) func(commit string) bool {
 	out, err := r.git.Output(ctx, "rev-list", "@{upstream}..HEAD", "--")
+	if err != nil {
+		out, err = r.git.Output(ctx, "rev-list", "HEAD", "--not", "--remotes", "--")
+	}
 	ahead := map[string]bool{}
 	for id := range strings.FieldsSeq(out) {
 		ahead[id] = true

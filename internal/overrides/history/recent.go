@@ -2,20 +2,17 @@ package history
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Recent lists the latest commits that change any app, newest first. Secrets are masked.
@@ -93,104 +90,14 @@ func (c *commit) overridden(known []app.ID) (apps []app.ID) {
 	}
 	for _, id := range known {
 		isEdited := func(file fileChange) bool {
-			isRemoval := file.path == platform.OverridesFile(id) // The removal of a managed key leaves the custom file alone.
-			return isRemoval || file.path == layout.CustomFile(id) && file.before != "" && file.after != ""
+			return file.path == platform.OverridesFile(id) || file.path == layout.CustomFile(id)
 		}
-		if slices.ContainsFunc(c.files, isEdited) {
+		movesApp := func(file fileChange) bool {
+			return file.path == layout.ManagedFile(id) && (file.before == "" || file.after == "")
+		}
+		if slices.ContainsFunc(c.files, isEdited) && !slices.ContainsFunc(c.files, movesApp) {
 			apps = append(apps, id)
 		}
 	}
 	return apps
-}
-
-// UndoRequest selects the change to take back.
-type UndoRequest struct {
-	// Apps holds a request for each app of the work tree.
-	Apps []Request
-	// Of limits the search to the commits that change each of these apps.
-	Of []app.ID
-	// Commit is the start of a commit's ID, or "" for the newest.
-	Commit string
-}
-
-// Undo holds the edits that take back the overrides of one commit, from today's files.
-type Undo struct {
-	Commit Commit
-	Edits  []AppEdit
-	// Overwritten holds the keys whose later changes are undone too.
-	Overwritten []string
-}
-
-// AppEdit is the edit of one app.
-type AppEdit struct {
-	App     app.ID
-	Request customedit.Request
-}
-
-// ErrNoChange means that no commit matches an UndoRequest.
-var ErrNoChange = errors.New("no commit changes overrides")
-
-// Undo finds the newest commit in which a person has changed the values of an app. It does not pass over one that it cannot
-// take back.
-func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
-	commits, err := r.log(ctx, []string{layout.ValuesDir}, "--no-merges", "--date-order")
-	if err != nil {
-		return nil, err
-	}
-	requests := map[app.ID]Request{}
-	for _, one := range request.Apps {
-		requests[one.App] = one
-	}
-	known := slices.SortedFunc(maps.Keys(requests), app.Compare)
-	for _, c := range commits {
-		apps := c.overridden(known)
-		isLacking := func(id app.ID) bool { return !slices.Contains(apps, id) }
-		if slices.ContainsFunc(request.Of, isLacking) || !strings.HasPrefix(c.id, request.Commit) {
-			continue
-		}
-		undo := &Undo{}
-		for _, id := range apps {
-			h, err := r.Read(ctx, requests[id])
-			if err != nil {
-				return nil, err
-			}
-			if err := h.addInverse(undo, c.id); err != nil {
-				return nil, err
-			}
-		}
-		if undo.Edits != nil { // Otherwise it has changed only comments.
-			return undo, nil
-		}
-	}
-	return nil, ErrNoChange
-}
-
-// addInverse adds the edit that takes back what a commit did to the app.
-func (h *History) addInverse(undo *Undo, commit string) error {
-	i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.id == commit })
-	if i >= 0 && h.nodes[i].unreadable != nil {
-		return fmt.Errorf("commit %.10s has left a value file of %s invalid; take it back with git revert %.10s", commit, h.id, commit)
-	}
-	if i < 0 || len(h.nodes[i].changes) == 0 {
-		return nil
-	}
-	var request customedit.Request
-	for _, edit := range inversesOn(h.nodes[0].state.snapshot, h.nodes[i].changes) {
-		switch {
-		case edit.repeats:
-			continue
-		case edit.unset:
-			request.Unset = append(request.Unset, edit.path)
-		case edit.removes:
-			request.Remove = append(request.Remove, edit.path)
-		default:
-			request.Set = append(request.Set, values.Assignment{Name: edit.path.Name(), Value: phrase.JSON(edit.value), JSON: true})
-		}
-		if edit.overwrites {
-			undo.Overwritten = append(undo.Overwritten, h.masker.PathText(edit.path)+" of "+h.id.String())
-		}
-	}
-	undo.Commit = h.nodes[i].describe(h.id, h.masker.text)
-	undo.Edits = append(undo.Edits, AppEdit{h.id, request})
-	return nil
 }

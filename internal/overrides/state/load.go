@@ -2,8 +2,13 @@ package state
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -29,4 +34,56 @@ func LogOf(repo any) *filelog.Log {
 		return withLog.FileLog()
 	}
 	return nil
+}
+
+// InversionOf reads an app around a commit with a parent, and at the head of the log. It is empty if none of these has an
+// overrides.yaml.
+func InversionOf(log *filelog.Log, id app.ID, major helm.Major, parent, commit string) (Inversion, error) {
+	commits := []string{parent, commit, log.Head}
+	hasChoices := func(commit string) bool {
+		version, err := log.Version(commit, platform.OverridesFile(id))
+		return err != nil || version != ""
+	}
+	if !slices.ContainsFunc(commits, hasChoices) {
+		return Inversion{}, nil
+	}
+	var apps []App
+	for _, at := range commits {
+		a, err := loadAt(log, at, id, major)
+		if err != nil {
+			return Inversion{}, err
+		}
+		apps = append(apps, a)
+	}
+	return Inversion{Before: apps[0], After: apps[1], Today: apps[2]}, nil
+}
+
+// loadAt reads an app as a commit has it.
+func loadAt(log *filelog.Log, commit string, id app.ID, major helm.Major) (a App, err error) {
+	read := func(file string) ([]byte, error) {
+		version, err := log.Version(commit, file)
+		if err != nil || version == "" {
+			return nil, err
+		}
+		return log.Read(version)
+	}
+	parse := func(file string) (*values.Document, error) {
+		text, err := read(file)
+		if err != nil {
+			return nil, err
+		}
+		return valuesinput.For(major).Skim(file, text)
+	}
+	a.ID = id
+	if a.Managed, err = parse(layout.ManagedFile(id)); err != nil {
+		return a, err
+	}
+	if a.Custom, err = parse(layout.CustomFile(id)); err != nil {
+		return a, err
+	}
+	past := NewHistory(log, id, major, a.Managed.Values)
+	past.head = commit
+	a.Past = past
+	a.Choices, err = Read(id, read)
+	return a, err
 }

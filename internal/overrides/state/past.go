@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -85,6 +86,7 @@ func (c Change) Origin(ctx context.Context, key values.Path, override any) Origi
 // History is the past of one app in git. It is not safe for concurrent use.
 type History struct {
 	log      *filelog.Log
+	head     string // the commit that the work tree stands on, or "" for the head of the log
 	id       app.ID
 	parser   valuesinput.For
 	workTree map[string]any            // the managed values
@@ -102,20 +104,21 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 	if h.log == nil {
 		return today
 	}
-	if h.log.Head == "" {
+	head := cmp.Or(h.head, h.log.Head)
+	if head == "" {
 		return Origin{Managed: today.Managed, IsExact: true}
 	}
-	committed, err := h.valueAt(h.log.Head, layout.CustomFile(h.id), key)
+	committed, err := h.valueAt(head, layout.CustomFile(h.id), key)
 	if err != nil {
 		return today
 	}
 	if !same(committed, override) { // If both files are edited, nothing tells which was first.
-		managed, err := h.valueAt(h.log.Head, layout.ManagedFile(h.id), key)
+		managed, err := h.valueAt(head, layout.ManagedFile(h.id), key)
 		today.IsExact = err == nil && (same(managed, today.Managed) || merge.IsAbsent(committed))
-		today.Older = h.versions(ctx, h.log.Head, key)
+		today.Older = h.versions(ctx, head, key)
 		return today
 	}
-	commit, err := h.written(ctx, h.log.Head, key, override)
+	commit, err := h.written(ctx, head, key, override)
 	if err != nil {
 		return today
 	}

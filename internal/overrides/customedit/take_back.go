@@ -1,0 +1,31 @@
+package customedit
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// takeBack gives a key the override and the entry in overrides.yaml that an undo has found for it. It leaves the parsed
+// custom file current.
+func (e *editor) takeBack(r state.Restored) (err error) {
+	choices := r.In(e.Choices)
+	switch old := state.Lookup(e.App.Custom.Values, r.Key); {
+	case isSame(old, r.Value):
+		e.Clauses.Add("restore the entry in overrides.yaml for", e.name(r.Key))
+	case merge.IsAbsent(r.Value):
+		e.Clauses.Add("unset", e.name(r.Key))
+		err = e.unset(r.Key)
+	default:
+		e.Clauses.Add(string(Set), e.name(r.Key))
+		e.Set = append(e.Set, r.Key)
+		e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: r.Key, Value: r.Value})
+	}
+	if err != nil {
+		return err
+	}
+	e.Choices = choices
+	e.Shown = append(e.Shown, r.Key)
+	e.App.Custom, err = e.parser.Parse(e.file, e.Text)
+	return err
+}

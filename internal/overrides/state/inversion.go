@@ -1,0 +1,185 @@
+package state
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Inversion holds an app around one commit, and as it is today. It takes back what the commit did to the keys that
+// overrides.yaml names. Their earlier values cannot simply be restored, because those hold the platform's values of that time.
+type Inversion struct{ Before, After, Today App }
+
+// Restored is the override of a key, with its entry in overrides.yaml, once a commit is taken back.
+type Restored struct {
+	Key values.Path
+	// Value is merge.Absent if the key gets no override.
+	Value any
+	// Overwrites is true if a later edit of the key is lost too.
+	Overwrites bool
+
+	choices Choices
+}
+
+// In returns some choices with the entry of the restored key.
+func (r Restored) In(c Choices) Choices {
+	c = c.Without(r.Key)
+	name := r.Key.String()
+	if edits, isFollowed := r.choices.follow[name]; isFollowed {
+		c.follow[name] = edits
+	}
+	if digest, isKept := r.choices.keep[name]; isKept {
+		c.keep[name] = digest
+	}
+	return c
+}
+
+// ErrChangedSince means that a later change of a key does not fit the inverse of a commit.
+var ErrChangedSince = errors.New("it has changed since, and the two changes cannot be merged")
+
+// Keys returns the keys that the commit has changed, and that follow or are kept in one of the three versions.
+func (v Inversion) Keys() (keys []values.Path) {
+	var names []string
+	for _, a := range []App{v.Before, v.After, v.Today} {
+		names = slices.AppendSeq(names, maps.Keys(a.Choices.follow))
+		names = slices.AppendSeq(names, maps.Keys(a.Choices.keep))
+	}
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		key := keyOf(name)
+		wasRemoved := slices.ContainsFunc(v.Before.Choices.Removed(), key.HasPrefix) // The inverse is a removal.
+		if !wasRemoved && !v.Before.key(key).equals(v.After.key(key)) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// keyState is one key of an app.
+type keyState struct {
+	app      App
+	key      values.Path
+	override any
+}
+
+func (a App) key(key values.Path) keyState {
+	return keyState{app: a, key: key, override: Lookup(a.Custom.Values, key)}
+}
+
+func (k keyState) follows() bool { return k.app.Choices.Follows(k.key) }
+
+func (k keyState) isOverridden() bool { return !merge.IsAbsent(k.override) }
+
+// entry returns what overrides.yaml has for the key.
+func (k keyState) entry() map[string]any {
+	return Restored{Key: k.key, choices: k.app.Choices}.In(Choices{}).tree()
+}
+
+func (k keyState) hasEntryOf(other keyState) bool { return values.Equal(k.entry(), other.entry()) }
+
+func (k keyState) equals(other keyState) bool {
+	return same(k.override, other.override) && k.hasEntryOf(other)
+}
+
+func (k keyState) restored() Restored {
+	return Restored{Key: k.key, Value: k.override, choices: k.app.Choices}
+}
+
+// on returns the key's edits, made on a managed value, and reports whether they fit.
+func (k keyState) on(ctx context.Context, managed any) (m Merged, fits bool) {
+	switch {
+	case !k.isOverridden():
+		return Merged{Value: managed}, true
+	case !IsMergeable(k.override):
+		return Merged{Value: k.override}, true
+	}
+	m, err := k.app.Merge(ctx, k.key, managed)
+	return m, err == nil && len(m.Conflicts) == 0
+}
+
+// Of returns what one of Keys becomes. The error is ErrChangedSince.
+func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
+	before, after, today := v.Before.key(key), v.After.key(key), v.Today.key(key)
+	chosen := today // A later commit has decided whether the key follows.
+	if today.hasEntryOf(after) {
+		chosen = before
+	}
+	changedOnlyEntry := same(before.override, after.override)
+	isRecordedSince := !today.hasEntryOf(after) && today.follows() != before.follows()
+	keepsFollowing := today.follows() && !before.isOverridden()
+	followsAgain := before.follows() && !today.isOverridden()
+	switch {
+	case today.equals(before):
+		return today.restored(), nil
+	case changedOnlyEntry && isRecordedSince:
+		return Restored{}, ErrChangedSince
+	case chosen.follows(), keepsFollowing, followsAgain:
+		return v.invertEdits(ctx, before, after, today)
+	}
+	restored := chosen.restored()
+	restored.Value, restored.Overwrites = Invert(before.override, after.override, today.override)
+	if restored.Overwrites && today.follows() { // The later change can be the platform's.
+		return Restored{}, ErrChangedSince
+	}
+	return restored, nil
+}
+
+// Invert returns today's value without the change from one earlier value to the next. If a later change is in the way, it
+// returns the first value, and reports that it overwrites that change. Each value can be merge.Absent.
+func Invert(before, after, today any) (value any, overwrites bool) {
+	if same(today, after) || same(today, before) {
+		return before, false
+	}
+	if !IsMergeable(before) || !IsMergeable(after) || !IsMergeable(today) {
+		return before, true
+	}
+	if merged, fits := merge.Values(after, today, before); fits {
+		return merged, false
+	}
+	return before, true
+}
+
+// invertEdits takes back a change of a followed key. It first makes the edits of all three versions on today's managed
+// value, so that they differ only in what people have changed.
+func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
+	key := today.key
+	managed := Lookup(omitted.Computed(v.Today.Managed), key)
+	managed = baseFor(baseFor(managed, before.override), after.override)
+	earlier, earlierFits := before.on(ctx, managed)
+	committed, committedFits := after.on(ctx, managed)
+	present, presentFits := today.on(ctx, managed)
+
+	hasNoLaterEdit := today.hasEntryOf(after) && same(present.Value, committed.Value) && merge.AreDecidable(present.Conflicts)
+	isLastEdit := today.equals(after) || hasNoLaterEdit
+	switch {
+	case isLastEdit && !before.isOverridden():
+		return before.restored(), nil
+	case isLastEdit && earlierFits:
+		return Restored{Key: key, Value: earlier.Value, choices: Choices{}.Recording(key, earlier)}, nil
+	case today.equals(after): // The commit has answered a conflict, which is open again.
+		return before.restored(), nil
+	case !earlierFits, !committedFits, !presentFits:
+		return Restored{}, ErrChangedSince
+	case same(earlier.Value, committed.Value) && !same(before.override, after.override):
+		return Restored{}, ErrChangedSince // The edit changes nothing today, so no value tells it from the later ones.
+	}
+
+	value, conflicts := merge.Apply(merge.Diff(committed.Value, earlier.Value), present.Value)
+	if !merge.AreDecidable(conflicts) {
+		return Restored{}, ErrChangedSince
+	}
+	restored := Restored{Key: key, Value: value}
+	restored.Overwrites = slices.ContainsFunc(conflicts, func(c merge.Conflict) bool { return c.Cause != merge.Narrowed })
+	restored.choices = Choices{}.Recording(key, present).Following(key, managed, value)
+	hasNoEdits := len(restored.choices.follow[key.String()]) == 0
+	wasOverriddenThroughout := before.isOverridden() && today.isOverridden()
+	if hasNoEdits && !wasOverriddenThroughout {
+		restored.Value = merge.Absent{}
+	}
+	return restored, nil
+}

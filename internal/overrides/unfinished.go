@@ -1,0 +1,110 @@
+package overrides
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// unfinishedName is the file in a clone's git folder that describes an edit from its commit until its command has
+// succeeded. Some commands, such as undo or the removal of a list's first item, do something else when they run again.
+// Nothing in the repo shows whether the last run has failed after its push, as a wait can.
+const unfinishedName = "kubectl-apl-unfinished.json"
+
+// unfinishedEdit is the content of that file. It has no values.
+type unfinishedEdit struct {
+	// Command is the digest of EditRequest.Command.
+	Command string `json:"command"`
+	// Files has the digest of each file that an edit can change, as this one commits it.
+	Files map[string]string `json:"files"`
+}
+
+func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(charset.LF(text))) }
+
+// unfinishedFile returns the path of that file. In a linked work tree, .git is a file that names the git folder.
+func unfinishedFile(repo *gitrepo.Repo) string {
+	dir := filepath.Join(repo.Root(), ".git")
+	link, _ := os.ReadFile(dir) // In most clones, it is a folder.
+	if linked, isLinked := strings.CutPrefix(strings.TrimSpace(string(link)), "gitdir: "); isLinked {
+		dir = linked
+	}
+	if !filepath.IsAbs(dir) {
+		dir = filepath.Join(repo.Root(), dir)
+	}
+	return filepath.Join(dir, unfinishedName)
+}
+
+// noteUnfinished describes the edit that is about to be committed.
+func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
+	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}}
+	for _, a := range r.Apps {
+		for file, texts := range a.byPath() {
+			note.Files[file] = digest(texts.After)
+		}
+	}
+	file := unfinishedFile(repo)
+	if err := os.WriteFile(file+".new", []byte(phrase.JSON(note)), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(file+".new", file)
+}
+
+// readUnfinished returns the note of a command, or an empty one if the last edit has succeeded or was another.
+func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
+	text, _ := os.ReadFile(unfinishedFile(repo)) // Mostly there is no such file.
+	if json.Unmarshal(text, &note) != nil || note.Command != digest([]byte(command)) {
+		return unfinishedEdit{}
+	}
+	return note
+}
+
+// Unfinished returns the apps that an earlier run of a command has edited, if that run has failed after its commit, and
+// HEAD still has its files. The command is that of EditRequest.
+func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
+	if repo == nil {
+		return nil
+	}
+	for file, want := range readUnfinished(repo, command).Files {
+		text, _, err := repo.HeadFile(file)
+		if err != nil || digest(text) != want {
+			return nil
+		}
+		if id, isChoices := platform.OverridesOf(file); isChoices {
+			apps = append(apps, id)
+		}
+	}
+	slices.SortFunc(apps, app.Compare)
+	return apps
+}
+
+// HasFailed reports whether the last edit in a clone was begun by a command, and has not succeeded.
+func HasFailed(repo *gitrepo.Repo, command string) bool {
+	return repo != nil && readUnfinished(repo, command).Files != nil
+}
+
+// HasUnpushed reports whether HEAD has other overrides for an app than the upstream branch had when it was last fetched.
+func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, id app.ID) bool {
+	if repo == nil {
+		return false
+	}
+	upstream, _, err := repo.Tracked(ctx)
+	ahead, _ := repo.Ahead(ctx) // A push reports the error.
+	if err != nil || ahead == 0 {
+		return false
+	}
+	log := repo.FileLog()
+	isPushed := log.SameAt(upstream, log.Head, layout.CustomFile(id)) && log.SameAt(upstream, log.Head, platform.OverridesFile(id))
+	return !isPushed
+}

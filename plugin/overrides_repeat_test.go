@@ -1,0 +1,222 @@
+//go:build unix
+
+package plugin_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+)
+
+// TestRepeatedEdits holds each command that writes overrides to each failure. After the same command, or after its advice,
+// the remote has what one good run gives. No Argo CD runs here, so every wait times out.
+func TestRepeatedEdits(t *testing.T) {
+	part.LeaveToGate(t)
+	t.Parallel()
+	const kill = `rm "$0"; kill -KILL $(cat "$SITE/pid"); exit 1`
+	failures := map[string]struct{ hook, script, flags string }{
+		"a kill before the commit": {hook: "values/.git/hooks/pre-commit", script: kill},
+		"a kill after the commit":  {hook: "values/.git/hooks/post-commit", script: kill},
+		"a rejected push":          {hook: "origin.git/hooks/pre-receive", script: `rm "$0"; exit 1`},
+		"a wait that times out":    {flags: " --wait --timeout 1ms"},
+	}
+	site := newEditSite(t)
+	for _, line := range []string{
+		"values web --set replicas=3",
+		"values web --remove 'args[0]'",
+		"values web --remove resources.limits.cpu",
+		"values web --rename replicaz=replicas",
+		"set resources deployment/web --limits=cpu=0",
+		"edit deployment/web",
+		"edit web --path replicas",
+		"undo",
+	} {
+		t.Run(line, func(t *testing.T) {
+			t.Parallel()
+			good := site.copy(t)
+			good.mustType("kubectl apl " + line + " --push")
+			want := good.pushed()
+			if want == site.pushed() {
+				t.Fatal("a good run has pushed no change")
+			}
+			for name, failure := range failures {
+				t.Run(name, func(t *testing.T) {
+					command := "kubectl apl " + line + " --push" + failure.flags
+					failed := site.copy(t)
+					failed.addHook(failure.hook, failure.script)
+					code, report := failed.typeLine(command)
+					if code == 0 {
+						t.Fatalf("the first run has succeeded:\n%s", report)
+					}
+					retries := [][]string{{command}}
+					for _, advice := range advisedCommand.FindAllStringSubmatch(report, -1) {
+						advised := advice[1] + advice[2]
+						if strings.Contains(advised, "--wait") {
+							advised += " --timeout 1ms"
+						}
+						retries = append(retries, []string{advised, advised}, []string{command, advised})
+						if advised == "git push" {
+							retries = append(retries, []string{advised, command})
+						}
+					}
+					for _, lines := range retries {
+						failed.copy(t).retry(lines, want)
+					}
+				})
+			}
+		})
+	}
+}
+
+// advisedCommand matches the commands that the error of a push or a wait names to go on.
+var advisedCommand = regexp.MustCompile(`(?m)run (git push) or|(?:retry|keep waiting) with (kubectl apl .*)$`)
+
+// editSite is a folder with a clone of a values repo, its remote, and the charts.
+type editSite struct {
+	t           *testing.T
+	dir, plugin string
+	env         []string
+}
+
+const repeatedDeployment = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: {{ .Values.replicas }}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - {name: web, image: web, args: {{ toJson .Values.args }}, resources: {{ toJson .Values.resources }} }
+`
+
+const repeatedApplication = `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop-web, namespace: argocd, labels: {otomi.io/app: managed}},
+  spec: {project: default, destination: {server: 'https://kubernetes.default.svc', namespace: shop},
+  source: {repoURL: 'https://git.example.test/core.git', path: charts/web, targetRevision: v1,
+  helm: {releaseName: web, values: '{args: [--a, --b, --c], resources: {limits: {cpu: 1, memory: 1Gi}}}'}}}}
+`
+
+func newEditSite(t *testing.T) *editSite {
+	t.Helper()
+	core := gittest.New(t)
+	core.Commit(t, map[string]string{
+		"charts/web/Chart.yaml":         "{apiVersion: v2, name: web, version: 1.0.0}\n",
+		"charts/web/values.yaml":        "{replicas: 1, args: [], resources: {}}\n",
+		"charts/web/templates/web.yaml": repeatedDeployment,
+	})
+	core.Git(t, "remote", "add", "origin", "https://git.example.test/core.git")
+	core.Git(t, "tag", "v1")
+	empty := httptest.NewServer(http.NotFoundHandler())
+	t.Cleanup(empty.Close)
+	const kubeconfig = "{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c}}], clusters: [{name: c, cluster: {server: %q}}]}"
+	inputs := gittest.Repo{Dir: t.TempDir()}
+	inputs.Write(t, "kubeconfig", fmt.Sprintf(kubeconfig, empty.URL))
+	inputs.Write(t, "live.yaml", repeatedApplication)
+
+	s := &editSite{t: t, dir: t.TempDir(), plugin: os.Getenv("MODEL_PLUGIN")}
+	if s.plugin == "" {
+		s.plugin = program(t)
+	}
+	s.env = append(core.Environ(), "CHARTS="+core.Dir, "INPUTS="+inputs.Dir, "KUBECONFIG="+filepath.Join(inputs.Dir, "kubeconfig"),
+		"GIT_AUTHOR_NAME=Ada", "GIT_AUTHOR_EMAIL=ada@example.test", "GIT_COMMITTER_NAME=Ada", "GIT_COMMITTER_EMAIL=ada@example.test",
+		`KUBE_EDITOR=sed -i.old s/replicas:.1/replicas:\ 4/`)
+	if err := os.MkdirAll(filepath.Join(s.dir, "values", "env"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range []string{
+		"git init -q --bare -b main --template= ../origin.git && git init -q -b main --template= && git remote add origin ../origin.git",
+		`echo "inputs: {charts: $CHARTS}" >.apl.yaml && git add -A && git commit -qm Configure`,
+		`kubectl apl migrate -f "$INPUTS/live.yaml" --backup none --values-repo-url https://git.example.test/values.git --values-revision main`,
+		"echo 'replicaz: 2' >>" + teamCustom + " && git commit -qam Scale && git push -qu origin main",
+		"kubectl apl values web --set resources.limits.memory=2Gi --push",
+	} {
+		s.mustType(line)
+	}
+	return s
+}
+
+// copy returns the site in another folder.
+func (s *editSite) copy(t *testing.T) *editSite {
+	t.Helper()
+	copied := *s
+	copied.t = t
+	copied.dir = t.TempDir()
+	run(t, "cp", "-Rp", s.dir+"/.", copied.dir)
+	return &copied
+}
+
+// addHook writes a hook of git, unless its path is "".
+func (s *editSite) addHook(path, script string) {
+	if path != "" {
+		gittest.Repo{Dir: s.dir}.Write(s.t, path, "#!/bin/sh\n"+script+"\n")
+		s.mustType("chmod +x ../" + path)
+	}
+}
+
+// typeLine gives a line to a shell in the clone. The plugin's process ID is in the file pid, for a hook to kill it.
+func (s *editSite) typeLine(line string) (code int, report string) {
+	const kubectl = `kubectl() { shift; echo $$ >"$SITE/pid"; exec "$PLUGIN" "$@"; }; `
+	cmd := exec.CommandContext(s.t.Context(), "sh", "-c", kubectl+line)
+	cmd.Dir = filepath.Join(s.dir, "values")
+	cmd.Env = append([]string{"SITE=" + s.dir, "PLUGIN=" + s.plugin}, s.env...)
+	out, _ := cmd.CombinedOutput() // The exit code tells.
+	if !cmd.ProcessState.Exited() {
+		s.awaitOrphanedGit()
+	}
+	return cmd.ProcessState.ExitCode(), string(out)
+}
+
+// awaitOrphanedGit waits until the git that a killed run has started has given up its locks.
+func (s *editSite) awaitOrphanedGit() {
+	await.Until(s.t, "git has ended", func() bool {
+		locks, _ := filepath.Glob(filepath.Join(s.dir, "values", ".git", "*.lock")) // The pattern is valid.
+		return !slices.ContainsFunc(locks, func(lock string) bool { return !strings.HasPrefix(filepath.Base(lock), "kubectl-apl") })
+	})
+}
+
+func (s *editSite) mustType(line string) string {
+	s.t.Helper()
+	code, report := s.typeLine(line)
+	if code != 0 {
+		s.t.Fatalf("%s: exit %d\n%s", line, code, report)
+	}
+	return report
+}
+
+// pushed returns the files of the remote, and the number of its commits.
+func (s *editSite) pushed() string {
+	return s.mustType("cd ../origin.git && git rev-list --count main && git grep '' main -- env/values")
+}
+
+// retry types some lines after a failure. Each succeeds unless it waits, and leaves the remote as wanted.
+func (s *editSite) retry(lines []string, want string) {
+	s.t.Helper()
+	for _, line := range lines {
+		code, report := s.typeLine(line)
+		hasTimedOut := code != 0 && strings.Contains(report, "timed out")
+		endsAsItShould := code == 0
+		if strings.Contains(line, "--wait") {
+			endsAsItShould = hasTimedOut
+		}
+		if !endsAsItShould {
+			s.t.Errorf("%q: %s exits %d:\n%s", lines, line, code, report)
+		}
+		if diff := cmp.Diff(want, s.pushed()); diff != "" {
+			s.t.Errorf("%q: the remote after %s (-one good run +got):\n%s\n%s", lines, line, diff, report)
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package plugin
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// head returns the clone if this run is going to commit to it, and otherwise nil.
+func (o *valuesOptions) head() *gitrepo.Repo {
+	if o.clone == nil && o.apply && !o.repo.noCommit {
+		o.clone, _ = o.openRepo() // The write reports the error.
+	}
+	return o.clone
+}
+
+// finishEarlier completes a run that has committed an edit of some apps. It edits nothing, but checks, pushes and waits as
+// the flags say.
+func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error {
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	o.clone = nil // The branch may have moved.
+	subjects, err := o.readAll(ctx, tree, phrase.Strings(apps))
+	if err != nil {
+		return err
+	}
+	o.isFinishing = true
+	return o.override(ctx, subjects, customedit.Request{Helm: o.helm})
+}
+
+// pushRebased goes on after a push for which the branch was rebased. The edit is checked again, on the remote's files.
+func (o *valuesOptions) pushRebased(ctx context.Context, edits *overrides.Edits) error {
+	o.warn("the remote has changed a managed file, so the branch was rebased, and the edit is checked again")
+	o.isRebased = true
+	var apps []app.ID
+	for _, a := range edits.Override.Apps {
+		apps = append(apps, a.App)
+	}
+	if err := o.finishEarlier(ctx, apps); err != nil || !edits.MissesFields() {
+		return err
+	}
+	return errFindings
+}
