@@ -1,13 +1,13 @@
 package plugin
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // namesObject reports whether the argument is the KIND/NAME of an object to edit. An app's name wins, and with --path
@@ -37,7 +37,11 @@ func (o *editOptions) editObject(ctx context.Context) error {
 	if err := o.loadFacts(ctx, o.tree); err != nil {
 		return err
 	}
-	target, original, err := o.readObject(ctx, namespace)
+	target, err := o.readObject(ctx, namespace)
+	if err != nil {
+		return err
+	}
+	original, err := target.Draft(ctx)
 	if err != nil {
 		return err
 	}
@@ -46,14 +50,14 @@ func (o *editOptions) editObject(ctx context.Context) error {
 	return o.editDraft(ctx, fmt.Sprintf(instructions, target.Name(), target.App(), howToEnd), original, func(d *draft) (*overrides.Edits, error) {
 		o.streams.busy(ctx, "finding the keys")
 		o.clone = nil // The branch may have moved while the editor was open.
-		target, current, err := o.readObject(ctx, namespace)
+		current, err := o.readObject(ctx, namespace)
 		if err != nil {
 			return nil, err
 		}
-		if !bytes.Equal(current, d.original) {
+		if !values.Equal(current.Object.Tree, target.Object.Tree) {
 			return nil, errOutdatedDraft
 		}
-		wanted, err := target.WantedAs(ctx, d.text)
+		wanted, err := current.WantedAs(d.original, d.text)
 		if err != nil {
 			return nil, err
 		}
@@ -61,17 +65,12 @@ func (o *editOptions) editObject(ctx context.Context) error {
 	})
 }
 
-// readObject renders the object from today's files, and returns the text to edit.
-func (o *editOptions) readObject(ctx context.Context, namespace string) (overrides.Target, []byte, error) {
+// readObject renders the object from today's files.
+func (o *editOptions) readObject(ctx context.Context, namespace string) (overrides.Target, error) {
 	finder, err := o.finder(ctx, o.tree)
 	if err != nil {
-		return overrides.Target{}, nil, err
+		return overrides.Target{}, err
 	}
 	finder.Namespace = namespace
-	target, err := finder.Object(ctx, o.app)
-	if err != nil {
-		return target, nil, err
-	}
-	text, err := target.Draft(ctx)
-	return target, text, err
+	return finder.Object(ctx, o.app)
 }

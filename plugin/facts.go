@@ -37,6 +37,13 @@ func (c *command) readRepoFacts(ctx context.Context, given facts.Cluster, filena
 	return c.readFacts(ctx, given, filenames, namedRecording{dir: file.Recording, read: tree.Read})
 }
 
+// warnWithoutFacts reports an error of readRepoFacts for a command that only lists values, and goes on without the recording.
+func (c *command) warnWithoutFacts(tree *repotree.Tree, err error) {
+	if _, errConfig := tree.Config(); errConfig == nil { // The commands that need .apl.yaml report that themselves.
+		c.warn("the charts are rendered without the cluster's version and APIs: %v", err)
+	}
+}
+
 // readFacts completes the facts of flags or of the cluster by the inputs of -f: a recording, Applications, cluster Secrets,
 // CRDs and AppProjects. If they have no recording, it reads the named one. It resolves --helm=auto by the result.
 func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames []string, named namedRecording) (facts.Cluster, error) {

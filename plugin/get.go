@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
@@ -112,6 +113,10 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 		return nil, nil, err
 	}
 	defer tree.Close()
+	known, err := o.readRepoFacts(ctx, facts.Cluster{}, nil, tree)
+	if err != nil {
+		o.warnWithoutFacts(tree, err)
+	}
 	repo, ids, err := o.selectApps(ctx, tree, names)
 	if err != nil {
 		return nil, nil, err
@@ -121,7 +126,7 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	if err != nil {
 		return nil, nil, err
 	}
-	overrides, err := o.readOverrides(ctx, tree, repo, list)
+	overrides, err := o.readOverrides(ctx, tree, repo, list, known)
 	if err != nil || o.overrides {
 		return list, overrides, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
@@ -15,8 +16,8 @@ import (
 )
 
 // readOverrides finds the states of the apps' overrides. Without --overrides, it only counts those that need attention.
-func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List) (*overrides.OverrideList, error) {
-	request := overrides.ListRequest{Repo: repo, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
+func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List, known facts.Cluster) (*overrides.OverrideList, error) {
+	request := overrides.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
 	for _, a := range apps.Items {
 		if len(a.Overrides) > 0 || a.Files.Overrides != "" {
 			request.Apps = append(request.Apps, a.ID())

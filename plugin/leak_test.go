@@ -54,6 +54,7 @@ func plantings() map[string]planting {
 		"a URL":                            {file: shopCustom, text: "db: {url: 'postgres://shop:SECRET@db/shop'}\n"},
 		"a value for a Secret":             {file: shopCustom, text: "smtp: {login: SECRET, host: mail}\n", needsChart: true},
 		"a value of an app that fails":     {file: shopCustom, text: "smtp: {login: SECRET}\nfail: true\n", needsChart: true},
+		"a Secret only for some API":       {file: shopCustom, text: "probe: {login: SECRET}\n", needsChart: true},
 		"an overridden value":              {file: shopManaged, text: "smtp: {login: SECRET}\n", custom: "smtp: {login: mine}\n"},
 		"an override of a managed value":   {file: shopManaged, text: "smtp: {login: theirs-SECRET}\n", custom: "smtp: {login: SECRET}\n"},
 		"an overridden item":               {file: shopManaged, text: "hooks: [a, SECRET]\n", custom: "hooks: [a, SECRET, mine]\n"},

@@ -207,8 +207,11 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := o.loadFacts(ctx, tree); err != nil && o.edits() { // To show values, the recording only chooses the Helm.
+	switch err := o.loadFacts(ctx, tree); {
+	case err != nil && o.edits():
 		return err
+	case err != nil:
+		o.warnWithoutFacts(tree, err)
 	}
 	if o.search != "" {
 		return o.searchKeys(ctx, tree, args, path)
@@ -272,6 +275,8 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 // valuesRequest says how any app of a tree is read.
 func (o *valuesOptions) valuesRequest(tree *repotree.Tree) (request overrides.ValuesRequest, err error) {
 	request = overrides.ValuesRequest{Tree: tree, Helm: o.helm, Cluster: o.known, Writes: o.apply, Head: o.head()}
+	request.ChartsDir = o.charts.dir
+	request.ChartsCache = o.charts.cacheDir()
 	request.History = sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) })
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
@@ -364,7 +369,7 @@ func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *overrides.
 // searchKeys searches the named app, or all apps.
 func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below merge.Path) error {
 	tuneGCForSmallHeap(o.env)
-	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm}
+	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm, Cluster: o.known}
 	if !o.skipCharts {
 		charts, err := o.charts.withOffer()
 		if err != nil {

@@ -37,7 +37,7 @@ func (o *valuesOptions) check(ctx context.Context, apps []*overrides.AppValues, 
 
 // editRequest returns a request without edits.
 func (o *valuesOptions) editRequest() overrides.EditRequest {
-	request := overrides.EditRequest{Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide}
+	request := overrides.EditRequest{Write: o.write(), Reason: o.message, Manifests: o.view().Wide}
 	request.Helm = o.helm
 	request.Mark = o.mark
 	request.Command = o.identity

@@ -9,16 +9,18 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -36,6 +38,8 @@ type Query struct {
 	// Charts is nil to search only the value files.
 	Charts check.Charts
 	Helm   helm.Major
+	// Cluster is what is known of the cluster that the apps are rendered for.
+	Cluster facts.Cluster
 }
 
 // KeyList is the result of Search. Secrets are masked.
@@ -102,7 +106,7 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 		}
 		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
 		all := layers{values.Plain(b.defaults), cmp.Or(a.Managed, &values.Document{}).Values, cmp.Or(a.Custom, &values.Document{}).Values}
-		s.maskerFor = all.maskers(ctx, b, a, c)
+		s.maskerFor = all.maskers(ctx, b, a, secretvalues.ReleaseOf(a, c, query.Cluster))
 		s.walk(nil, b.root, all)
 		result.Keys = append(result.Keys, s.found...)
 	}
@@ -124,17 +128,21 @@ func (l layers) masker(detector *secret.Detector) *mask.Masker {
 }
 
 // maskers returns a function that gives the masker for a value and its path. Only a render shows which generated values
-// reach a Secret, so the app is rendered once one of them is to be shown. The chart may be nil.
-func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, c *chart.Chart) func(values.Path, any) *mask.Masker {
+// reach a Secret, so the app is rendered once one of them is to be shown. The release may lack a chart.
+func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, release helmtemplate.Input) func(values.Path, any) *mask.Masker {
 	scanned := sync.OnceValue(func() *mask.Masker { return l.masker(b.detector) })
 	candidates := sync.OnceValue(func() redact.Index { return redact.NewIndex(secretvalues.Candidates(a, b.coalesced)) })
 	trace := sync.OnceFunc(func() {
-		found, _ := secretvalues.Find(ctx, a, c, []values.Path{nil})
+		found, _ := secretvalues.Find(ctx, a, release, []values.Path{nil})
 		scanned().AddTexts(secretvalues.Texts(found))
 	})
+	traceWords := sync.OnceFunc(func() { scanned().AddTexts(secrets.Words(ctx, a, release, []values.Path{nil})) })
 	return func(path values.Path, value any) *mask.Masker {
+		if secrets.MayHaveWords(a, path) {
+			traceWords()
+		}
 		isCandidate := func(step values.Step) bool { return candidates().In(step.Key) }
-		if c != nil && (candidates().In(value) || slices.ContainsFunc(path, isCandidate)) {
+		if release.Chart != nil && (candidates().In(value) || slices.ContainsFunc(path, isCandidate)) {
 			trace()
 		}
 		return scanned()

@@ -34,8 +34,6 @@ type EditRequest struct {
 	Mark string
 	// Command is the same for two runs that ask for the same edit, however they write it. See Unfinished.
 	Command string
-	// ChartsDir and ChartsCache are the folders in which the preview looks for charts.
-	ChartsDir, ChartsCache string
 	// Manifests adds the diff of each changed object to the effect.
 	Manifests bool
 	// AllowImmutable accepts an edit for which objects have to be created again.
@@ -132,6 +130,7 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) error {
 	}
 	s.keepDigits(request.Set)
 	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset, request.Remove))
+	s.hideWords(ctx, request.Keys())
 	s.releaseCustom()
 	return nil
 }

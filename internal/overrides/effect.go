@@ -109,7 +109,7 @@ func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (
 	}
 	s := e.Apps[0].of
 	// The charts of the apps are in the cache by now, so nothing is fetched.
-	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache}
+	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: s.request.ChartsDir, Cache: s.request.ChartsCache}
 	repo, err := source.OpenEdit(ctx, options, before, after)
 	if err != nil {
 		return nil, err

@@ -5,11 +5,13 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -30,6 +32,8 @@ type ListRequest struct {
 	// Charts and History can be nil. The state of an override that needs them is then unknown.
 	Charts  check.Charts
 	History *filelog.Log
+	// Cluster is what is known of the cluster that the apps are rendered for.
+	Cluster facts.Cluster
 	// WarningsOnly finds only which overrides need attention. It leaves out their keys, values and authors.
 	WarningsOnly bool
 	// Flags is appended to the suggested commands.
@@ -98,9 +102,10 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 	a.Flags = l.Flags
 	loaded := l.load(ctx, files, a)
 	a.Chart = l.chart(ctx, files, a, loaded)
+	release := secretvalues.ReleaseOf(files, loaded, l.Cluster)
 	if !l.WarningsOnly {
-		a.Trace = tracerOf(ctx, files, loaded)
-		a.FindIdle = idleFinder(ctx, files, loaded)
+		a.Trace = tracerOf(ctx, release)
+		a.FindIdle = idleFinder(ctx, files, loaded, l.Cluster)
 	}
 	overrides := a.Overrides(ctx, l.detector)
 	for _, o := range overrides {
@@ -109,8 +114,12 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 		})
 	}
 	if !l.WarningsOnly {
-		found, _ := secretvalues.Find(ctx, files, loaded, nil)
-		l.describe(ctx, a, overrides, items, secretvalues.Texts(found))
+		found, _ := secretvalues.Find(ctx, files, release, nil)
+		var keys []values.Path
+		for _, o := range overrides {
+			keys = append(keys, o.Path)
+		}
+		l.describe(ctx, a, overrides, items, slices.Concat(secretvalues.Texts(found), secrets.Words(ctx, files, release, keys)))
 	}
 	return items, nil
 }
@@ -142,7 +151,7 @@ func (l *overrideLister) chart(ctx context.Context, files inventory.App, a state
 	}
 	return &state.Chart{
 		Without: func() map[string]any { return without },
-		Unread:  unreadKeys(ctx, files, loaded, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom)),
+		Unread:  unreadKeys(ctx, files, loaded, l.Cluster, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom)),
 	}
 }
 

@@ -165,7 +165,7 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	if err != nil {
 		return nil, err
 	}
-	found, _ := secretvalues.Find(ctx, r.App, r.chart, []values.Path{nil})
+	found, _ := secretvalues.Find(ctx, r.App, r.releaseForSecrets(), []values.Path{nil})
 	fields := release.Fields(ctx, found)
 	fields[o.ID] = append(fields[o.ID], manifest.SecretFields(o.Tree)...)
 	noise, err := random.Fields(ctx, r.output.Render, r.output.Output)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -22,21 +23,24 @@ import (
 )
 
 // unreadKeys keeps the findings of those undefined keys that no template reads either. It renders the app to find out.
-func unreadKeys(ctx context.Context, a inventory.App, loaded *chart.Chart, undefined []finding.Finding) []finding.Finding {
+func unreadKeys(ctx context.Context, a inventory.App, loaded *chart.Chart, cluster facts.Cluster, undefined []finding.Finding) []finding.Finding {
 	if len(undefined) == 0 {
 		return nil
 	}
-	release := blame.App{Input: helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, a.User(), "", nil)}}
+	rendering := live.Rendering(a.Application, a.ID, a.User(), cluster.KubeVersion, cluster.APIVersions)
+	release := blame.App{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}}
 	release.SkipSchema = true
 	return release.Dead(ctx, undefined)
 }
 
 // idleFinder returns the function for state.App.FindIdle. The chart may be nil.
-func idleFinder(ctx context.Context, a inventory.App, loaded *chart.Chart) func([]values.Path) []state.IdleKey {
+func idleFinder(ctx context.Context, a inventory.App, loaded *chart.Chart, cluster facts.Cluster) func([]values.Path) []state.IdleKey {
 	if loaded == nil || loaded.Incomplete() != nil {
 		return nil
 	}
-	return func(keys []values.Path) []state.IdleKey { return blame.NewApp(a, loaded, "", nil).Idle(ctx, keys) }
+	return func(keys []values.Path) []state.IdleKey {
+		return blame.NewApp(a, loaded, cluster.KubeVersion, cluster.APIVersions).Idle(ctx, keys)
+	}
 }
 
 // OverrideFindings reports the overrides that are stale or in conflict. Report lists those that are dead or redundant.
@@ -51,7 +55,7 @@ func (s *AppValues) overrideFindings(ctx context.Context, flags string, findIdle
 	}
 	a.Flags = flags
 	a.FindIdle = findIdle
-	a.Trace = tracerOf(ctx, s.App, s.chart)
+	a.Trace = tracerOf(ctx, s.releaseForSecrets())
 	return a.Findings(ctx, s.detector)
 }
 
@@ -62,7 +66,7 @@ func (s *AppValues) FindingsWithIdle(ctx context.Context, flags string, unread [
 		return slices.ContainsFunc(unread, func(k origin.Key) bool { return key.HasPrefix(k.At) })
 	}
 	var findIdle func([]values.Path) []state.IdleKey
-	if find := idleFinder(ctx, s.App, s.chart); find != nil {
+	if find := idleFinder(ctx, s.App, s.chart, s.request.Cluster); find != nil {
 		findIdle = func(keys []values.Path) []state.IdleKey { return find(slices.DeleteFunc(keys, isUnread)) }
 	}
 	return s.overrideFindings(ctx, flags, findIdle)

@@ -30,9 +30,10 @@ func (s *AppValues) releaseCustom() {
 
 // Report reports all values of the app.
 func (s *AppValues) Report(ctx context.Context) (*origin.Report, error) {
-	found, _ := secretvalues.Find(ctx, s.App, s.chart, []values.Path{nil})
+	found, _ := secretvalues.Find(ctx, s.App, s.releaseForSecrets(), []values.Path{nil})
 	s.hidden = secretvalues.Texts(found)
-	unknown := unreadKeys(ctx, s.App, s.chart, s.undefined(s.App.Custom))
+	s.hideWords(ctx, []values.Path{nil})
+	unknown := unreadKeys(ctx, s.App, s.chart, s.request.Cluster, s.undefined(s.App.Custom))
 	return s.trace(s.App, unknown)
 }
 
@@ -48,7 +49,7 @@ func (s *AppValues) reportEdit(ctx context.Context, paths []values.Path) (*origi
 	}
 	// A render copies the values twice, so the positions, which take more memory than the values, are freed first.
 	s.App.Custom = &values.Document{Values: s.App.Custom.Values}
-	unread := keysOf(unreadKeys(ctx, s.App, s.chart, undefined))
+	unread := keysOf(unreadKeys(ctx, s.App, s.chart, s.request.Cluster, undefined))
 	s.App.Custom = nil
 	report.Unknown = slices.DeleteFunc(report.Unknown, func(key origin.Key) bool {
 		return !slices.ContainsFunc(unread, func(other origin.Key) bool { return slices.Equal(key.At, other.At) })

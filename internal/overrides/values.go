@@ -49,6 +49,8 @@ type ValuesRequest struct {
 	Charts check.Charts
 	// LocalCharts loads the charts of other apps. They only have CRDs to add, which is not worth a question.
 	LocalCharts check.Charts
+	// ChartsDir and ChartsCache are the folders in which the preview looks for charts.
+	ChartsDir, ChartsCache string
 	// History returns the history of the tree, or nil.
 	History func() *filelog.Log
 	// ChartOptional makes a chart that cannot be loaded a warning.

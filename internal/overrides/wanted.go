@@ -1,7 +1,6 @@
 package overrides
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -30,6 +28,8 @@ type Wanted struct {
 	want keysearch.Want
 	// refusal says why the object cannot be wanted that way, or is "".
 	refusal string
+	// replaced is a masked field to which the saved text gives another value, or nil.
+	replaced merge.Path
 }
 
 const ofSecret = "a Secret's data does not belong in git; give the chart the name of an existing Secret, with kubectl apl values"
@@ -82,7 +82,7 @@ func (t Target) Draft(ctx context.Context) ([]byte, error) {
 	if t.IsSecret() {
 		return nil, fmt.Errorf("%s: %s", t.Name(), ofSecret)
 	}
-	masked, err := t.app.masked(ctx, t.Object)
+	masked, err := t.app.shown(ctx, t.Object)
 	if err != nil {
 		return nil, err
 	}
@@ -90,8 +90,8 @@ func (t Target) Draft(ctx context.Context) ([]byte, error) {
 	return []byte(text + "\n"), err
 }
 
-// WantedAs returns what an edited Draft makes of the object.
-func (t Target) WantedAs(ctx context.Context, text []byte) (Wanted, error) {
+// WantedAs returns what the edited text of a Draft makes of the object.
+func (t Target) WantedAs(draft, text []byte) (Wanted, error) {
 	doc, err := values.Parse("the text", text)
 	switch {
 	case err != nil:
@@ -100,10 +100,6 @@ func (t Target) WantedAs(ctx context.Context, text []byte) (Wanted, error) {
 		return Wanted{}, fmt.Errorf("the text:%d: %s", doc.Warnings[0].Line, doc.Warnings[0].Message)
 	case doc.MoreDocuments:
 		return Wanted{}, errors.New("the text has more than one object; remove the others")
-	}
-	draft, err := t.Draft(ctx)
-	if err != nil {
-		return Wanted{}, err
 	}
 	before, err := values.Parse("", draft)
 	if err != nil {
@@ -114,23 +110,27 @@ func (t Target) WantedAs(ctx context.Context, text []byte) (Wanted, error) {
 			return Wanted{}, errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
 		}
 	}
-	if bytes.Count(text, []byte(redact.Mask)) > bytes.Count(draft, []byte(redact.Mask)) {
-		return Wanted{}, errors.New("a new field has the mask " + redact.Mask + "; refer to a Secret instead")
+	masks := &unmasker{}
+	after, err := masks.fields(nil, doc.Values, before.Values, t.Object.Tree)
+	if err != nil {
+		return Wanted{}, err
 	}
-	want := keysearch.Want{ID: t.Object.ID, Before: before.Values, After: doc.Values}
+	want := keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after, Shown: before.Values}
 	if changed := len(want.Fields()); changed > keysearch.MaxFields {
 		return Wanted{}, fmt.Errorf("the text changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
 	}
-	return Wanted{Target: t, want: want}, nil
+	return Wanted{Target: t, want: want, replaced: masks.replaced}, nil
 }
 
 // maskedField returns a field whose secret or random value would be replaced, or nil. Such a value may only be removed, if it has a name.
 func (w Wanted) maskedField(ctx context.Context) (merge.Path, error) {
+	if w.want.Shown != nil { // The editor has shown the masks.
+		return w.replaced, nil
+	}
 	for _, field := range w.want.Fields() {
-		before := fmt.Sprint(field.Before)
-		isSetting := before != redact.Mask && mask.Ordinary(before)
+		isOrdinary := mask.Ordinary(fmt.Sprint(field.Before))
 		goesByName := merge.IsAbsent(field.After) && !field.Path[len(field.Path)-1].IsIndex
-		if merge.IsAbsent(field.Before) || goesByName || isSetting {
+		if merge.IsAbsent(field.Before) || goesByName || isOrdinary {
 			continue
 		}
 		masked, err := w.app.masked(ctx, w.Object)

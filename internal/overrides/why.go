@@ -3,14 +3,20 @@ package overrides
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -52,7 +58,11 @@ func (t Target) Why(ctx context.Context, field merge.Path, past *history.History
 	if t.IsSecret() {
 		return nil, fmt.Errorf("%s: the fields of a Secret are not shown; kubectl apl values %s lists the keys", t.Name(), t.App())
 	}
-	masked, err := r.masked(ctx, t.Object)
+	conceal := r.shown
+	if isSetting(merge.At(t.Object.Tree, field)) { // No other app can make it a secret, so none has to be rendered.
+		conceal = r.masked
+	}
+	masked, err := conceal(ctx, t.Object)
 	if err != nil {
 		return nil, err
 	}
@@ -87,9 +97,38 @@ func (t Target) Why(ctx context.Context, field merge.Path, past *history.History
 		if _, err := itempath.Resolve(searcher.Effective, source.Key); err != nil && source.IsSet { // The item stands in a string.
 			result.Keys[i].Value = merge.At(masked, source.Field)
 		}
+		if at, err := itempath.Resolve(t.Object.Tree, source.Field); err == nil && source.IsSet { // A mask can hide an item's identity.
+			result.Keys[i].Value = asInField(result.Keys[i].Value, state.Lookup(t.Object.Tree, at), state.Lookup(masked, at))
+		}
 		result.Keys[i].Fields = append(result.Keys[i].Fields, r.shownPath(source.Field))
 	}
 	return result, nil
+}
+
+// isSetting reports whether a field has only values such as 3, true and 512Mi, or does not exist.
+func isSetting(value any) bool {
+	switch v := value.(type) {
+	case map[string]any:
+		return isSetting(slices.Collect(maps.Values(v)))
+	case []any:
+		return !slices.ContainsFunc(v, func(item any) bool { return !isSetting(item) })
+	}
+	const shortestPIN = 4
+	isOther := func(text string) bool {
+		_, err := strconv.Atoi(text)
+		return !mask.Ordinary(text) || (err == nil && len(text) >= shortestPIN)
+	}
+	return !slices.ContainsFunc(mask.Spellings(value), isOther)
+}
+
+// asInField masks the value of a key if a mask has taken it out of the field that it reaches.
+func asInField(value, plainField, shownField any) any {
+	texts := secret.Texts(mask.Spellings(value))
+	isMasked := !values.Equal(plainField, shownField)
+	if isMasked && len(texts) > 0 && !texts.In(shownField) {
+		return redact.Mask
+	}
+	return value
 }
 
 // byIdentity returns a path that names its items by their identity where they have one, since a marker can add items.

@@ -106,6 +106,21 @@ func (r Request) Paths() (paths []values.Path) {
 	return paths
 }
 
+// Keys returns each key that the request can change. For a whole text, that is the empty path.
+func (r Request) Keys() []values.Path {
+	if r.Text != nil {
+		return []values.Path{nil}
+	}
+	keys := slices.Concat(r.Paths(), r.Unset, r.Remove, r.Follow, r.Keep)
+	for _, item := range r.Items {
+		keys = append(keys, itempath.Key(item.Path))
+	}
+	for _, restored := range r.Restore {
+		keys = append(keys, restored.Key)
+	}
+	return keys
+}
+
 // assignedLeaves returns what each assignment sets when there are no other values.
 func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 	for _, a := range assignments {

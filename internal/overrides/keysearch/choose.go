@@ -169,7 +169,7 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	if len(lost) == 0 {
 		return p, nil
 	}
-	if slices.ContainsFunc(lost, func(s step) bool { return hasMask(s.change.After) }) {
+	if slices.ContainsFunc(lost, func(s step) bool { return g.isMasked(s.change) }) {
 		return p, errLosesFields
 	}
 	p, err = s.prove(ctx, s.with(p, g, lost))

@@ -19,6 +19,7 @@ type goal struct {
 	merge.Change
 	object        manifest.ID
 	before, after map[string]any
+	shown         map[string]any // It is Want.Shown.
 
 	// sources holds those of the probes whose marker has arrived.
 	probes, sources []*probe
@@ -32,7 +33,7 @@ func (w Want) Fields() []merge.Change { return changesBetween(asObject(w.Before)
 func goalsOf(w Want) (goals []*goal) {
 	before, after := asObject(w.Before), asObject(w.After)
 	for _, change := range changesBetween(before, after) {
-		goals = append(goals, &goal{Change: change, object: w.ID, before: before, after: after})
+		goals = append(goals, &goal{Change: change, object: w.ID, before: before, after: after, shown: w.Shown})
 	}
 	return goals
 }
@@ -66,6 +67,19 @@ func asInFile(tree map[string]any) map[string]any {
 
 // asObject is like asInFile, and drops the fields that are null, as the API server does.
 func asObject(tree map[string]any) map[string]any { return deepcopy.WithoutNulls(asInFile(tree)) }
+
+// isMasked reports whether the editor has masked a field or an item that the object has, or a part of it.
+func (g *goal) isMasked(c merge.Change) bool {
+	if g.shown == nil {
+		return false
+	}
+	if c.Path[len(c.Path)-1].IsIndex {
+		items, _ := merge.At(g.shown, parentOf(c.Path)).([]any)
+		return count(items, c.After) == 0
+	}
+	shown := merge.At(g.shown, c.Path)
+	return merge.IsAbsent(shown) || hasMask(shown)
+}
 
 // holds reports whether a version of the object has the wanted field.
 func (g *goal) holds(tree map[string]any) bool {

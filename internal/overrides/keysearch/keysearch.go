@@ -35,10 +35,12 @@ type Release struct {
 	Edited func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error)
 }
 
-// Want is an object as it is rendered, and as it should be. Both trees may have masks in the same places.
+// Want is an object as it is rendered, and as it should be.
 type Want struct {
 	ID            manifest.ID
 	Before, After map[string]any
+	// Shown is Before with masks for secrets and random fields, or nil. The search copies no masked field into an override.
+	Shown map[string]any
 }
 
 // Result holds the edits for those wanted objects that can get all their fields.

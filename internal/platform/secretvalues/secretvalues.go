@@ -7,20 +7,20 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Find returns the values of an app that look generated and reach a Secret, whatever their keys. It looks at the custom
-// values, and at the managed values and overridden defaults that overlap the given paths. If the chart is nil or does not
+// values, and at the managed values and overridden defaults that overlap the given paths. If the release has no chart or does not
 // render, it returns all that may be secret, and known is false. An app without such values is not rendered.
-func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) (found []marker.Value, known bool) {
-	found, known = findInFiles(ctx, a, loaded, paths)
-	return append(found, findInDefaults(ctx, a, loaded, paths)...), known
+func Find(ctx context.Context, a inventory.App, release helmtemplate.Input, paths []values.Path) (found []marker.Value, known bool) {
+	found, known = findInFiles(ctx, a, release, paths)
+	return append(found, findInDefaults(ctx, a, release, paths)...), known
 }
 
 // Candidates returns the texts of all that Find can return for an app with some chart defaults, without rendering it.
@@ -36,12 +36,12 @@ func Candidates(a inventory.App, defaults map[string]any) secret.Texts {
 }
 
 // findInDefaults returns the secrets among the chart's defaults that overrides replace. A report shows them beside those.
-func findInDefaults(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) []marker.Value {
+func findInDefaults(ctx context.Context, a inventory.App, release helmtemplate.Input, paths []values.Path) []marker.Value {
 	hasOverrides := a.Custom != nil && len(a.Custom.Values) > 0
-	if !hasOverrides || loaded == nil || len(paths) == 0 {
+	if !hasOverrides || release.Chart == nil || len(paths) == 0 {
 		return nil
 	}
-	defaults, _, err := loaded.Defaults()
+	defaults, _, err := release.Chart.Defaults()
 	if err != nil { // The report has no defaults then.
 		return nil
 	}
@@ -51,7 +51,7 @@ func findInDefaults(ctx context.Context, a inventory.App, loaded *chart.Chart, p
 	if len(candidates) == 0 {
 		return nil
 	}
-	return NewTracer(ctx, ReleaseOf(a, loaded))(values.Merge(a.User(), replaced), candidates)
+	return NewTracer(ctx, release)(values.Merge(a.User(), replaced), candidates)
 }
 
 // replacedBy returns the part of a tree that overrides replace.
@@ -71,7 +71,7 @@ func replacedBy(overrides, tree map[string]any) map[string]any {
 	return replaced
 }
 
-func findInFiles(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []values.Path) (found []marker.Value, known bool) {
+func findInFiles(ctx context.Context, a inventory.App, release helmtemplate.Input, paths []values.Path) (found []marker.Value, known bool) {
 	var managed, custom []marker.Value
 	if a.Managed != nil {
 		changes := marker.ChangesAt(paths)
@@ -81,7 +81,7 @@ func findInFiles(ctx context.Context, a inventory.App, loaded *chart.Chart, path
 		custom = Generated(a.Custom.Values)
 	}
 	all := slices.Concat(custom, managed)
-	if len(all) == 0 || loaded == nil {
+	if len(all) == 0 || release.Chart == nil {
 		return slices.DeleteFunc(all, isPublic), len(all) == 0
 	}
 
@@ -96,7 +96,6 @@ func findInFiles(ctx context.Context, a inventory.App, loaded *chart.Chart, path
 			overridden = append(overridden, v)
 		}
 	}
-	release := ReleaseOf(a, loaded)
 	found, known = among(ctx, release, user, applied)
 	if len(overridden) > 0 {
 		found = append(found, NewTracer(ctx, release).overridden(a.Managed.Values, user, overridden)...)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
@@ -18,9 +19,12 @@ import (
 // must be from that tree. A nil Tracer stands for a chart that is not available.
 type Tracer func(tree map[string]any, candidates []marker.Value) []marker.Value
 
-// ReleaseOf returns what an app is rendered with, apart from its values.
-func ReleaseOf(a inventory.App, loaded *chart.Chart) helmtemplate.Input {
-	return helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, nil, "", nil)}
+// ReleaseOf returns what an app is rendered with for a cluster, apart from its values. The chart may be nil.
+func ReleaseOf(a inventory.App, loaded *chart.Chart, cluster facts.Cluster) helmtemplate.Input {
+	if loaded == nil {
+		return helmtemplate.Input{}
+	}
+	return helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, nil, cluster.KubeVersion, cluster.APIVersions)}
 }
 
 // NewTracer returns a Tracer for which a value is secret if any of the releases writes it to a Secret, or fails to render.
@@ -35,6 +39,7 @@ func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
 }
 
 // among returns the candidates that reach a Secret. If the tree does not render, it returns them all, and known is false.
+// If the cluster's APIs are not known, a Secret also counts that the chart makes only for some API.
 func among(ctx context.Context, release helmtemplate.Input, tree map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true
@@ -42,13 +47,30 @@ func among(ctx context.Context, release helmtemplate.Input, tree map[string]any,
 	release.Values = tree
 	release.SkipSchema = true
 	release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
-	rendered, err := release.Render(ctx, tree)
+	secrets, err := secretsOf(ctx, release, candidates)
 	if err != nil {
 		return candidates, false
 	}
+	if len(release.UnknownAPIs()) == 0 || len(release.Chart.FilesWith("Secret")) == 0 {
+		return secrets, true
+	}
+	isFound := func(v marker.Value) bool {
+		return slices.ContainsFunc(secrets, func(other marker.Value) bool { return other.IsKey == v.IsKey && slices.Equal(other.Path, v.Path) })
+	}
+	release.APIVersions = release.UnknownAPIs()
+	more, _ := secretsOf(ctx, release, slices.DeleteFunc(slices.Clone(candidates), isFound)) // No cluster gets a Secret from a failed render.
+	return slices.Concat(secrets, more), true
+}
+
+// secretsOf returns the candidates that reach a Secret in exactly this release.
+func secretsOf(ctx context.Context, release helmtemplate.Input, candidates []marker.Value) ([]marker.Value, error) {
+	rendered, err := release.Render(ctx, release.Values)
+	if err != nil {
+		return nil, err
+	}
 	// No candidate is a default of the chart, so the search needs no copy of the values with the defaults.
-	search := marker.Release{Supplied: tree, Effective: tree, Render: release.Render, Rendered: rendered}
-	return search.Secrets(ctx, candidates), true
+	search := marker.Release{Supplied: release.Values, Effective: release.Values, Render: release.Render, Rendered: rendered}
+	return search.Secrets(ctx, candidates), nil
 }
 
 // overridden returns the secrets among candidates of the tree below, which the user's values replace. It tries them with

@@ -21,13 +21,16 @@ type Document struct {
 	StandIns []string
 	// MasksMore is true if something other than the data of a Secret is masked.
 	MasksMore bool
+	// Plain is the object with its secrets, and Masked the tree of Text. They are set only with Options.Object.
+	Plain  manifest.Object
+	Masked map[string]any
 
 	// stem names the file of one object. It is empty for CRDs that were not parsed.
 	stem string
 }
 
 // documentsOf returns the objects of an app, in the order of its sources. A nil masker leaves the secrets in.
-func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMasker) (documents []Document, err error) {
+func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMasker, selected manifest.ID) (documents []Document, err error) {
 	random, err := c.After.RandomFields(ctx)
 	if err != nil {
 		return nil, err
@@ -42,6 +45,9 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 			return nil, err
 		}
 		for _, o := range objects {
+			if !isSelected(o.ID, selected) {
+				continue
+			}
 			d := Document{Source: text.Source, StandIns: standIns(random, text.Source, o.ID)}
 			tree := o.Tree
 			if m != nil {
@@ -50,6 +56,9 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 				for i, field := range d.StandIns {
 					d.StandIns[i] = m.Hide(field)
 				}
+			}
+			if selected == o.ID {
+				d.Plain, d.Masked = o, tree
 			}
 			d.stem = stemOfTree(tree)
 			d.Text, err = engine.ToYAML(tree)

@@ -32,9 +32,12 @@ type Options struct {
 	Detector *secret.Detector
 	// Namespace selects the apps with that destination, unless it is empty.
 	Namespace string
+	// Object limits MaskedObjects to one object, unless it is zero. Fewer other apps then have to be searched for its secrets.
+	// Its Document keeps the trees, for a caller that masks the same fields in its own copy.
+	Object manifest.ID
 }
 
-// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects.
+// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects or with Options.Object.
 type App struct {
 	Name string
 	// Problem says why the app is left out, or is "". Fails is true if Argo CD cannot render it either.
@@ -70,6 +73,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 			for _, edit := range additions[i].Edits {
 				objects[i] = append(objects[i], edit.After)
 			}
+			additions[i].Edits = slices.DeleteFunc(additions[i].Edits, func(edit assess.Edit) bool { return !isSelected(edit.After.ID, o.Object) })
 		}
 	}
 	entries := secrets.EntriesOf(slices.Concat(objects...))
@@ -85,9 +89,9 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		case o.Form == Images:
 			a.Images = imagesOf(c, maskers[i])
 		case o.Form == PlainObjects:
-			a.Documents, failed = documentsOf(ctx, c, nil)
+			a.Documents, failed = documentsOf(ctx, c, nil, o.Object)
 		default:
-			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries))
+			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries), o.Object)
 		}
 		if failed != nil {
 			a.Problem = hide(failed.Error())
@@ -99,6 +103,11 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		apps[i] = a
 	})
 	return apps, err
+}
+
+// isSelected reports whether an object is the one of Options.Object. A template can leave out the namespace.
+func isSelected(id, selected manifest.ID) bool {
+	return selected == manifest.ID{} || (id.Kind == selected.Kind && id.Name == selected.Name)
 }
 
 func caveatsOf(c *rendered.Comparison) (caveats []string) {

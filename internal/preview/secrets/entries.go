@@ -3,6 +3,7 @@ package secrets
 import (
 	"encoding/base64"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -39,6 +40,11 @@ func EntriesOf(objects []manifest.Object) Entries {
 		}
 	}
 	return e
+}
+
+// isPublic reports whether a word of a Secret is no secret: a setting, or one of the words that statedWords returns.
+func (e Entries) isPublic(word string, stated map[string]bool) bool {
+	return (stated[word] || e.settings[word]) && !slices.Contains(e.credentials, word)
 }
 
 // entryAt returns an entry of a Secret, decoded.

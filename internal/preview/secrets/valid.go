@@ -37,9 +37,7 @@ type ValidMasker struct {
 func (m *Masker) Valid(objects []manifest.Object, entries Entries) *ValidMasker {
 	detected, words := m.Without(isPlainWord)
 	stated := statedWords(objects)
-	detected.Contents = m.Contents.Without(func(word string) bool {
-		return (stated[word] || entries.settings[word]) && !slices.Contains(entries.credentials, word)
-	})
+	detected.Contents = m.Contents.Without(func(word string) bool { return entries.isPublic(word, stated) })
 	credentials := mask.NewContents(entries.credentials)
 	return &ValidMasker{
 		Masker: detected, fields: m.Fields, inSecrets: m.Contents, credentials: credentials, rareCredentials: credentials.Without(isPlainWord),

@@ -83,6 +83,9 @@ func (c Contents) HasWord(text string) bool {
 	})
 }
 
+// IsWord reports whether a text is one of the secrets, and no more.
+func (c Contents) IsWord(text string) bool { return slices.Contains(c.words, strings.TrimSpace(text)) }
+
 var (
 	// namePart matches the parts of a name, and messagePart the words of a message.
 	namePart    = regexp.MustCompile(`[\pL\pN]+`)
