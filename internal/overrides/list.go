@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
@@ -71,6 +72,8 @@ type ListedOverride struct {
 func ListOverrides(ctx context.Context, request ListRequest) (*OverrideList, error) {
 	detector := secret.New()
 	l := &overrideLister{ListRequest: request, detector: detector, rules: check.NewCustom(&config.Config{}, detector, schema.NewCache(nil))}
+	repo := &blame.Repo{Files: request.Repo, Charts: request.Charts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
+	l.invalid = invalidFinder{repo: repo, cluster: request.Cluster, rules: l.rules, detector: detector}
 	items, findings := make([][]ListedOverride, len(request.Apps)), make([][]finding.Finding, len(request.Apps))
 	err := concurrent.Each(ctx, request.Apps, func(i int, id app.ID) { items[i], findings[i] = l.list(ctx, id) })
 	if err != nil {
@@ -85,6 +88,7 @@ type overrideLister struct {
 	ListRequest
 	detector *secret.Detector
 	rules    *check.Custom
+	invalid  invalidFinder
 }
 
 func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOverride, findings []finding.Finding) {
@@ -102,6 +106,7 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 	a.Flags = l.Flags
 	loaded := l.load(ctx, files, a)
 	a.Chart = l.chart(ctx, files, a, loaded)
+	a.FindInvalid = l.invalid.of(ctx, files, loaded)
 	release := secretvalues.ReleaseOf(files, loaded, l.Cluster)
 	if !l.WarningsOnly {
 		a.Trace = tracerOf(ctx, release)

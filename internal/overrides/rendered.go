@@ -131,7 +131,7 @@ func (r *renderedApp) edited(ctx context.Context, edits []customedit.ItemEdit) (
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range r.newlyReverted(r.App.Custom, edit.App.Custom) {
+	for _, f := range r.newlyReverted(r.App, edit.App) {
 		if f.Severity == finding.Error {
 			return nil, errors.New(f.Message + "; " + f.Next)
 		}

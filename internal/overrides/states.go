@@ -45,22 +45,25 @@ func idleFinder(ctx context.Context, a inventory.App, loaded *chart.Chart, clust
 
 // OverrideFindings reports the overrides that are stale or in conflict. Report lists those that are dead or redundant.
 func (s *AppValues) OverrideFindings(ctx context.Context, flags string) []finding.Finding {
-	return s.overrideFindings(ctx, flags, nil)
+	return s.overrideFindings(ctx, flags, nil, nil)
 }
 
-func (s *AppValues) overrideFindings(ctx context.Context, flags string, findIdle func([]values.Path) []state.IdleKey) []finding.Finding {
+func (s *AppValues) overrideFindings(
+	ctx context.Context, flags string, findIdle func([]values.Path) []state.IdleKey, findInvalid func() []state.InvalidKey,
+) []finding.Finding {
 	a, err := state.Load(s.repo.Files, s.App, s.request.History())
 	if err != nil {
 		return []finding.Finding{state.Unreadable(s.App.ID, err)}
 	}
 	a.Flags = flags
 	a.FindIdle = findIdle
+	a.FindInvalid = findInvalid
 	a.Trace = tracerOf(ctx, s.releaseForSecrets())
 	return a.Findings(ctx, s.detector)
 }
 
-// FindingsWithIdle is like OverrideFindings, and also reports the overrides that reach no object. The keys that the chart does
-// not read are left out, since the report has them.
+// FindingsWithIdle is like OverrideFindings, and also reports the overrides that reach no object, or make one invalid.
+// The keys that the chart does not read are left out, since the report has them.
 func (s *AppValues) FindingsWithIdle(ctx context.Context, flags string, unread []origin.Key) []finding.Finding {
 	isUnread := func(key values.Path) bool {
 		return slices.ContainsFunc(unread, func(k origin.Key) bool { return key.HasPrefix(k.At) })
@@ -69,16 +72,18 @@ func (s *AppValues) FindingsWithIdle(ctx context.Context, flags string, unread [
 	if find := idleFinder(ctx, s.App, s.chart, s.request.Cluster); find != nil {
 		findIdle = func(keys []values.Path) []state.IdleKey { return find(slices.DeleteFunc(keys, isUnread)) }
 	}
-	return s.overrideFindings(ctx, flags, findIdle)
+	invalid := invalidFinder{repo: s.repo, cluster: s.request.Cluster, rules: s.rules, detector: s.detector}
+	return s.overrideFindings(ctx, flags, findIdle, invalid.of(ctx, s.App, s.chart))
 }
 
-// newlyReverted refuses the overrides of an edited custom file that apl-operator would revert. Both files may be nil.
-func (s *AppValues) newlyReverted(before, after *values.Document) []finding.Finding {
+// newlyReverted refuses the overrides and removals of an edited app that apl-operator would revert.
+func (s *AppValues) newlyReverted(before, after inventory.App) []finding.Finding {
 	settings, err := s.request.Tree.Config()
-	if err != nil || after == nil { // ReadValues and the parser have reported these.
+	if err != nil || after.Custom == nil { // ReadValues and the parser have reported these.
 		return nil
 	}
-	return state.App{ID: s.App.ID, Managed: s.App.Managed, Custom: after}.NewlyReverted(before, settings, s.detector)
+	edited := state.App{ID: s.App.ID, Managed: after.Managed, Custom: after.Custom}
+	return edited.NewlyReverted(state.App{Managed: before.Managed, Custom: before.Custom}, settings, s.detector)
 }
 
 // awaitedVersion returns the version of the platform that the settings name, if the app's chart has not got there yet.

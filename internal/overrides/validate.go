@@ -30,11 +30,11 @@ func (s *AppValues) validateEdit(ctx context.Context, set *customedit.Edit, mana
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
-	found = append(found, s.newlyReverted(before, edited.Custom)...)
+	unedited := s.App
+	unedited.Managed = managedBefore
+	unedited.Custom = before
+	found = append(found, s.newlyReverted(unedited, edited)...)
 	if edited.Custom != nil {
-		unedited := s.App
-		unedited.Managed = managedBefore
-		unedited.Custom = before
 		found = append(found, s.checkIntent(ctx, unedited, edited, set)...)
 	}
 	change.Findings = withoutNotes(found)

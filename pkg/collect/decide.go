@@ -107,7 +107,7 @@ func (s *Submission) refuseReverted(in Input, customInGit []byte) {
 	managed, _ := in.Config.Helm.Parse("", managedInGit)
 	before, _ := in.Config.Helm.Parse("", customInGit)
 	a := state.App{ID: s.id, Managed: managed, Custom: submitted}
-	for _, f := range a.NewlyReverted(before, in.Config, in.Judge.Detector) {
+	for _, f := range a.NewlyReverted(state.App{Managed: managed, Custom: before}, in.Config, in.Judge.Detector) {
 		if f.Severity == finding.Error {
 			s.refuse(f)
 			continue

@@ -94,7 +94,7 @@ func Parse(id app.ID, text []byte) (Choices, error) {
 
 // Unreadable returns the finding for an error of Read or Parse.
 func Unreadable(id app.ID, err error) finding.Finding {
-	f := valuesinput.Unreadable(err, "restore the file from git; or delete it, and use kubectl apl values --follow again")
+	f := valuesinput.Unreadable(err, "correct the file, or restore it from git; without it, removed keys come back, and nothing follows the platform")
 	f.Rule = RuleParse
 	f.App = id.String()
 	return f

@@ -159,6 +159,9 @@ func editedTo(name string, text []byte, computed, want map[string]any, removed [
 
 // removal returns the state of a key that overrides.yaml removes.
 func (j *judge) removal(key values.Path) Override {
+	if reverted, isReverted := j.reverted(values.Leaf{Path: key}); isReverted && j.omits(key) {
+		return reverted
+	}
 	shown := j.shownKey(values.Leaf{Path: key})
 	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--remove", shown) + ", or --unset"}
 	switch {

@@ -2,7 +2,9 @@ package state
 
 import (
 	"cmp"
+	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -22,6 +24,11 @@ func (j *judge) reverted(leaf values.Leaf) (Override, bool) {
 	}, true
 }
 
+// omits reports whether the managed file leaves out a key that the platform sets. For the operator, that is like a null.
+func (a App) omits(key values.Path) bool {
+	return slices.ContainsFunc(omitted.Keys(a.Managed.Text()), func(other values.Path) bool { return slices.Equal(key, other) })
+}
+
 func whyReverted(e operator.Enforced) string {
 	return "in every round, apl-operator reverts this and " + e.Effect
 }
@@ -30,10 +37,10 @@ func useSetting(e operator.Enforced) string {
 	return "set " + e.Setting + " instead, or use the console"
 }
 
-// NewlyReverted returns an error for each override that apl-operator would revert, unless the custom values before the
-// change had it already. A severity in .apl.yaml wins, for a platform whose operator is gone. Managed and before may be
-// nil. It needs neither Past nor Chart.
-func (a App) NewlyReverted(before *values.Document, settings *config.Config, detector *secret.Detector) (findings []finding.Finding) {
+// NewlyReverted returns an error for each override and each removal that apl-operator would revert, unless the app had it
+// before the change. A severity in .apl.yaml wins, for a platform whose operator is gone. It needs only the value files of
+// both versions, which may be nil.
+func (a App) NewlyReverted(before App, settings *config.Config, detector *secret.Detector) (findings []finding.Finding) {
 	severity := finding.Error
 	for _, rule := range settings.Rules {
 		if rule.Rule == RuleReverted {
@@ -44,17 +51,23 @@ func (a App) NewlyReverted(before *values.Document, settings *config.Config, det
 		return nil
 	}
 	a.Managed = cmp.Or(a.Managed, &values.Document{})
-	before = cmp.Or(before, &values.Document{})
+	before.Managed = cmp.Or(before.Managed, &values.Document{})
+	before.Custom = cmp.Or(before.Custom, &values.Document{})
 	j := a.newJudge(detector)
-	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
-		enforced, isReverted := operator.Reverts(a.ID, a.Managed.Values, leaf)
-		if !isReverted || same(Lookup(before.Values, leaf.Path), leaf.Value) {
-			continue
+	check := func(o Override, isNew bool) {
+		enforced, isReverted := operator.Reverts(a.ID, a.Managed.Values, o.Leaf)
+		if !isReverted || !isNew {
+			return
 		}
-		findings = append(findings, j.finding(Override{
-			Leaf: leaf, State: Reverted, Severity: severity,
-			Why: whyReverted(enforced), Next: useSetting(enforced),
-		}))
+		o.State, o.Severity = Reverted, severity
+		o.Why, o.Next = whyReverted(enforced), useSetting(enforced)
+		findings = append(findings, j.finding(o))
+	}
+	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
+		check(Override{Leaf: leaf}, !same(Lookup(before.Custom.Values, leaf.Path), leaf.Value))
+	}
+	for _, key := range omitted.Keys(a.Managed.Text()) {
+		check(Override{Leaf: values.Leaf{Path: key}, IsRemoval: true}, !before.omits(key))
 	}
 	return findings
 }

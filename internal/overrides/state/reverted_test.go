@@ -31,11 +31,11 @@ func TestNewlyReverted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			parse := func(text string) *values.Document { return must(values.Parse("", []byte(text)))(t) }
 			a := state.App{ID: app.ID{Namespace: "argocd", Release: "argocd"}, Managed: parse(limits("cpu: '1', memory: 3Gi")), Custom: parse(tc.after)}
-			if got := a.NewlyReverted(parse(tc.before), &config.Config{}, secret.New()); len(got) != tc.want {
+			if got := a.NewlyReverted(state.App{Custom: parse(tc.before)}, &config.Config{}, secret.New()); len(got) != tc.want {
 				t.Errorf("got %v, want %d findings", got, tc.want)
 			}
 			a.ID = web()
-			if got := a.NewlyReverted(parse(tc.before), &config.Config{}, secret.New()); got != nil {
+			if got := a.NewlyReverted(state.App{Custom: parse(tc.before)}, &config.Config{}, secret.New()); got != nil {
 				t.Errorf("got %v for another app", got)
 			}
 		})

@@ -30,6 +30,7 @@ const (
 	Idle      State = "idle"      // The chart reads the key, but it reaches no object now.
 	Redundant State = "redundant" // It equals what applies without it.
 	Reverted  State = "reverted"  // apl-operator undoes it in every round.
+	Invalid   State = "invalid"   // It breaks the chart's schema, a template or an object, so that the app cannot sync.
 	Unknown   State = "unknown"   // The history or the chart is missing.
 )
 
@@ -43,6 +44,7 @@ const (
 	RuleReverted  = "override-reverted"
 	RuleUnknown   = "override-unknown"
 	RuleParse     = "overrides-parse"
+	ruleRefused   = "values-refused"
 	ruleSecret    = "values-secret"
 )
 
@@ -57,6 +59,8 @@ type App struct {
 	Chart *Chart
 	// FindIdle returns those of some keys that reach no object. It renders the app, and may be nil.
 	FindIdle func(keys []values.Path) []IdleKey
+	// FindInvalid returns the keys for which the app cannot sync. It renders the app, and may be nil.
+	FindInvalid func() []InvalidKey
 	// Trace tells which values the messages must not quote. If it is nil, they quote nothing that looks generated.
 	Trace secretvalues.Tracer
 	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
@@ -125,6 +129,7 @@ func (j *judge) overrides(ctx context.Context) (all []Override) {
 		all = append(all, o)
 	}
 	slices.SortStableFunc(all, func(a, b Override) int { return a.Path.Compare(b.Path) })
+	j.markInvalid(all)
 	j.markIdle(all)
 	return all
 }
@@ -267,7 +272,7 @@ func (a App) Findings(ctx context.Context, detector *secret.Detector) (findings 
 func (j *judge) finding(o Override) finding.Finding {
 	rule := map[State]string{
 		Stale: RuleStale, Conflict: RuleConflict, Dead: RuleDead, Idle: RuleIdle,
-		Redundant: RuleRedundant, Reverted: RuleReverted, Unknown: RuleUnknown,
+		Redundant: RuleRedundant, Reverted: RuleReverted, Unknown: RuleUnknown, Invalid: ruleRefused,
 	}[o.State]
 	f := finding.Finding{
 		Rule: rule, Severity: o.Severity, App: j.ID.String(), File: j.Custom.Name, Path: j.shownKey(o.Leaf).String(),

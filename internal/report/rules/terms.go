@@ -71,6 +71,7 @@ func States() []Term {
 		{"idle", "the chart reads the key, but it reaches no object now, as when its feature is off", "set the switch that the report names, or `--unset`"},
 		{"redundant", "the app has the same value without the override", "`--unset` or `--keep`"},
 		{"reverted", "apl-operator [undoes the override](../rules/override-reverted.md) in every round", "use the platform's setting, and `--unset`"},
+		{"invalid", "the override keeps the app from syncing", "`--set` or `--unset`"},
 		{"unknown", "the chart or the git history is missing", "`--fetch`, or `git fetch --unshallow`"},
 	}
 }

@@ -423,7 +423,7 @@ rules:
   cause: >-
     apl-operator sets the resources of Argo CD's application controller itself. If the pod has others, it patches the
     StatefulSet and deletes the pod. Argo CD then applies the override again, so the controller restarts about every five minutes.
-    `values`, `edit` and `collect` refuse a new or changed override of `controller.resources`. One that git has is a warning.
+    `values`, `edit` and `collect` refuse a new or changed override of `controller.resources`, and the removal of a key there. One that git has is a warning.
   fix: >-
     Set `resources.controller` in `env/apps/argocd.yaml` or in the console, and remove the override.
     If your platform runs no apl-operator, turn the rule off in `.apl.yaml`.
@@ -446,7 +446,9 @@ rules:
   cause: >-
     The file that records what follows the platform is not valid YAML, does not match its schema, or is from a newer
     version. Argo CD does not read it. `reconcile` and the controller hold the app, and leave its custom file alone.
-  fix: Restore the file from git. Or delete it, and use `--follow` and `--keep` again.
+  fix: >-
+    Correct the file, or restore it from git. If you delete it, the next `reconcile` brings back every removed key, and no
+    override follows the platform or counts as kept.
   example: |-
     git log -p -- env/values/shop/web/overrides.yaml
 
