@@ -70,6 +70,9 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 	if w.Synced > 0 {
 		did.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
 	}
+	if w.Unconfirmed != "" {
+		c.warn("the change is not confirmed for %s", w.Unconfirmed)
+	}
 	did.err = err
 	if errors.Is(err, gitrepo.ErrNotPushed) && c.retry != "" {
 		did.err = fmt.Errorf("%w; retry with %s", err, c.retry)
@@ -78,6 +81,9 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 		next := "run the same command again to keep waiting, or " + c.statusCommand()
 		if c.retry != "" {
 			next = "keep waiting with " + c.retry
+		}
+		if errors.Is(err, workflow.ErrNotApplied) {
+			next = "stop what changes the field, or see why Argo CD has not applied it with kubectl apl diff --manifests"
 		}
 		if errors.Is(err, rootapp.ErrStuck) {
 			next = "see what to do with " + c.statusCommand()

@@ -97,6 +97,7 @@ func editEach(ctx context.Context, apps []appEdit, request EditRequest) (*Edits,
 	if len(e.Apps) == 0 {
 		return e, nil
 	}
+	e.Override.edits = e.Apps
 	if err := e.Override.checkEarlierCommits(ctx, apps[0].of.deps); err != nil {
 		return nil, err
 	}

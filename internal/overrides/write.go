@@ -30,6 +30,9 @@ type OverrideRequest struct {
 	RootApp string
 	// Command is that of EditRequest.
 	Command string
+
+	// edits holds the checked edit of each of Apps.
+	edits []*EditResult
 }
 
 // AppFiles holds the files of an app that an edit can change: the custom file, overrides.yaml, and the managed file for the
@@ -56,15 +59,17 @@ func (t Texts) has(text []byte) bool {
 	return charset.SameText(text, t.Before) || charset.SameText(text, t.After)
 }
 
-// Override writes the edited files of apps, commits, pushes and waits. It fails if, since the edit was checked, such a
+// Override writes the edited files of apps, commits, pushes, and waits until the cluster has the changed fields.
+// It fails if, since the edit was checked, such a
 // file has changed in the work tree, or one of those apps' files has changed on the remote.
 func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) (workflow.Written, error) {
-	var names []string
+	changes := &arrival{apps: request.edits, namespace: deps.Namespace}
+	awaited := workflow.Awaited{RootApp: request.RootApp, Look: changes.look}
 	for _, a := range request.Apps {
-		names = append(names, a.App.Name())
+		awaited.Names = append(awaited.Names, a.App.Name())
 	}
 	var clone *gitrepo.Repo
-	written, err := deps.CommitAndWait(ctx, request.Write, request.RootApp, names, func(repo *gitrepo.Repo) (git.Plan, error) {
+	written, err := deps.CommitAndWait(ctx, request.Write, awaited, func(repo *gitrepo.Repo) (git.Plan, error) {
 		clone = repo
 		plan, err := request.plan(repo)
 		commits := err == nil && plan.Refusal == nil && len(plan.Changes) > 0 && !request.NoCommit

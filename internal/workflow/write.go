@@ -46,13 +46,16 @@ type Written struct {
 	Obstacle error
 	// Synced is the number of apps that Argo CD has synced. It is set only with Write.Wait.
 	Synced int
+	// Unconfirmed names the changed objects that a wait has not read, or is "".
+	Unconfirmed string
 }
 
 // Branch is the state of the local branch before a run wrote to it.
 type Branch struct {
 	Upstream gitrepo.Upstream
 	Head     string
-	Ahead    int // commits that the upstream lacked
+	Tracked  string // the commit of the remote-tracking branch if Ahead is not 0, and otherwise Head
+	Ahead    int    // commits that the upstream lacked
 }
 
 // ReadBranch reads the state of the branch that is to be pushed. It needs no network.
@@ -69,7 +72,11 @@ func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (Branch, error) {
 	if err != nil {
 		return Branch{}, fmt.Errorf("--push: %w", err)
 	}
-	return Branch{Upstream: upstream, Head: head.Commit, Ahead: ahead}, nil
+	branch := Branch{Upstream: upstream, Head: head.Commit, Tracked: head.Commit, Ahead: ahead}
+	if ahead > 0 {
+		branch.Tracked, _, _ = repo.Tracked(ctx) // Ahead has read it.
+	}
+	return branch, nil
 }
 
 // Commit writes, commits and pushes a plan's files. The Write options select which of these steps run.
@@ -100,15 +107,23 @@ func (r *run) commit(ctx context.Context, plan git.Plan) (Written, error) {
 	return written, err
 }
 
-// CommitAndWait opens the values repo, and writes the plan that a function makes for it. With Write.Wait, it then waits
-// until Argo CD has synced the named Applications.
-func (d Deps) CommitAndWait(ctx context.Context, write Write, rootApp string, names []string, planFor func(*gitrepo.Repo) (git.Plan, error)) (Written, error) {
+// Awaited says what a wait is for.
+type Awaited struct {
+	RootApp string
+	// Names holds the Applications that have to sync.
+	Names []string
+	// Look then tells whether the cluster has the change. It can be nil.
+	Look Look
+}
+
+// CommitAndWait opens the values repo, and writes the plan that a function makes for it. With Write.Wait, it then waits.
+func (d Deps) CommitAndWait(ctx context.Context, write Write, awaited Awaited, planFor func(*gitrepo.Repo) (git.Plan, error)) (Written, error) {
 	r, err := d.open(ctx, write)
 	if err != nil {
 		return Written{Status: Failed}, err
 	}
-	if write.Push && len(names) > 0 {
-		if err := r.checkDestination(ctx, rootApp, names[0]); err != nil {
+	if write.Push && len(awaited.Names) > 0 {
+		if err := r.checkDestination(ctx, awaited.RootApp, awaited.Names[0]); err != nil {
 			return Written{Status: Failed}, err
 		}
 	}
@@ -120,7 +135,7 @@ func (d Deps) CommitAndWait(ctx context.Context, write Write, rootApp string, na
 	if err != nil {
 		return written, err
 	}
-	err = r.await(ctx, &written, rootApp, names)
+	err = r.awaitChange(ctx, &written, awaited)
 	return written, err
 }
 
@@ -157,17 +172,27 @@ func (e WaitError) Unwrap() error { return e.error }
 
 // await waits for the named Applications if the run has pushed and Write.Wait is set. It sets written.Synced.
 func (r *run) await(ctx context.Context, written *Written, rootApp string, names []string) error {
-	if !r.write.Wait || written.Pushed == nil || len(names) == 0 {
+	return r.awaitChange(ctx, written, Awaited{RootApp: rootApp, Names: names})
+}
+
+// awaitChange is like await, and can end with a look at the objects.
+func (r *run) awaitChange(ctx context.Context, written *Written, awaited Awaited) error {
+	if !r.write.Wait || written.Pushed == nil || len(awaited.Names) == 0 {
 		return nil
 	}
 	client, err := r.Cluster()
-	if err == nil {
-		push := rootapp.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: rootApp, Commit: written.Pushed.Commit}
-		err = rootapp.AwaitApps(ctx, push, names, r.write.Timeout, r.Progress)
+	if err != nil {
+		return WaitError{err}
+	}
+	deadline := r.Now().Add(r.write.Timeout)
+	push := rootapp.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: awaited.RootApp, Commit: written.Pushed.Commit}
+	err = rootapp.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
+	if awaited.Look != nil {
+		err = r.confirm(ctx, client, awaited.Look, written, err, deadline.Sub(r.Now()))
 	}
 	if err != nil {
 		return WaitError{err}
 	}
-	written.Synced = len(names)
+	written.Synced = len(awaited.Names)
 	return nil
 }
