@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -71,7 +72,8 @@ func (o *chartOptions) newSet() *cobra.Command {
 		}
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			var live environments.Cluster
-			if source.RepoURL != "" {
+			app, _, _ := strings.Cut(args[0], "/")
+			if source.RepoURL != "" || fleet.HasOwnRepo(app) {
 				live, _ = o.readCluster(ctx)
 			}
 			return fleet.Set(args[0], fields, live)
@@ -153,13 +155,18 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		upgrade.Settings, err = o.readInputs()
+		if err != nil {
+			return err
+		}
 		tuneGCForSmallHeap(o.env)
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			renderer := o.renderer(ctx, &target, store, schemas)
-			if upgrade.Finish {
+			if len(upgrade.Canaries) == 0 {
 				live, _ := o.readCluster(ctx)
 				upgrade.Live = live.Applications
 			}
+			upgrade.Settings.Helm = renderer.Helm
 			defer o.streams.During(ctx, "rendering")()
 			return fleet.Upgrade(ctx, renderer, upgrade)
 		})
@@ -169,7 +176,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		Short: "Move the default chart, after showing what changes",
 		Long: `Renders each environment on the old and the new default chart, shows what
 differs, and commits. Exits 1 and writes nothing if one cannot be compared,
-or if the API server would refuse its new objects.`,
+or if validate or the API server would refuse the result.`,
 		Example: `  # Show what would change
   kubectl apl chart upgrade --to v1.1.0 --dry-run
 

@@ -9,9 +9,10 @@ func (f *Fleet) readDefaults(root node) {
 	applications, tenants, rbac := root.key("applications"), root.key("tenants"), root.key("deployRBAC")
 	project, revision, account := applications.key("project"), tenants.key("revision"), rbac.key("serviceAccount")
 	enabled, source := rbac.key("enabled"), rbac.key("source")
-	for _, n := range []node{f.validator, project, revision, account, tenants.key(RepoURL), source.key(Path), source.key(Revision)} {
+	for _, n := range []node{f.validator, revision, account, tenants.key(RepoURL), source.key(Path), source.key(Revision)} {
 		n.text()
 	}
+	f.project = project.text()
 	applications.key("prune").boolean()
 	tenants.checkURLs()
 	source.checkURLs()

@@ -31,6 +31,7 @@ type Plan struct {
 	Changes []Change `json:"-"`
 
 	fleet *Fleet
+	after *Fleet            // with the edits; nil if the inputs have errors
 	texts map[string][]byte // by cleaned path
 	err   error             // the first edit that could not be made
 }
@@ -71,8 +72,8 @@ func (p *Plan) Message(files []string) string {
 }
 
 // plan builds a Plan with the edit function, unless the input files have errors. It then reads the edited files, and
-// adds their findings.
-func (f *Fleet) plan(subject string, edit func(*Plan) error) (*Plan, error) {
+// adds their findings and those about the repos of the changed charts.
+func (f *Fleet) plan(subject string, live Cluster, edit func(*Plan) error) (*Plan, error) {
 	p := &Plan{APIVersion: migrate.APIVersion, Kind: "ChartPlan", Subject: subject, Edits: []Edit{}, fleet: f, texts: map[string][]byte{}}
 	if p.Findings = append([]finding.Finding{}, f.Findings...); p.Refused() {
 		return p, nil
@@ -88,6 +89,8 @@ func (f *Fleet) plan(subject string, edit func(*Plan) error) (*Plan, error) {
 		found.Message = "after this change: " + found.Message
 		p.Findings = append(p.Findings, found)
 	}
+	p.Findings = append(p.Findings, after.newProjectCheck(live).changedSince(f)...)
+	p.after = after
 	for i, c := range p.Changes {
 		p.Changes[i].After = p.texts[c.File]
 	}

@@ -51,6 +51,7 @@ type Environment struct {
 
 	declared, request, identity *block // chart blocks of cicd.yaml, the request and identity.yaml; may be nil
 	tenantsRepo                 string // the one that has identity.yaml
+	isOnSeveralClusters         bool   // its files name more than one cluster
 }
 
 // ID returns app/environment.
@@ -60,6 +61,9 @@ func (e *Environment) ID() string { return e.App + "/" + e.Name }
 func (e *Environment) Application() string { return e.App + "-" + e.Name }
 
 func (e *Environment) exists() bool { return e.Tier == ground || e.identity != nil }
+
+// blocks returns the chart blocks of cicd.yaml, the request and identity.yaml. Each can be nil.
+func (e *Environment) blocks() []*block { return []*block{e.declared, e.request, e.identity} }
 
 // identityValue returns the value of a top-level key in the environment's identity.yaml, or nil.
 func (e *Environment) identityValue(key string) any {
@@ -85,7 +89,9 @@ type Fleet struct {
 
 	defaults       *block
 	validator      node
-	cluster        string
+	cluster        string   // clusterName
+	clusters       []string // the result of ownClusters
+	project        string   // applications.project, in which {app} stands for an app's name
 	identityValues bool
 	apps           map[string]*block // deploy.chart of each app
 	appIdentities  map[string]node   // platformIdentity of tenants/APP/identity.yaml, by APP
@@ -133,11 +139,12 @@ func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 			cmp.Or(e.declared, e.identity, e.request).fail(id+" and "+other+" would share one Application", "rename one of them")
 		}
 		applications[e.Application()] = id
-		if !slices.ContainsFunc([]*block{e.declared, e.request, e.identity}, func(b *block) bool { return b != nil && b.file.broken }) {
+		if !slices.ContainsFunc(e.blocks(), func(b *block) bool { return b != nil && b.file.broken }) {
 			f.resolve(e)
 			f.all = append(f.all, e)
 		}
 	}
+	f.clusters = f.ownClusters()
 	return f, nil
 }
 

@@ -79,7 +79,7 @@ func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment) ([
 		return nil, errors.New("the cluster's name is unknown; add the repo with the request by --tenants, or set clusterName in " + f.Defaults)
 	}
 	dir, shown, cached := filepath.Join(f.Apps, repoName(url)), "", false
-	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil || f.Apps == "" || !filepath.IsLocal(repoName(url)) {
+	if !f.hasClone(repoName(url)) {
 		located, err := r.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: "HEAD"})
 		if err != nil {
 			return nil, err

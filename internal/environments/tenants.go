@@ -166,7 +166,11 @@ func (f *Fleet) readRequest(root node) {
 	spec.key("configMapGenerator").boolean()
 	e, cluster := f.flight(spec, spec.key("appName").name(), spec.key("env").name()), spec.key("cluster").text()
 	request := readBlock(spec.chart(), levelEnvironment, f.defaults.Resolved)
-	switch elsewhere := cluster != "" && e.Cluster != "" && cluster != e.Cluster; {
+	elsewhere := cluster != "" && e.Cluster != "" && cluster != e.Cluster
+	if elsewhere {
+		e.isOnSeveralClusters = true
+	}
+	switch {
 	case e.request == nil, elsewhere && cluster == f.cluster:
 		e.request, e.Cluster = request, cmp.Or(cluster, e.Cluster)
 	case !elsewhere || f.cluster == "":

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -19,13 +20,18 @@ const (
 	ruleValidator = "validator-image"
 )
 
+// pinned is the result of an environment that an upgrade does not render.
+const pinned = "pinned"
+
 // Upgrade holds the options for moving the default chart to a revision.
 type Upgrade struct {
 	To       string
 	Canaries []string // pin these environments to the revision, and leave the default unchanged
 	Finish   bool     // also remove the pins that equal the new default
-	// Live holds the Applications of the cluster, to check that each canary ran. It may be nil.
+	// Live holds the Applications of the cluster, to check that each canary ran and that none is left out. It may be nil.
 	Live []*argocd.Application
+	// Settings is the .apl.yaml with which validate would check the result.
+	Settings config.Config
 }
 
 // Compared describes how an upgrade changes one environment.
@@ -41,8 +47,22 @@ type Compared struct {
 }
 
 // Upgrade renders each affected environment with the old and the new chart, dry-runs its objects, and plans the edits.
+// It then validates the result.
 func (f *Fleet) Upgrade(ctx context.Context, r Renderer, u Upgrade) (*Plan, error) {
-	return f.plan("Upgrade the default chart to "+u.To, func(p *Plan) (err error) {
+	p, err := f.planUpgrade(ctx, r, u)
+	if err != nil || p.after == nil {
+		return p, err
+	}
+	found, err := p.validateUpgrade(ctx, r, u)
+	if err != nil {
+		return nil, err
+	}
+	p.Findings = append(p.Findings, found...)
+	return p, nil
+}
+
+func (f *Fleet) planUpgrade(ctx context.Context, r Renderer, u Upgrade) (*Plan, error) {
+	return f.plan("Upgrade the default chart to "+u.To, Cluster{}, func(p *Plan) (err error) {
 		list := f.Existing()
 		if len(u.Canaries) > 0 {
 			p.Subject = "Try chart " + u.To + " as a canary"
@@ -59,7 +79,7 @@ func (f *Fleet) Upgrade(ctx context.Context, r Renderer, u Upgrade) (*Plan, erro
 		}
 		p.Compared = make([]Compared, len(list))
 		found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding {
-			p.Compared[i] = Compared{App: e.App, Environment: e.Name, Result: "pinned"}
+			p.Compared[i] = Compared{App: e.App, Environment: e.Name, Result: pinned}
 			// An environment whose pin is about to be removed will get the new default too.
 			if e.Overrides()[Revision] != "" && (e.request == nil || e.request.own[Revision] != "") {
 				return nil
@@ -79,6 +99,8 @@ func (p *Plan) setCanaries(u Upgrade) (list []*Environment, err error) {
 		}
 		b := e.editable()
 		switch pin := e.wantedPin(); {
+		case p.fleet.placementOf(e) == onOtherCluster:
+			return nil, fmt.Errorf("--canary %s: it is on cluster %s; choose another, or pass that cluster's --defaults", id, e.Cluster)
 		case !e.exists():
 			return nil, fmt.Errorf("--canary %s: it has no identity.yaml yet; choose an environment that runs", id)
 		case pin != "" && pin != u.To:
@@ -120,32 +142,8 @@ func (p *Plan) moveDefault(u Upgrade) {
 		p.Edits = append(p.Edits, Edit{Of: "validator image", File: f.Defaults, Before: tag, After: u.To})
 		p.set(f.validator, name+":"+u.To)
 	}
-	if f.Apps == "" || len(f.Tenants) == 0 {
-		p.Findings = append(p.Findings, finding.Finding{Rule: ruleUnproven, Severity: finding.Warning,
-			Message: "only one tier was compared, but the default applies to both", Next: "pass both --apps and --tenants"})
+	p.Findings = append(p.Findings, f.leftOut(u.Live)...)
+	if u.Finish {
+		p.removePins(u)
 	}
-	for _, e := range f.all {
-		if b := e.editable(); u.Finish && b != nil && b.own[Revision] == u.To && b.own[RepoURL] == "" {
-			p.checkCanary(e, u)
-			// Remove a canary's pin only if the canary would then inherit the default revision, not its app's pin.
-			if e.Tier == ground && f.apps[e.App].own[Revision] == "" || e.Tier == flight && e.wanted(nil, false)[Revision] == "" {
-				p.setBlock(e.ID(), b, b.own.with(Revision, ""))
-			}
-		}
-	}
-}
-
-// checkCanary warns if a canary's pin has not reached its identity.yaml, or its Application.
-func (p *Plan) checkCanary(e *Environment, u Upgrade) {
-	a, isLive := argocd.Find(u.Live, e.Application())
-	f := finding.Finding{Rule: ruleUnproven, Severity: finding.Warning, App: e.ID(), Next: "push or merge its pin, and watch it run before you push this"}
-	switch {
-	case !e.exists() || e.Chart[Revision] != u.To:
-		f.Message = "the canary never ran: its identity.yaml does not have " + u.To
-	case isLive && liveChart(a)[Revision] != u.To:
-		f.Message = "the canary never ran: its Application is not at " + u.To
-	default:
-		return
-	}
-	p.Findings = append(p.Findings, e.editable().child(Revision).finding(f))
 }

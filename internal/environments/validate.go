@@ -39,9 +39,9 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 			Message: fmt.Sprintf("the validator has tag %q, but the default chart is at %s", tag, f.defaults.Chart[Revision]),
 			Next:    "write " + name + ":" + f.defaults.Chart[Revision]}))
 	}
-	c := checker{Fleet: f, Renderer: r, rules: check.NewCustom(settings, r.Detector, schemas), rendered: &sync.Map{}}
-	c.strict = !slices.ContainsFunc(settings.Rules, func(set config.Rule) bool { return set.Rule == check.RuleUnknownKey })
-	list := slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return !e.exists() && e.request == nil })
+	result.Findings = append(result.Findings, f.newProjectCheck(Cluster{}).all()...)
+	c := f.newChecker(r, settings, schemas)
+	list := f.existingOrRequested()
 	units := make([][]finding.Unit, len(list))
 	objects := make([]gate.Counts, len(list))
 	found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding {
@@ -69,6 +69,19 @@ type checker struct {
 	strict   bool         // treat a key that the default chart does not know as an error
 	rendered *sync.Map    // the set of environments whose chart was run
 	objects  *gate.Counts // those of one environment
+	// isCompared means that an upgrade has already rendered the environment, and judged its objects.
+	isCompared bool
+}
+
+func (f *Fleet) newChecker(r Renderer, settings *config.Config, schemas *schema.Cache) checker {
+	return checker{
+		Fleet: f, Renderer: r, rules: check.NewCustom(settings, r.Detector, schemas), rendered: &sync.Map{},
+		strict: !slices.ContainsFunc(settings.Rules, func(set config.Rule) bool { return set.Rule == check.RuleUnknownKey }),
+	}
+}
+
+func (f *Fleet) existingOrRequested() []*Environment {
+	return slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return !e.exists() && e.request == nil })
 }
 
 func (c checker) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
@@ -175,7 +188,7 @@ func (c checker) checkChart(ctx context.Context, e *Environment, ref Resolved, l
 	for i := range found {
 		locate(&found[i], at, layers)
 	}
-	if refused || c.SkipRender {
+	if refused || c.SkipRender || c.isCompared {
 		return found
 	}
 	return append(found, c.render(ctx, e, ref, release, layers)...)

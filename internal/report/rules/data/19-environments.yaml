@@ -50,11 +50,12 @@ rules:
     kubectl delete applications.argoproj.io shop-old -n argocd
 
 - id: chart-repo-denied
-  severity: error, warning
+  severity: error, warning, info
   meaning: the AppProject may not allow the chart's repo
   cause: >-
     Argo CD stops syncing an Application whose project does not list the repo. It is a warning where the project was found neither
-    in the cluster nor in the tenants repo, or inherits from a global project.
+    in the cluster nor in the tenants repo, or inherits from a global project. `validate` knows only the projects in the tenants repo;
+    if that has some, but not this one, it is a note.
   fix: Have the repo added to the project first.
   example: |-
     spec:
@@ -64,11 +65,22 @@ rules:
   severity: error, warning
   meaning: the old and the new chart were not compared
   cause: >-
-    One side fails to render, or renders no object; two empty renders prove nothing. It is a warning where `--apps` or `--tenants`
-    is missing, so that a whole tier was not read, and where `--finish` finds a canary that never ran.
-  fix: Correct the values or the chart, or pin the environment so that the upgrade leaves it alone.
+    One side fails to render, or renders no object; two empty renders prove nothing. Or the tenants repo names an app's repo that is
+    not cloned in `--apps`. It is a warning where `--apps` or `--tenants` is missing, so that a whole tier was not read, where the
+    inputs lack an environment that may follow the default, and where `--finish` finds a canary that never ran.
+  fix: Correct the values or the chart, or pin the environment so that the upgrade leaves it alone. Add the repos that are missing.
   example: |-
     kubectl apl chart set shop/dev --revision v1.0.0
+
+- id: upgrade-pin-kept
+  severity: error, warning, info
+  meaning: a pin to the new default stays
+  cause: >-
+    `--finish` removes a pin only if the environment then gets the default that it moves. One on another cluster is a note.
+    It is a warning where another pin would take its place or the request was not read, and an error where the cluster is unknown.
+  fix: Finish the upgrade on each cluster, with `clusterName` in its defaults. Then remove the other pins, or they miss the next upgrade.
+  example: |-
+    kubectl apl chart list --pinned
 
 - id: upgrade-breaking
   severity: error, warning

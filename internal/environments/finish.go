@@ -1,0 +1,118 @@
+package environments
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+const rulePinKept = "upgrade-pin-kept"
+
+// removePins removes the pins to the new default revision, and reports each such pin that has to stay.
+func (p *Plan) removePins(u Upgrade) {
+	f := p.fleet
+	reportedApps := map[string]bool{}
+	for _, e := range f.all {
+		if app := f.apps[e.App]; f.pinsDefaultTo(app, u.To) && !reportedApps[e.App] {
+			reportedApps[e.App] = true
+			p.Findings = append(p.Findings, app.child(Revision).finding(finding.Finding{
+				Rule: rulePinKept, Severity: finding.Warning, App: e.App,
+				Message: "the whole app stays pinned to " + u.To + ", and will miss the next upgrade",
+				Next:    "once every cluster's default has moved, remove the pin" + f.unpinCommand(e.App),
+			}))
+		}
+		if pins := f.canaryPins(e, u.To); len(pins) > 0 {
+			p.finishCanary(e, pins, u)
+		}
+	}
+}
+
+// pinsDefaultTo reports whether a block itself sets the revision, for a chart in the default's repo.
+func (f *Fleet) pinsDefaultTo(b *block, revision string) bool {
+	return b != nil && b.own[Revision] == revision && !f.isOwnRepo(b)
+}
+
+// canaryPins returns the blocks in which a user has pinned the environment to the revision. If its request was not read,
+// identity.yaml stands in for that.
+func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
+	if e.request == nil && f.pinsDefaultTo(e.identity, revision) {
+		pins = append(pins, e.identity)
+	}
+	if f.pinsDefaultTo(e.declared, revision) {
+		pins = append(pins, e.declared)
+	}
+	// A request that repeats its app's pin is no canary: chart sync has copied that pin.
+	isCopy := e.declared != nil && e.declared.own[Revision] == "" && f.pinsDefaultTo(f.apps[e.App], revision)
+	if f.pinsDefaultTo(e.request, revision) && !isCopy {
+		pins = append(pins, e.request)
+	}
+	return pins
+}
+
+// finishCanary removes all pins of an environment, or none.
+func (p *Plan) finishCanary(e *Environment, pins []*block, u Upgrade) {
+	if kept, mustStay := p.fleet.whyPinStays(e, u.To); mustStay {
+		kept.Rule = rulePinKept
+		kept.App = e.ID()
+		kept.Message = "the pin to " + u.To + " stays: " + kept.Message
+		p.Findings = append(p.Findings, pins[0].child(Revision).finding(kept))
+		return
+	}
+	p.checkCanary(e, pins[len(pins)-1], u)
+	for _, b := range pins {
+		p.setBlock(e.ID(), b, b.own.with(Revision, ""))
+	}
+}
+
+// whyPinStays returns a reason and advice if the environment, without its pins, might not get the new default.
+func (f *Fleet) whyPinStays(e *Environment, to string) (reason finding.Finding, mustStay bool) {
+	because := func(severity finding.Severity, message, next string) (finding.Finding, bool) {
+		return finding.Finding{Severity: severity, Message: message, Next: next}, true
+	}
+	placed := f.placementOf(e)
+	app := f.apps[e.App]
+	switch {
+	case placed == onOtherCluster:
+		return because(finding.Info, "the environment is on cluster "+e.Cluster, "finish the upgrade there, with that cluster's --defaults")
+	case e.Tier == flight && e.request == nil:
+		return because(finding.Warning, "the environment's request was not found", "add the repo that has it with --tenants, and finish again")
+	case placed == onUnknownCluster:
+		return because(finding.Error, f.whyClusterUnknown(), "set clusterName in "+f.Defaults)
+	case app != nil && app.own[Revision] != "":
+		return because(finding.Warning, "without it, the environment would get its app's pin, "+app.own[Revision],
+			"remove the app's pin, and finish again")
+	case isPinnedToOther(e.declared, to), isPinnedToOther(e.request, to):
+		return because(finding.Warning, "cicd.yaml and the request pin different revisions", "give both the same one, and finish again")
+	case e.isOnSeveralClusters && f.pinsDefaultTo(e.declared, to):
+		return because(finding.Warning, "cicd.yaml sets it for another cluster too",
+			"once every cluster's default has moved, remove it there, and finish again")
+	}
+	return finding.Finding{}, false
+}
+
+func isPinnedToOther(b *block, revision string) bool {
+	return b != nil && b.own[Revision] != "" && b.own[Revision] != revision
+}
+
+// unpinCommand returns a colon and the command that removes an app's pin. It returns "" if the block has more than the
+// revision, because the command removes all of it.
+func (f *Fleet) unpinCommand(app string) string {
+	if len(f.apps[app].own) > 1 {
+		return ""
+	}
+	return ": kubectl apl chart set " + app + " --unset" + f.Args
+}
+
+// checkCanary warns if a canary's pin has not reached its identity.yaml, or its Application.
+func (p *Plan) checkCanary(e *Environment, pin *block, u Upgrade) {
+	a, isLive := argocd.Find(u.Live, e.Application())
+	f := finding.Finding{Rule: ruleUnproven, Severity: finding.Warning, App: e.ID(), Next: "push or merge its pin, and watch it run before you push this"}
+	switch {
+	case !e.exists() || e.Chart[Revision] != u.To:
+		f.Message = "the canary never ran: its identity.yaml does not have " + u.To
+	case isLive && liveChart(a)[Revision] != u.To:
+		f.Message = "the canary never ran: its Application is not at " + u.To
+	default:
+		return
+	}
+	p.Findings = append(p.Findings, pin.child(Revision).finding(f))
+}
