@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -28,7 +29,7 @@ type MigrateRequest struct {
 	Objects Objects
 	SkipCI  bool // see git.SkipCI
 	// Unattended ignores the exceptions for secrets. One covers the value that a person saw and git has, and git has none of
-	// an app that is still inline.
+	// an app that is still inline. It also leaves .apl.yaml alone.
 	Unattended bool
 
 	FixRootApp FixRootApp
@@ -88,6 +89,8 @@ type migration struct {
 	input   migrate.Input
 	// isRemedyOffered is set by chooseRemedy.
 	isRemedyOffered bool
+	// configChanges is set by planHelmSetting.
+	configChanges []gitrepo.Change
 }
 
 func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*migration, *migrate.Plan, error) {
@@ -123,7 +126,10 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 	options.Push = request.Push
 	options.Progress = deps.Progress
 	plan, err := migrate.New(ctx, m.input, options)
-	return m, plan, err
+	if err != nil {
+		return nil, nil, err
+	}
+	return m, plan, m.planHelmSetting(ctx, plan)
 }
 
 // withSameHelmfile returns deps that repeat the output of helmfile, which is slow and may have come from a pipe.
@@ -153,7 +159,10 @@ func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix s
 
 func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {
 	backup := m.request.Backup
-	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true}
+	files := git.Plan{Changes: slices.Concat(m.configChanges, plan.Changes()), Message: plan.Message(), Explain: true}
+	if len(m.configChanges) > 0 {
+		files.Message += helmRecord
+	}
 	if m.request.SkipCI {
 		files.Message = git.SkipCI(files.Message)
 	}
