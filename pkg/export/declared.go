@@ -12,8 +12,8 @@ import (
 // Declared on the result changes nothing.
 //
 // In addition to the fields that argocd.DeclaredForm removes, it removes finalizers added by controllers, the tracking
-// labels of Argo CD and Flux, injected CA bundles, null creation timestamps in templates, and fields of built-in kinds
-// that the cluster assigned.
+// labels of Argo CD and Flux, injected CA bundles, null creation timestamps in templates, the tokens that Argo CD has
+// issued for a project, and fields of built-in kinds that the cluster assigned.
 func Declared(object map[string]any, tracking Tracking) map[string]any {
 	out := argocd.DeclaredForm(object)
 	metadata := kube.NestedMap(out, "metadata")
@@ -31,6 +31,7 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 	dropFrom(metadata, "labels", records...)
 	if served(object) {
 		withoutAssigned(out, object)
+		withoutIssuedTokens(out, object)
 	}
 	withoutInjectedCA(out, object)
 	cleanTemplates(out["spec"])

@@ -98,6 +98,12 @@ func TestDeclared(t *testing.T) {
 		"Project": {"nor to a project, which has to outlive its Applications", export.Tracking{},
 			`{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {` + live + `, name: a, finalizers: [resources-finalizer.argocd.argoproj.io]}, spec: {}}`,
 			`{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: a, finalizers: [resources-finalizer.argocd.argoproj.io]}, spec: {}}`},
+		"Tokens": {"a sync would bring back an issued token after it was revoked; one that kubectl applied is declared", export.Tracking{},
+			`{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {` + live + `, name: a, annotations: {kubectl.kubernetes.io/last-applied-configuration:
+			  '{"apiVersion":"argoproj.io/v1alpha1","kind":"AppProject","spec":{"roles":[{"name":"ci","jwtTokens":[{"iat":1600000000}]}]}}'}},
+			  spec: {roles: [{name: ci, jwtTokens: [{iat: 1750000000, id: new}, {iat: 1600000000, id: old}]}, {name: bot, jwtTokens: [{iat: 1600000000}]}, {name: view}]}}`,
+			`{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: a},
+			  spec: {roles: [{name: ci, jwtTokens: [{iat: 1600000000, id: old}]}, {name: bot}, {name: view}]}}`},
 		"File": {"what no server has seen was declared whole", export.Tracking{},
 			`{apiVersion: acme.test/v1, kind: W, metadata: {name: w, finalizers: [x.test/y]}, spec: {}}`,
 			`{apiVersion: acme.test/v1, kind: W, metadata: {name: w, finalizers: [x.test/y]}, spec: {}}`},

@@ -31,7 +31,7 @@ const (
 	// RuleGone reports an exported file whose object no longer exists in the cluster.
 	RuleGone = "export-object-gone"
 	// RuleObject reports an object that cannot be encoded, or an Application that was requested by name but is not
-	// exportable.
+	// exportable. As a warning, it reports a project that is exported with tokens.
 	RuleObject = "export-object"
 	// RuleTracked reports an object that an Argo CD Application or Flux already manages.
 	RuleTracked = "export-tracked"

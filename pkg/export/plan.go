@@ -148,6 +148,7 @@ func (p *planner) planObject(o object, path string) error {
 		return nil
 	}
 	out.tree, out.body = tree, body
+	out.Findings = append(out.Findings, warnOfAppliedTokens(tree, out.File)...)
 	if p.in.Files == nil {
 		out.Action = Written
 		return nil

@@ -11,10 +11,12 @@ rules:
     kubectl apl export --kinds AppProject --repo .
 
 - id: export-object
-  severity: error
-  meaning: cannot export the resource
+  severity: error, warning
+  meaning: cannot export the resource safely
   cause: >-
     It cannot be written as equivalent YAML, contains a Secret, or was named but is not something that `export` handles.
+    It is a warning where a project's role was applied with `jwtTokens`: each sync of the file makes those tokens valid again.
+    Tokens that only Argo CD's server has registered are left out.
   fix: Correct the resource in the cluster, or leave it out and read it with kubectl.
   example: |-
     kubectl get appproject shop -n argocd -o yaml
