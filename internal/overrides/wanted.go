@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
@@ -16,9 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -36,46 +33,6 @@ const ofSecret = "a Secret's data does not belong in git; give the chart the nam
 
 // IsSecret reports whether the object is a Secret, which no command shows or changes.
 func (t Target) IsSecret() bool { return t.Object.ID.Kind == "Secret" && t.Object.ID.Group == "" }
-
-// WantedBy returns what a subcommand of set makes of some targets. It passes over a workload that lacks the field or the
-// container, if only its app was named.
-func WantedBy(change workload.Change, targets []Target) (wanted []Wanted, err error) {
-	lacking := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
-	for _, t := range targets {
-		if t.IsSecret() {
-			wanted = append(wanted, Wanted{Target: t, refusal: ofSecret})
-			continue
-		}
-		after, err := change.Wanted(t.Object)
-		if err != nil {
-			lacking = fmt.Errorf("%s: %w", t.Name(), err)
-			if !t.isOfApp {
-				return nil, lacking
-			}
-			continue
-		}
-		w := Wanted{Target: t, want: keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after}}
-		if name := secretAmong(t.app.detector, change.Literals); name != "" {
-			w.refusal = name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY"
-		}
-		wanted = append(wanted, w)
-	}
-	if wanted == nil {
-		return nil, lacking
-	}
-	return wanted, nil
-}
-
-// secretAmong returns the name of a variable whose value the scan takes for a secret, or "".
-func secretAmong(detector *secret.Detector, variables map[string]string) string {
-	for _, name := range slices.Sorted(maps.Keys(variables)) {
-		hits := detector.Scan(map[string]any{"env": []any{map[string]any{"name": name, "value": variables[name]}}})
-		if slices.ContainsFunc(hits, func(hit secret.Hit) bool { return hit.Finding().Severity == finding.Error }) {
-			return detector.MaskPath(values.Path{}.Key(name))[0].Key
-		}
-	}
-	return ""
-}
 
 // Draft returns the object as a user edits it, with masks for secrets and random fields.
 func (t Target) Draft(ctx context.Context) ([]byte, error) {
