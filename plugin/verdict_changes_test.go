@@ -58,7 +58,9 @@ const (
 		"spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: 'a:1'}]}}}}"
 	aBinding = "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: a}, " +
 		"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}}"
-	aSlice = "{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: a}, addressType: IPv4, endpoints: [{addresses: [192.0.2.1]}]}"
+	aSlice      = "{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: a}, addressType: IPv4, endpoints: [{addresses: [192.0.2.1]}]}"
+	aPrometheus = "{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: a}, " +
+		"spec: {resources: {limits: {memory: 1Gi}, requests: {memory: 500Mi}}, storage: {volumeClaimTemplate: {" + claimSpec + "}}}}"
 	// The recording has the CRD of an Alarm.
 	anAlarm     = "{apiVersion: alarms.example.test/v1, kind: Alarm, metadata: {name: a}, spec: {every: 1m}}"
 	aDefinition = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: bells.example.test}, spec: {group: example.test, " +
@@ -152,6 +154,9 @@ func objectChanges() []objectChange {
 		edit("invalid-image", clientSide, suspect, aDeployment, "a:1", "a:"),
 		edit("forbidden-pods", clientSide, forbidden, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("allowed-pods", clientSide, syncs, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
+		edit("operated-pods", clientSide, syncs, aPrometheus, "500Mi", "1Gi"),
+		edit("invalid-operated-pods", clientSide, invalid, aPrometheus, "500Mi", "4Gi"),
+		edit("claims-that-stay-small", clientSide, suspectUpdate, aPrometheus, "2Gi", "5Gi"),
 		add("second-copy", clientSide, suspect, with(aConfigMap, "info", "debug")),
 		add("shared-object", "FailOnSharedResource=true", collides, aSharedRole),
 

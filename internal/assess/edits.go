@@ -105,6 +105,11 @@ func (e Edit) placed() manifest.Object {
 	return manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}
 }
 
+// placedBefore is like placed for the earlier manifest.
+func (e Edit) placedBefore() manifest.Object {
+	return manifest.Object{ID: e.ID, Tree: e.Before.Tree, Hook: e.Before.Hook}
+}
+
 // IsSent reports whether a sync sends the object to the API server. It sends no Helm test, for example.
 func (e Edit) IsSent() bool {
 	return e.Change != manifest.Removed && (!e.After.Hook || syncrules.RunsInSync(e.After.Tree))

@@ -8,10 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Pods is a workload on one side of a change, with the level of its namespace. Its tree is nil if the side lacks it.
@@ -27,13 +26,9 @@ func (j Judge) ForbiddenPods(before, after Pods) (dryrun.Problem, bool) {
 	if gained == nil {
 		return dryrun.Problem{}, false
 	}
-	var at values.Path
-	keys, _ := references.PodTemplate(after.Workload.ID)
-	for _, key := range append(keys, "spec") {
-		at = at.Key(key)
-	}
+	pod, _ := workload.PodOf(after.Workload)
 	return dryrun.Problem{
-		Type: dryrun.Suspect, At: at,
+		Type: dryrun.Suspect, At: pod.Spec(),
 		Message: "the Pod Security level " + after.Level.Name + " of the namespace forbids new pods: " + strings.Join(phrase.Strings(gained), ", "),
 		Next:    "change the pod, or the label " + podsecurity.Label + " of the namespace",
 	}, true
@@ -66,12 +61,12 @@ func (j Judge) RecordedLevel(cluster, namespace string) podsecurity.Level {
 // addPodSecurity warns about the forbidden pods of an app that is judged by itself. The preview finds the levels among all
 // apps, and calls ForbiddenPods itself.
 func (s *syncing) addPodSecurity(e *Edit) {
-	if _, hasPods := references.PodTemplate(e.ID); s.Repo == nil || !hasPods {
+	if s.Repo == nil || !workload.Is(e.ID) {
 		return
 	}
 	namespace := e.ID.Namespace
 	others := cmp.Or(s.Repo.Level(namespace), s.RecordedLevel(s.After.Cluster, namespace))
-	before := Pods{manifest.Object{ID: e.ID, Tree: e.Before.Tree}, cmp.Or(s.earlierLevels()[namespace], others)}
+	before := Pods{e.placedBefore(), cmp.Or(s.earlierLevels()[namespace], others)}
 	after := Pods{e.placed(), cmp.Or(s.levels()[namespace], others)}
 	if problem, isForbidden := s.ForbiddenPods(before, after); isForbidden {
 		e.Answer.Suspect = append(slices.Clip(e.Answer.Suspect), problem)

@@ -6,6 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -84,7 +85,7 @@ func deletionRisk(id manifest.ID, tree object) Risk {
 }
 
 func hasClaims(id manifest.ID, tree object) bool {
-	return id.Group == "apps" && id.Kind == "StatefulSet" && len(kube.Nested[[]any](tree, "spec", "volumeClaimTemplates")) > 0
+	return workload.HasClaimTemplates(manifest.Object{ID: id, Tree: tree})
 }
 
 func retention(tree object, when string) string {

@@ -3,7 +3,8 @@ package assess
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,25 +26,33 @@ func mayRestart(c change) bool {
 }
 
 func canRestart(c change) bool {
-	return len(c.differences) > 0 && !c.after.Hook && rolls(c.id, c.after.Tree)
+	return len(c.differences) > 0 && !c.after.Hook && restartingFields(c) != nil
+}
+
+func restartingFields(c change) []values.Path {
+	return workload.RestartingFields(manifest.Object{ID: c.id, Tree: c.after.Tree})
 }
 
 func changesPods(c change) bool {
-	spec := values.Path{}.Key("spec")
-	fields := []values.Path{spec.Key("template")}
-	if c.id.Kind+"."+c.id.Group == postgres {
-		fields = []values.Path{spec.Key("imageName"), spec.Key("imageCatalogRef"), spec.Key("resources")}
-	}
-	isOfPods := func(d manifest.Difference) bool { return slices.ContainsFunc(fields, d.Path.HasPrefix) }
-	return c.recreatedFor != "" || slices.ContainsFunc(c.differences, isOfPods)
+	return c.recreatedFor != "" || slices.ContainsFunc(restartingFields(c), c.changes)
 }
 
-// postgres is the database of CloudNativePG, whose operator restarts its instances one by one.
-const postgres = "Cluster.postgresql.cnpg.io"
+// changes reports whether a field gets another value. An empty map or list counts as a missing one.
+func (c change) changes(field values.Path) bool {
+	isTouched := slices.ContainsFunc(c.differences, func(d manifest.Difference) bool {
+		return d.Path.HasPrefix(field) || field.HasPrefix(d.Path)
+	})
+	staysEmpty := isEmptyAt(c.before.Tree, field) && isEmptyAt(c.after.Tree, field)
+	return isTouched && !staysEmpty && tree.Differs(c.before.Tree, c.after.Tree, field)
+}
 
-// rolls reports whether an object replaces its pods when its pod template changes.
-func rolls(id manifest.ID, tree object) bool {
-	workloads := []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "Rollout." + argoGroup, "Service.serving.knative.dev", postgres}
-	waitsForDeletion := kube.NestedString(tree, "spec", "updateStrategy", "type") == "OnDelete"
-	return slices.Contains(workloads, id.Kind+"."+id.Group) && !waitsForDeletion && !kube.Nested[bool](tree, "spec", "paused")
+func isEmptyAt(fields object, at values.Path) bool {
+	value, _ := values.Lookup(fields, at)
+	switch v := value.(type) {
+	case object:
+		return len(v) == 0
+	case []any:
+		return len(v) == 0
+	}
+	return value == nil
 }

@@ -69,6 +69,20 @@ func TestRules(t *testing.T) {
 		"of an object that never synced":   {object: claim, edits: edits{"slow", "fast"}, answer: corrected, want: []string{"immutable: 1 × field is immutable: if it exists, though it is invalid in the base"}},
 		"a CRD loses its version":          {object: definition, edits: edits{"name: v1", "name: v2"}, want: []string{"breaking-crd: version v1 is no longer served, the storage version changes from v1 to v2"}},
 
+		"a Prometheus gets memory":     {object: prometheus, edits: edits{"1Gi", "2Gi"}, want: []string{"restart"}},
+		"or its first pod annotation":  {object: prometheus, edits: edits{"replicas: 2", "replicas: 2, podMetadata: {annotations: {a: b}}"}, want: []string{"restart"}},
+		"or a flag":                    {object: prometheus, edits: edits{"replicas: 2", "replicas: 2, logLevel: debug"}, want: []string{"restart"}},
+		"it reloads its configuration": {object: prometheus, edits: edits{"1m", "5m", "replicas: 2", "replicas: 3, nodeSelector: {}"}},
+		"a paused one stays":           {object: prometheus, edits: edits{"1Gi", "2Gi", "replicas: 2", "replicas: 2, paused: true"}},
+		"it scales its claims away": {
+			object: prometheus, edits: edits{"replicas: 2", "replicas: 1, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}"}, want: []string{scaledAway},
+		},
+		"a database moves":            {object: cluster, edits: edits{"instances: 1", "instances: 1, affinity: {nodeSelector: {a: b}}"}, want: []string{"restart"}},
+		"it is annotated in place":    {object: cluster, edits: edits{"instances: 1", "instances: 1, inheritedMetadata: {annotations: {a: b}}"}},
+		"a pooler gets a template":    {object: pooler, edits: edits{"containers: []", "containers: [], nodeSelector: {a: b}"}, want: []string{"restart"}},
+		"a collector's configuration": {object: collector, edits: edits{"info", "debug"}, want: []string{"restart"}},
+		"a sidecar waits for its pod": {object: strings.Replace(collector, "daemonset", "sidecar", 1), edits: edits{"info", "debug"}},
+
 		"Force deletes a claim":     {object: claim, edits: edits{"slow", "fast", note, forced}, answer: immutable, want: []string{"data-loss: it has Force=true, and an immutable field changes"}},
 		"but not server-side":       {object: claim, edits: edits{"slow", "fast", note, forced}, answer: immutable, policy: prunes + ", syncOptions: [ServerSideApply=true]", want: []string{"immutable: 1 × field is immutable"}},
 		"nor if the update works":   {object: claim, edits: edits{note, forced}},
@@ -107,8 +121,10 @@ func TestDeletionRisk(t *testing.T) {
 		claim:      "data-loss",
 		database:   "prune",
 		volume:     "prune",
-		strings.Replace(database, "whenDeleted: Retain", "whenDeleted: Delete", 1):  "data-loss",
-		strings.Replace(volume, "{}", "{persistentVolumeReclaimPolicy: Delete}", 1): "data-loss",
+		prometheus: "prune",
+		strings.Replace(prometheus, "replicas: 2", "persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}", 1): "data-loss",
+		strings.Replace(database, "whenDeleted: Retain", "whenDeleted: Delete", 1):                                   "data-loss",
+		strings.Replace(volume, "{}", "{persistentVolumeReclaimPolicy: Delete}", 1):                                  "data-loss",
 	} {
 		o := parse(t, object)
 		if got := deletionRisk(o.ID, o.Tree); string(got.Kind) != want {

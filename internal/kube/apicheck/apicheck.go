@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -48,8 +49,13 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 		return dryrun.Result{Unchecked: failed}
 	}
 	result.Problems = append(result.Problems, refusedMetadata(request)...)
+	gvk := kindOf(request.Object)
+	o := manifest.Object{ID: manifest.ID{Group: gvk.Group, Kind: gvk.Kind}, Tree: request.Object}
 	if !result.Refused() {
-		result.Problems = append(result.Problems, invalidImages(request.Object, kindOf(request.Object))...)
+		result.Problems = append(result.Problems, invalidOperatedPods(o)...)
+	}
+	if !result.Refused() {
+		result.Problems = append(result.Problems, invalidImages(o)...)
 	}
 	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result

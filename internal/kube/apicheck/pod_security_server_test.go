@@ -12,7 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	kinds "github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -20,9 +20,9 @@ import (
 
 // podFrom returns a pod as the controller of a workload makes it. It leaves out what no level looks at, and what the
 // server would refuse first: the class, and the resources, which one recorded app has wrong.
-func podFrom(t *testing.T, o manifest.Object, keys []string) *corev1.Pod {
+func podFrom(t *testing.T, o manifest.Object, template map[string]any) *corev1.Pod {
 	var pod corev1.Pod
-	if err := json.Unmarshal([]byte(phrase.JSON(kube.NestedMap(o.Tree, keys...))), &pod); err != nil {
+	if err := json.Unmarshal([]byte(phrase.JSON(template)), &pod); err != nil {
 		t.Logf("%s: a field is left out: %v", kube.NestedString(o.Tree, "metadata", "name"), err)
 	}
 	pod.ObjectMeta = metav1.ObjectMeta{Name: "pod", Annotations: pod.Annotations}
@@ -64,12 +64,12 @@ func TestPodSecurityAgreesWithAdmission(t *testing.T) {
 		var workloads, forbidden int
 		for _, rendered := range charts.objects {
 			o := manifest.Object{ID: manifest.ID{Group: rendered.group(), Kind: rendered.kind()}, Tree: rendered.object}
-			keys, hasPods := references.PodTemplate(o.ID)
-			if !hasPods {
+			pod, hasPods := kinds.PodOf(o)
+			if !hasPods || kinds.IsOperated(o.ID) {
 				continue
 			}
 			delete(kube.NestedMap(o.Tree, "spec"), "replicas")
-			_, err := server.Client.CoreV1().Pods(namespace.Name).Create(t.Context(), podFrom(t, o, keys), metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+			_, err := server.Client.CoreV1().Pods(namespace.Name).Create(t.Context(), podFrom(t, o, pod.Template), metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 			want := ""
 			if err != nil {
 				_, want, _ = strings.Cut(err.Error(), `violates PodSecurity "`)

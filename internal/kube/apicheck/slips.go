@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -37,21 +37,15 @@ func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
 }
 
 // invalidImages finds the images of a pod template that the kubelet cannot parse. The API server takes any text.
-func invalidImages(object map[string]any, gvk schema.GroupVersionKind) (problems []dryrun.Problem) {
-	keys, hasPods := references.PodTemplate(manifest.ID{Group: gvk.Group, Kind: gvk.Kind})
-	if !hasPods {
-		return nil
-	}
-	var spec values.Path
-	for _, key := range append(keys, "spec") {
-		spec = spec.Key(key)
-	}
+func invalidImages(o manifest.Object) (problems []dryrun.Problem) {
+	pod, _ := workload.PodOf(o)
+	spec := values.Path{}.Key("spec")
 	for _, list := range []string{"initContainers", "containers"} {
-		for i, container := range kube.Nested[[]any](kube.NestedMap(object, keys...), "spec", list) {
+		for i, container := range kube.Nested[[]any](pod.Template, "spec", list) {
 			image := kube.NestedString(container, "image")
 			if _, err := reference.ParseNormalizedNamed(image); err != nil && image != "" {
 				problems = append(problems, dryrun.Problem{
-					Type: dryrun.Suspect, At: spec.Key(list).Index(i).Key("image"),
+					Type: dryrun.Suspect, At: pod.Field(spec.Key(list).Index(i).Key("image")),
 					Message: "this is no valid image name, so the pods will not start", Next: "write it as REGISTRY/NAME:TAG",
 				})
 			}

@@ -5,20 +5,20 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// VolumeSizes returns the fields of an object that give the size of a volume.
-func VolumeSizes(id manifest.ID) []values.Path {
-	spec := values.Path{}.Key("spec")
-	switch {
-	case id.Group == "" && id.Kind == "PersistentVolumeClaim":
-		return []values.Path{spec.Key("resources").Key("requests").Key("storage")}
-	case isPostgres(id):
-		return []values.Path{spec.Key("storage").Key("size"), spec.Key("walStorage").Key("size")}
+// VolumeSizes returns the fields that give the size of a volume in every object of a kind.
+func VolumeSizes(id manifest.ID) (sizes []values.Path) {
+	if id.Group == "" && id.Kind == "PersistentVolumeClaim" {
+		return []values.Path{values.Path{}.Key("spec").Key("resources").Key("requests").Key("storage")}
 	}
-	return nil
+	for _, volume := range workload.Volumes(manifest.Object{ID: id}) {
+		sizes = append(sizes, volume.Size)
+	}
+	return sizes
 }
 
 // isPostgres reports whether an object is a database of CloudNativePG, as those of the platform are.

@@ -15,7 +15,7 @@ import (
 	sigsjson "sigs.k8s.io/json"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -121,14 +121,13 @@ func Gained(before, after []Violation) (gained []Violation) {
 	return gained
 }
 
-// templateOf returns nil for an object that makes no pods. Knative makes its own of a template.
+// templateOf returns nil for an object that makes no pods.
 func templateOf(o manifest.Object) map[string]any {
-	keys, hasPods := references.PodTemplate(o.ID)
-	isScaledDown := phrase.JSON(kube.Nested[any](o.Tree, "spec", "replicas")) == "0"
-	if !hasPods || isScaledDown || o.ID.Group == "serving.knative.dev" {
+	pod, _ := workload.PodOf(o)
+	if !pod.IsOwn() {
 		return nil
 	}
-	return kube.NestedMap(o.Tree, keys...)
+	return pod.Template
 }
 
 // podOf returns a pod of an object as admission gets it, as far as the rules can tell the difference.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -73,8 +74,8 @@ func Offers(o manifest.Object) []Offer {
 	case account, claim, "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io":
 		return []Offer{named(o, o.ID.Kind, "", nil)}
 	}
-	if template, hasPods := podSpecOf(kind); hasPods {
-		return []Offer{named(o, o.ID.Kind, "", nil), podsOf(o, template)}
+	if hasWholePod(o.ID) {
+		return []Offer{named(o, o.ID.Kind, "", nil), podsOf(o)}
 	}
 	if provide := providerOf(kind); provide != nil {
 		return provide(o, spec)
@@ -107,11 +108,10 @@ func partsAt(tree any, word string, paths ...string) (parts []string) {
 }
 
 // podsOf returns the pods of a workload. A webhook can add a container, but rarely one that a Service addresses.
-func podsOf(o manifest.Object, template string) Offer {
+func podsOf(o manifest.Object) Offer {
+	pod, _ := workload.PodOf(o)
 	pods := Offer{Target: Target{Kind: Pod, Namespace: o.ID.Namespace}, Parts: []string{}}
-	for _, labels := range find(o.Tree, template+"metadata.labels") {
-		pods.Labels = kube.NestedMap(labels.value)
-	}
-	pods.Parts = append(pods.Parts, partsAt(o.Tree, "port", template+"spec.containers.*.ports.*.name", template+"spec.initContainers.*.ports.*.name")...)
+	pods.Labels = kube.NestedMap(pod.Template, "metadata", "labels")
+	pods.Parts = append(pods.Parts, partsAt(pod.Template, "port", "spec.containers.*.ports.*.name", "spec.initContainers.*.ports.*.name")...)
 	return pods
 }

@@ -55,7 +55,8 @@ func providerOf(kind string) provider {
 // IsKnown reports whether the tables have the kind of an object. What any other provides is unknown.
 func IsKnown(id manifest.ID) bool {
 	kind := kindOf(id)
-	return providerOf(kind) != nil || rowsOf(kind) != nil || kind == monitorKind
+	namesOthers := rowsOf(kind) != nil || kind == monitorKind
+	return providerOf(kind) != nil || namesOthers || hasWholePod(id)
 }
 
 // secretsAt returns the provider of the Secrets that a spec names at a path. Their keys are unknown.

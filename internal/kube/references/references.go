@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -51,8 +52,29 @@ func From(o manifest.Object) (references []Reference) {
 			references = append(references, r.read(o.ID, found)...)
 		}
 	}
-	return slices.Concat(references, selected(o), mountedKeys(o))
+	return slices.Concat(references, fromPod(o), selected(o))
 }
+
+// fromPod returns the references of an object's pods.
+func fromPod(o manifest.Object) (references []Reference) {
+	pod, makesPods := workload.PodOf(o)
+	if !makesPods {
+		return nil
+	}
+	for _, r := range podRows() {
+		for _, found := range find(pod.Template, r.at) {
+			references = append(references, r.read(o.ID, found)...)
+		}
+	}
+	references = append(references, mountedKeys(pod.Template, o.ID.Namespace)...)
+	for i, r := range references {
+		references[i].At = pod.Field(r.At)
+	}
+	return references
+}
+
+// hasWholePod reports whether a kind describes its pods itself. What an operator adds to them, or beside them, is unknown.
+func hasWholePod(id manifest.ID) bool { return workload.Is(id) && !workload.IsOperated(id) }
 
 func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Group, ".") }
 

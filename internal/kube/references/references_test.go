@@ -32,6 +32,8 @@ func TestFrom(t *testing.T) {
 		{deployment, pod("volumes: [{secret: {secretName: s, items: [{key: a}, {key: b}]}}]"), "shop/Secret s key a; shop/Secret s key b"},
 		{deployment, "spec: {replicas: 0, template: {spec: {serviceAccountName: x}}}", ""},
 		{"batch/v1 CronJob", "spec: {jobTemplate: {" + pod("serviceAccountName: x") + "}}", "shop/ServiceAccount x"},
+		{"monitoring.coreos.com/v1 Prometheus", "spec: {serviceAccountName: x, secrets: [s], configMaps: [c]}", "shop/ServiceAccount x; shop/Secret s; shop/ConfigMap c"},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {envFrom: [{secretRef: {name: s}}]}", "shop/Secret s"},
 		{"v1 Pod", "spec: {volumes: [{persistentVolumeClaim: {claimName: d}}]}", "shop/PersistentVolumeClaim d"},
 		{"networking.k8s.io/v1 Ingress", "spec: {defaultBackend: {service: {name: w, port: {name: http}}}}", "shop/Service w port http"},
 		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {rules: [{backendRefs: [{name: w, namespace: b, port: 80}, {name: x, kind: Bucket}]}]}", "b/Service w port 80"},

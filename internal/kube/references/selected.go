@@ -51,23 +51,19 @@ func selected(o manifest.Object) []Reference {
 
 // mountedKeys returns the keys of ConfigMaps and Secrets that containers mount by subPath. Without such a key, the kubelet
 // mounts an empty folder.
-func mountedKeys(o manifest.Object) (references []Reference) {
-	template, hasPods := podSpecOf(kindOf(o.ID))
-	if !hasPods {
-		return nil
-	}
+func mountedKeys(pod object, namespace string) (references []Reference) {
 	volumes := map[string]Target{}
-	for _, volume := range find(o.Tree, template+"spec.volumes.*") {
+	for _, volume := range find(pod, "spec.volumes.*") {
 		for _, source := range []struct{ field, name, kind string }{{"configMap", "name", configMap}, {"secret", "secretName", secret}} {
 			fields := kube.NestedMap(volume.value, source.field)
-			target := Target{Kind: source.kind, Namespace: o.ID.Namespace, Name: kube.NestedString(fields, source.name)}
+			target := Target{Kind: source.kind, Namespace: namespace, Name: kube.NestedString(fields, source.name)}
 			hasAllKeys := len(kube.Nested[[]any](fields, "items")) == 0 && fields["optional"] != true
 			if target.Name != "" && hasAllKeys && isProvidedByGit(target) {
 				volumes[kube.NestedString(volume.value, "name")] = target
 			}
 		}
 	}
-	mounts := slices.Concat(find(o.Tree, template+"spec.containers.*.volumeMounts.*"), find(o.Tree, template+"spec.initContainers.*.volumeMounts.*"))
+	mounts := slices.Concat(find(pod, "spec.containers.*.volumeMounts.*"), find(pod, "spec.initContainers.*.volumeMounts.*"))
 	for _, mount := range mounts {
 		target, isKnown := volumes[kube.NestedString(mount.value, "name")]
 		key := strings.TrimPrefix(kube.NestedString(mount.value, "subPath"), "./")

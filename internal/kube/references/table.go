@@ -1,11 +1,6 @@
 package references
 
-import (
-	"slices"
-	"strings"
-
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-)
+import "slices"
 
 // The kinds that references name, apart from those that an object spells out itself.
 const (
@@ -41,11 +36,9 @@ type row struct {
 	onlyIfEdited bool
 }
 
-// rowsOf returns the places where a kind, written as in Deployment.apps, names other objects.
+// rowsOf returns the places where a kind, written as in Ingress.networking.k8s.io, names other objects. podRows has
+// those of a pod.
 func rowsOf(kind string) []row {
-	if at, hasPods := podSpecOf(kind); hasPods {
-		return below(at, podRows())
-	}
 	ingressPorts := []string{"port.number", "port.name"}
 	switch kind {
 	case "Ingress.networking.k8s.io":
@@ -80,25 +73,6 @@ func rowsOf(kind string) []row {
 		}
 	}
 	return nil
-}
-
-// PodTemplate returns the keys that lead to the pod template of an object, and reports whether it has one.
-func PodTemplate(id manifest.ID) (keys []string, hasPods bool) {
-	path, hasPods := podSpecOf(kindOf(id))
-	return slices.Clip(strings.FieldsFunc(path, func(r rune) bool { return r == '.' })), hasPods
-}
-
-// podSpecOf returns the path to the pod template of a kind, which is empty for a Pod, and reports whether it has one.
-func podSpecOf(kind string) (string, bool) {
-	switch kind {
-	case Pod:
-		return "", true
-	case "Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "ReplicaSet.apps", "Job.batch", "Rollout.argoproj.io", "Service.serving.knative.dev":
-		return "spec.template.", true
-	case "CronJob.batch":
-		return "spec.jobTemplate.spec.template.", true
-	}
-	return "", false
 }
 
 func podRows() []row {

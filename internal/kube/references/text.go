@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -66,13 +68,13 @@ type Variable struct {
 
 var variable = regexp.MustCompile(`\$+\((\w+)\)`)
 
-// UndefinedVariables returns those of all containers of an object.
+// UndefinedVariables returns those of all containers of an object, apart from the ones that an operator defines.
 func UndefinedVariables(o manifest.Object) (undefined []Variable) {
-	template, hasPods := podSpecOf(kindOf(o.ID))
-	if !hasPods {
-		return nil
-	}
-	for _, container := range slices.Concat(find(o.Tree, template+"spec.containers.*"), find(o.Tree, template+"spec.initContainers.*")) {
+	pod, _ := workload.PodOf(o)
+	for _, container := range slices.Concat(find(pod.Template, "spec.containers.*"), find(pod.Template, "spec.initContainers.*")) {
+		if pod.OperatorOwns(kube.NestedString(container.value, "name")) {
+			continue
+		}
 		var defined []string
 		for _, name := range find(container.value, "env.*.name") {
 			defined = append(defined, fmt.Sprint(name.value))
@@ -80,7 +82,7 @@ func UndefinedVariables(o manifest.Object) (undefined []Variable) {
 		for _, text := range slices.Concat(find(container.value, "env.*.value"), find(container.value, "command.*"), find(container.value, "args.*")) {
 			for _, match := range variable.FindAllStringSubmatch(fmt.Sprint(text.value), -1) {
 				if !strings.HasPrefix(match[0], "$$") && !slices.Contains(defined, match[1]) {
-					undefined = append(undefined, Variable{Name: match[1], At: slices.Concat(container.at, text.at), Defined: defined})
+					undefined = append(undefined, Variable{Name: match[1], At: pod.Field(slices.Concat(container.at, text.at)), Defined: defined})
 				}
 			}
 		}

@@ -1,15 +1,14 @@
-// Package workload knows the objects that run pods: how people name them, where they have the fields of a pod, and what each
-// subcommand of set makes of them.
+// Package workload knows the objects that run pods: how people name them, where they have the fields of a pod and their
+// storage, and what each subcommand of set makes of them. kinds.go has the table of these kinds.
 package workload
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -28,36 +27,6 @@ const (
 	tolerations  field = "tolerations"
 	annotations  field = "annotations"
 )
-
-// operated describes a custom resource whose operator makes pods.
-type operated struct {
-	container string
-	// below holds the path of each field below spec. It lacks those that the kind does not have.
-	below map[field]string
-}
-
-func operatedKind(id manifest.ID) (operated, bool) {
-	switch id.Kind + "." + id.Group {
-	case "Prometheus.monitoring.coreos.com", "Alertmanager.monitoring.coreos.com":
-		return operated{container: strings.ToLower(id.Kind), below: map[field]string{
-			resources: "resources", image: "image", replicas: "replicas", nodeSelector: "nodeSelector", tolerations: "tolerations",
-			annotations: "podMetadata.annotations",
-		}}, true
-	case "Cluster.postgresql.cnpg.io":
-		return operated{container: "postgres", below: map[field]string{
-			resources: "resources", env: "env", image: "imageName", replicas: "instances", nodeSelector: "affinity.nodeSelector",
-			tolerations: "affinity.tolerations", annotations: "inheritedMetadata.annotations",
-		}}, true
-	}
-	return operated{}, false
-}
-
-// Is reports whether objects of a kind are known to run pods.
-func Is(id manifest.ID) bool {
-	_, hasTemplate := references.PodTemplate(id)
-	_, isOperated := operatedKind(id)
-	return hasTemplate || isOperated
-}
 
 // ErrLacks is wrapped if an object has no such field or container. Of an app's workloads, such a one is passed over.
 var ErrLacks = errors.New("it has no")
@@ -109,22 +78,45 @@ func (p place) setItem(isSame func(item any) bool, item any) {
 
 // places returns where the object has a field. There are several only for all containers.
 func (o object) places(f field) ([]place, error) {
-	template, hasTemplate := references.PodTemplate(o.ID)
-	if !hasTemplate {
-		return o.placesInSpec(f)
+	k, isKnown := kindOf(o.Object)
+	switch {
+	case !isKnown:
+		return o.placesInUnknown(f)
+	case f == replicas && k.replicas == "":
+		return nil, fmt.Errorf("%w replicas", ErrLacks)
+	case f == replicas:
+		return []place{{o.Tree, inSpec(k.replicas)}}, nil
+	case k.template == nil:
+		return o.placesInSpec(k.operator, f)
+	case f.inPod() != "":
+		return []place{{o.Tree, slices.Concat(tree.Path(k.template...), dotted(f.inPod()))}}, nil
+	case k.operator != nil:
+		o.container = cmp.Or(o.container, k.operator.containers[0].name)
+		o.addPatch(k)
 	}
+	return o.placesInContainers(kube.NestedMap(o.Tree, k.template...), f)
+}
+
+// inPod returns the path of a field in a pod template, or "" if it is not a field of the pod itself.
+func (f field) inPod() string {
 	switch f {
-	case replicas:
-		if !slices.Contains([]string{"Deployment", "StatefulSet", "ReplicaSet", "Rollout"}, o.ID.Kind) {
-			return nil, fmt.Errorf("%w replicas", ErrLacks)
-		}
-		return []place{{o.Tree, tree.Path("spec", "replicas")}}, nil
 	case annotations:
-		return []place{{o.Tree, tree.Path(append(template, "metadata", "annotations")...)}}, nil
+		return "metadata.annotations"
 	case nodeSelector, tolerations:
-		return []place{{o.Tree, tree.Path(append(template, "spec", string(f))...)}}, nil
+		return "spec." + string(f)
 	}
-	return o.placesInContainers(kube.NestedMap(o.Tree, template...), f)
+	return ""
+}
+
+// addPatch adds an item for the operator's default container to a template that lacks it.
+func (o object) addPatch(k kind) {
+	name := k.operator.containers[0].name
+	containers := place{o.Tree, slices.Concat(tree.Path(k.template...), dotted("spec.containers"))}
+	items, _ := containers.get().([]any)
+	isListed := slices.ContainsFunc(items, func(item any) bool { return kube.NestedString(item, "name") == name })
+	if !isListed && o.container == name {
+		containers.put(append(items, map[string]any{"name": name}))
+	}
 }
 
 func (o object) placesInContainers(pod map[string]any, f field) (found []place, err error) {
@@ -148,18 +140,23 @@ func (o object) placesInContainers(pod map[string]any, f field) (found []place, 
 	return found, nil
 }
 
-// placesInSpec is places for a custom resource. One of an unknown kind must have the field already.
-func (o object) placesInSpec(f field) ([]place, error) {
-	kind, isKnown := operatedKind(o.ID)
-	below := kind.below[f]
-	if !isKnown && f != annotations && kube.NestedMap(o.Tree, "spec")[string(f)] != nil {
-		below = string(f)
-	}
+// placesInSpec is places for a custom resource without a pod template.
+func (o object) placesInSpec(op *operator, f field) ([]place, error) {
+	own := op.containers[0]
+	below := cmp.Or(op.pod[f.inPod()], own.fields[string(f)])
 	switch {
 	case below == "":
 		return nil, fmt.Errorf("%w field for %s", ErrLacks, f)
-	case isKnown && !slices.Contains([]string{"", "*", kind.container}, o.container):
-		return nil, fmt.Errorf("%w container %s, but %s", ErrLacks, o.container, kind.container)
+	case !slices.Contains([]string{"", "*", own.name}, o.container):
+		return nil, fmt.Errorf("%w container %s, but %s", ErrLacks, o.container, own.name)
 	}
-	return []place{{o.Tree, tree.Path(strings.Split("spec."+below, ".")...)}}, nil
+	return []place{{o.Tree, inSpec(below)}}, nil
+}
+
+// placesInUnknown is places for a kind that the table lacks. The object must have the field already, directly below spec.
+func (o object) placesInUnknown(f field) ([]place, error) {
+	if f == annotations || kube.NestedMap(o.Tree, "spec")[string(f)] == nil {
+		return nil, fmt.Errorf("%w field for %s", ErrLacks, f)
+	}
+	return []place{{o.Tree, inSpec(string(f))}}, nil
 }

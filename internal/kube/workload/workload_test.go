@@ -48,6 +48,10 @@ const objects = `
 ---
 {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 1}}
 ---
+{apiVersion: postgresql.cnpg.io/v1, kind: Pooler, metadata: {name: pool}, spec: {template: {spec: {containers: []}}}}
+---
+{apiVersion: opentelemetry.io/v1beta1, kind: OpenTelemetryCollector, metadata: {name: logs}, spec: {mode: daemonset}}
+---
 {apiVersion: example.test/v1, kind: Queue, metadata: {name: queue}, spec: {replicas: 1}}
 `
 
@@ -78,6 +82,10 @@ func TestWanted(t *testing.T) {
 		{"node-selector agent a=b/c", workload.Flags{}, "the value is no label"},
 		{"replicas db 3", workload.Flags{}, "spec.instances=3"},
 		{"node-selector db a=b", workload.Flags{}, `spec.affinity={"nodeSelector":{"a":"b"}}`},
+		{"replicas pool 3", workload.Flags{}, "spec.instances=3"},
+		{"image pool pgbouncer=x", workload.Flags{}, `containers[name=pgbouncer]={"image":"x","name":"pgbouncer"}`},
+		{"pod-annotation logs a=b", workload.Flags{}, `spec.podAnnotations={"a":"b"}`},
+		{"replicas logs 3", workload.Flags{}, "it has no replicas"},
 		{"replicas queue 3", workload.Flags{}, "spec.replicas=3"},
 		{"node-selector queue a=b", workload.Flags{}, "it has no field for nodeSelector"},
 	} {

@@ -1,0 +1,139 @@
+package workload
+
+import (
+	"maps"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// controller is the kind whose controller creates, names and replaces the pods.
+type controller string
+
+const (
+	noController controller = ""
+	deployment   controller = "Deployment"
+	replicaSet   controller = "ReplicaSet"
+	statefulSet  controller = "StatefulSet"
+	daemonSet    controller = "DaemonSet"
+	job          controller = "Job"
+	cronJob      controller = "CronJob"
+	knative      controller = "Revision"
+	postgres     controller = "Cluster"
+)
+
+// kind is a row of the table of the kinds that make pods. Its paths have dots, and start below the object's spec.
+type kind struct {
+	controller controller
+	// template leads from the top of the object to its pod template. It is empty for a Pod, and nil if there is none.
+	template []string
+	replicas string
+	// claimTemplates leads to a list of templates for claims.
+	claimTemplates string
+	// operator is nil if the template describes the whole pod.
+	operator *operator
+}
+
+// operator describes how an operator makes pods of a custom resource.
+type operator struct {
+	// prefix and suffix stand around the resource's name in the name of the workload that the operator creates.
+	prefix, suffix string
+	// pod maps the fields of a pod template, such as spec.nodeSelector, to those of the resource.
+	pod places
+	// containers holds the operator's own, the default one first. An item of the pod's lists with such a name is a patch.
+	containers []ownContainer
+	// securityContext is what the operator gives to its own containers.
+	securityContext map[string]any
+	// mountsLists is true if the lists secrets and configMaps name volumes.
+	mountsLists bool
+	// restarts holds the further fields that reach the pods, mostly as flags. inPlace holds the fields of pod and
+	// containers for which no pod is replaced.
+	restarts, inPlace []string
+	// storage leads to a storage spec of prometheus-operator, and claimSuffix ends the default name of its template.
+	storage, claimSuffix string
+	// resized leads to the volumes whose claims the operator grows.
+	resized []string
+}
+
+// ownContainer is a container that an operator creates, with the places of its fields in the resource.
+type ownContainer struct {
+	name   string
+	fields places
+}
+
+// places maps the fields of a pod or a container to those of a custom resource.
+type places map[string]string
+
+// and adds the fields that have the same name in the resource. They stand below a prefix in the pod.
+func (p places) and(prefix, names string) places {
+	all := maps.Clone(p)
+	for name := range strings.FieldsSeq(names) {
+		all[prefix+name] = name
+	}
+	return all
+}
+
+// kindOf returns the row of an object, and reports whether it makes pods. Only the details depend on the object's tree.
+func kindOf(o manifest.Object) (kind, bool) {
+	template := []string{"spec", "template"}
+	switch o.ID.Kind + "." + o.ID.Group {
+	case "Pod.":
+		return kind{template: []string{}}, true
+	case "Deployment.apps", "Rollout.argoproj.io":
+		return kind{controller: deployment, template: template, replicas: "replicas"}, true
+	case "ReplicaSet.apps":
+		return kind{controller: replicaSet, template: template, replicas: "replicas"}, true
+	case "StatefulSet.apps":
+		return kind{controller: statefulSet, template: template, replicas: "replicas", claimTemplates: "volumeClaimTemplates"}, true
+	case "DaemonSet.apps":
+		return kind{controller: daemonSet, template: template}, true
+	case "Job.batch":
+		return kind{controller: job, template: template}, true
+	case "CronJob.batch":
+		return kind{controller: cronJob, template: []string{"spec", "jobTemplate", "spec", "template"}}, true
+	case "Service.serving.knative.dev":
+		return kind{controller: knative, template: template}, true
+	case "Prometheus.monitoring.coreos.com":
+		return prometheus(), true
+	case "PrometheusAgent.monitoring.coreos.com":
+		return prometheusAgent(kube.NestedString(o.Tree, "spec", "mode")), true
+	case "Alertmanager.monitoring.coreos.com":
+		return alertmanager(), true
+	case "ThanosRuler.monitoring.coreos.com":
+		return thanosRuler(), true
+	case "Cluster.postgresql.cnpg.io":
+		return postgresCluster(), true
+	case "Pooler.postgresql.cnpg.io":
+		return pooler(), true
+	case "OpenTelemetryCollector.opentelemetry.io":
+		return collector(kube.NestedString(o.Tree, "spec", "mode")), true
+	}
+	return kind{}, false
+}
+
+// Is reports whether objects of a kind are known to run pods.
+func Is(id manifest.ID) bool {
+	_, makesPods := kindOf(manifest.Object{ID: id})
+	return makesPods
+}
+
+// IsOperated reports whether an operator makes the pods of a kind.
+func IsOperated(id manifest.ID) bool {
+	k, _ := kindOf(manifest.Object{ID: id})
+	return k.operator != nil
+}
+
+// dotted returns the path of keys that are joined by dots.
+func dotted(keys string) values.Path { return tree.Path(strings.Split(keys, ".")...) }
+
+// inSpec returns the path of a field of the table.
+func inSpec(below string) values.Path { return dotted("spec." + below) }
+
+// valueAt returns nil if a tree lacks the field.
+func valueAt(fields map[string]any, at values.Path) any {
+	value, _ := values.Lookup(fields, at)
+	return value
+}
