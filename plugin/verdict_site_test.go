@@ -70,7 +70,7 @@ func recordedFacts(t *testing.T, changes []objectChange) map[string]string {
 	facts := fmt.Sprintf(`Facts: {ArgoCD: {Version: v3.4.4}}
 Capabilities:
   KubeVersion: v1.36.4
-  APIVersions: [v1/ConfigMap, v1/PersistentVolumeClaim, apps/v1/Deployment, apps/v1/StatefulSet, batch/v1/Job, discovery.k8s.io/v1/EndpointSlice,
+  APIVersions: [v1/ConfigMap, v1/PersistentVolumeClaim, apps/v1/Deployment, apps/v1/StatefulSet, apps/v1/DaemonSet, batch/v1/Job, discovery.k8s.io/v1/EndpointSlice,
     rbac.authorization.k8s.io/v1/RoleBinding, rbac.authorization.k8s.io/v1/ClusterRole, apiextensions.k8s.io/v1/CustomResourceDefinition,
     argoproj.io/v1alpha1/Application, alarms.example.test/v1/Alarm, monitoring.coreos.com/v1/Prometheus]
 Installation:

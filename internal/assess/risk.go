@@ -29,6 +29,7 @@ const (
 	BrokenReference RiskKind = "broken-reference"
 	PodSecurity     RiskKind = "pod-security"
 	BreakingCRD     RiskKind = "breaking-crd"
+	LeavesNodes     RiskKind = "leaves-nodes"
 	Prune           RiskKind = "prune"
 	Restart         RiskKind = "restart"
 	Image           RiskKind = "image"

@@ -81,6 +81,9 @@ func TestRules(t *testing.T) {
 		"it is annotated in place":    {object: cluster, edits: edits{"instances: 1", "instances: 1, inheritedMetadata: {annotations: {a: b}}"}},
 		"a pooler gets a template":    {object: pooler, edits: edits{"containers: []", "containers: [], nodeSelector: {a: b}"}, want: []string{"restart"}},
 		"a collector's configuration": {object: collector, edits: edits{"info", "debug"}, want: []string{"restart"}},
+		"it gets a selector": {
+			object: collector, edits: edits{"config", "nodeSelector: {pool: a}, config"}, want: []string{"leaves-nodes: it leaves the nodes without the label pool=a", "restart"},
+		},
 		"a sidecar waits for its pod": {object: strings.Replace(collector, "daemonset", "sidecar", 1), edits: edits{"info", "debug"}},
 
 		"Force deletes a claim":     {object: claim, edits: edits{"slow", "fast", note, forced}, answer: immutable, want: []string{"data-loss: it has Force=true, and an immutable field changes"}},

@@ -13,13 +13,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// WantedBy returns what a subcommand of set makes of some targets. It passes over a workload that lacks the field or the
-// container, if only its app was named.
+// WantedBy returns what a subcommand of set makes of some targets. If only its app was named, it passes over a workload
+// that lacks the field or the container, or that the change spares.
 func WantedBy(change workload.Change, targets []Target) (wanted []Wanted, err error) {
 	lacking := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
 	for _, t := range targets {
 		if t.IsSecret() {
 			wanted = append(wanted, Wanted{Target: t, refusal: ofSecret})
+			continue
+		}
+		if t.isSparedBy(change) {
+			lacking = fmt.Errorf("%s belongs on every node, and nothing else has the field; to change it anyway, name it as the target", t.Name())
 			continue
 		}
 		after, err := change.Wanted(t.Object)
@@ -41,6 +45,8 @@ func WantedBy(change workload.Change, targets []Target) (wanted []Wanted, err er
 	}
 	return wanted, nil
 }
+
+func (t Target) isSparedBy(change workload.Change) bool { return t.isOfApp && change.Spares(t.Object) }
 
 // secretAmong returns the name of a variable whose value the scan takes for a secret, or "".
 func secretAmong(detector *secret.Detector, variables map[string]string) string {

@@ -110,6 +110,10 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 	return args[:first], change, nil
 }
 
+// Spares reports whether the change is only made to an object that is named itself. A DaemonSet belongs on every node, so
+// it does not follow its app to a pool.
+func (c Change) Spares(o manifest.Object) bool { return c.field == nodeSelector && RunsOnEveryNode(o) }
+
 // Wanted returns a copy of an object with the change. The error wraps ErrLacks.
 func (c Change) Wanted(rendered manifest.Object) (map[string]any, error) {
 	o := object{Object: rendered, container: c.container}

@@ -18,8 +18,8 @@ type FailOn []string
 func FailOnValues() []string {
 	return []string{
 		string(assess.DataLoss), string(assess.Refused), string(assess.Immutable), string(assess.BrokenReference), string(assess.BreakingCRD),
-		string(assess.PodSecurity), string(assess.Prune), string(assess.Restart), string(assess.Image), string(Failed), string(NotCompared), string(finding.Warning),
-		string(finding.FailOnNever),
+		string(assess.PodSecurity), string(assess.LeavesNodes), string(assess.Prune), string(assess.Restart), string(assess.Image), string(Failed),
+		string(NotCompared), string(finding.Warning), string(finding.FailOnNever),
 	}
 }
 

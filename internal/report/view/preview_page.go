@@ -66,7 +66,7 @@ func stateOf(a result.App) string {
 		return "data loss"
 	case has(assess.Refused, assess.Immutable):
 		return "refused"
-	case has(assess.BrokenReference, assess.PodSecurity):
+	case has(assess.BrokenReference, assess.PodSecurity, assess.LeavesNodes):
 		return "broken"
 	case a.Result == result.NotCompared:
 		return "not compared"
