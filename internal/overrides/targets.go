@@ -217,9 +217,9 @@ func (f *Finder) among(ctx context.Context, ids []app.ID, text string) (Target, 
 	all := f.objects(ids, func(id manifest.ID) bool { return workload.Is(id) || name.HasKind(id.Kind) })
 	best := 1
 	for _, t := range all {
-		best = max(best, name.Match(t.Object.ID))
+		best = max(best, name.Match(t.Object))
 	}
-	found := slices.DeleteFunc(slices.Clone(all), func(t Target) bool { return name.Match(t.Object.ID) < best })
+	found := slices.DeleteFunc(slices.Clone(all), func(t Target) bool { return name.Match(t.Object) < best })
 	switch len(found) {
 	case 0:
 		return Target{}, f.errNoObject(text, all)

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -61,14 +62,31 @@ func (n Name) mayBeMade() bool {
 	return n.Kind == "" || slices.ContainsFunc([]string{"Pod", "ReplicaSet", "Job", "StatefulSet"}, n.HasKind)
 }
 
+// The parts that controllers add to a name. Kubernetes draws them from letters and digits that can spell no word, and the
+// hash of a template has only ten of those.
+const (
+	random    = `[bcdfghjklmnpqrstvwxz24-9]{5}`
+	hashDigit = `[bcdf4-9]`
+	hash      = `-` + hashDigit + `{6,10}`
+	ordinal   = `-(0|[1-9]\d*)`
+	minutes   = `-\d{8}` // A CronJob names a Job after its time, in minutes since 1970.
+)
+
 var (
-	// The suffixes that controllers give to what they make. The patterns take more letters than Kubernetes does.
-	ofDeployment = regexp.MustCompile(`^-[a-z0-9]{6,10}-[a-z0-9]{5}$`)
-	ofReplicaSet = regexp.MustCompile(`^-[a-z0-9]{6,10}$`)
-	ofCronJob    = regexp.MustCompile(`^-\d+-[a-z0-9]{5}$`)
-	ordinal      = regexp.MustCompile(`^-\d+$`)
-	generated    = regexp.MustCompile(`^-[a-z0-9]{5}$`)
-	anySuffix    = regexp.MustCompile(`(-[a-z0-9]{6,10})?-[a-z0-9]{5}$|-\d+$|-[a-z0-9]{8,10}$`)
+	podOfDeployment  = regexp.MustCompile(`^` + hash + `-` + random + `$`)
+	podOfCronJob     = regexp.MustCompile(`^` + minutes + `-` + random + `$`)
+	podOfIndexedJob  = regexp.MustCompile(`^` + ordinal + `-` + random + `$`)
+	podOfStatefulSet = regexp.MustCompile(`^` + ordinal + `$`)
+	podOfPostgres    = regexp.MustCompile(`^-[1-9]\d*$`)
+	generatedPod     = regexp.MustCompile(`^-` + random + `$`)
+	replicaSetSuffix = regexp.MustCompile(`^` + hash + `$`)
+	jobSuffix        = regexp.MustCompile(`^` + minutes + `$`)
+	shardSuffix      = regexp.MustCompile(`^-shard-[1-9]\d*`)
+	// These match what is left of a suffix when a long name is cut.
+	cutHash    = regexp.MustCompile(`^-` + hashDigit + `{1,10}$`)
+	cutMinutes = regexp.MustCompile(`^-\d{1,8}$`)
+	// anySuffix takes more letters than Kubernetes does, so that a mistyped pod still leads to a suggestion.
+	anySuffix = regexp.MustCompile(`(-[a-z0-9]{6,10})?-[a-z0-9]{5}$|-\d+$|-[a-z0-9]{8,10}$`)
 )
 
 // Stem returns the part of the name that the object's own name is certain to have.
@@ -81,51 +99,69 @@ func (n Name) Stem() string {
 
 // Match returns how well an object fits the name, or 0. Of the workloads that a pod can be of, that with the longest name
 // fits best.
-func (n Name) Match(id manifest.ID) int {
+func (n Name) Match(o manifest.Object) int {
+	id := o.ID
 	_, group, hasGroup := strings.Cut(n.Kind, ".")
 	isOfGroup := !hasGroup || group == id.Group || strings.HasSuffix(group, "."+id.Group)
-	isOfKind := n.HasKind(id.Kind) && isOfGroup || n.Kind == "" && Is(id)
+	isOfKind := (n.HasKind(id.Kind) && isOfGroup) || (n.Kind == "" && Is(id))
 	switch {
 	case isOfKind && n.Name == id.Name:
 		return len(id.Name) + 1
-	case n.mayBeMade() && Is(id) && n.isMadeBy(id):
+	case n.isMadeBy(o):
 		return len(id.Name)
 	}
 	return 0
 }
 
-func (n Name) isMadeBy(id manifest.ID) bool {
-	owner, ofPod := id.Name, generated
-	switch id.Kind {
-	case "Deployment", "Rollout":
-		ofPod = ofDeployment
-	case "CronJob":
-		ofPod = ofCronJob
-	case "StatefulSet", "Cluster":
-		ofPod = ordinal
-	case "Prometheus", "Alertmanager":
-		owner = strings.ToLower(id.Kind) + "-" + owner
-		ofPod = ordinal
+// isMadeBy reports whether the controller or the operator of an object can have made something of the name.
+func (n Name) isMadeBy(o manifest.Object) bool {
+	k, makesPods := kindOf(o)
+	if !makesPods {
+		return false
 	}
+	owner := k.workloadName(o)
 	suffix, hasOwner := strings.CutPrefix(n.Name, owner)
-	switch {
-	case n.HasKind("ReplicaSet"):
-		return hasOwner && ofPod == ofDeployment && ofReplicaSet.MatchString(suffix)
-	case n.HasKind("Job"):
-		return hasOwner && ofPod == ofCronJob && ordinal.MatchString(suffix)
-	case n.HasKind("StatefulSet"):
-		return owner != id.Name && n.Name == owner
+	if k.operator != nil && kube.Nested[any](o.Tree, "spec", "shards") != nil {
+		suffix = shardSuffix.ReplaceAllString(suffix, "")
 	}
-	return hasOwner && ofPod.MatchString(suffix) || ofPod != ordinal && n.isCutFrom(owner)
+	isOperatorsWorkload := k.operator != nil && k.controller != postgres && hasOwner && suffix == ""
+	switch {
+	case isOperatorsWorkload && k.controller != noController:
+		return n.Kind == "" || n.HasKind(string(k.controller))
+	case n.HasKind("ReplicaSet"):
+		return hasOwner && k.controller == deployment && replicaSetSuffix.MatchString(suffix)
+	case n.HasKind("Job"):
+		return hasOwner && k.controller == cronJob && jobSuffix.MatchString(suffix)
+	case n.Kind != "" && !n.HasKind("Pod"):
+		return false
+	}
+	pattern := k.podSuffix(o)
+	fits := hasOwner && pattern != nil && pattern.MatchString(suffix)
+	return fits || n.isCutFrom(owner, k.controller)
+}
+
+// podSuffix returns what follows the workload's name in those of its pods, or nil if that is not known.
+func (k kind) podSuffix(o manifest.Object) *regexp.Regexp {
+	if k.controller == job && kube.NestedString(o.Tree, "spec", "completionMode") == "Indexed" {
+		return podOfIndexedJob
+	}
+	return map[controller]*regexp.Regexp{
+		deployment: podOfDeployment, cronJob: podOfCronJob, statefulSet: podOfStatefulSet, postgres: podOfPostgres,
+		daemonSet: generatedPod, replicaSet: generatedPod, job: generatedPod,
+	}[k.controller]
 }
 
 // isCutFrom reports whether Kubernetes has cut the owner's name and hash, so that the pod's name has 63 characters.
-func (n Name) isCutFrom(owner string) bool {
-	const longest, kept, longestHash = 63, 58, 10
-	if len(n.Name) != longest {
+func (n Name) isCutFrom(owner string, c controller) bool {
+	const longest, kept = 63, 58
+	generatesNames := slices.Contains([]controller{deployment, cronJob, daemonSet, replicaSet, job}, c)
+	if !generatesNames || len(n.Name) != longest || !generatedPod.MatchString("-"+n.Name[kept:]) {
 		return false
 	}
-	hash, hasOwner := strings.CutPrefix(n.Name[:kept], owner+"-")
-	isCutInHash := hasOwner && len(hash) <= longestHash && !strings.Contains(hash, "-")
-	return isCutInHash || strings.HasPrefix(owner+"-", n.Name[:kept])
+	if strings.HasPrefix(owner+"-", n.Name[:kept]) {
+		return true
+	}
+	rest, hasOwner := strings.CutPrefix(n.Name[:kept], owner)
+	pattern := map[controller]*regexp.Regexp{deployment: cutHash, cronJob: cutMinutes}[c]
+	return hasOwner && pattern != nil && pattern.MatchString(rest)
 }

@@ -15,12 +15,21 @@ import (
 
 func TestMatch(t *testing.T) {
 	long := strings.Repeat("long-", 10) + "name"
-	known := []manifest.ID{
+	var known []manifest.Object
+	for _, id := range []manifest.ID{
 		{Group: "apps", Kind: "Deployment", Name: "web"}, {Group: "apps", Kind: "DaemonSet", Name: "web-exporter"}, {Kind: "Service", Name: "web"},
 		{Group: "apps", Kind: "StatefulSet", Name: "cache"}, {Group: "batch", Kind: "CronJob", Name: "prune"}, {Group: "apps", Kind: "Deployment", Name: long},
 		{Group: "monitoring.coreos.com", Kind: "Prometheus", Name: "po"}, {Group: "postgresql.cnpg.io", Kind: "Cluster", Name: "db"},
-		{Group: "networking.k8s.io", Kind: "NetworkPolicy", Name: "web"},
+		{Group: "networking.k8s.io", Kind: "NetworkPolicy", Name: "web"}, {Group: "apps", Kind: "DaemonSet", Name: "web-logger"}, {Kind: "Pod", Name: "probe"},
+		{Group: "monitoring.coreos.com", Kind: "ThanosRuler", Name: "rules"}, {Group: "postgresql.cnpg.io", Kind: "Pooler", Name: "pool"},
+	} {
+		known = append(known, manifest.Object{ID: id})
 	}
+	known = append(known,
+		parse(t, "{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: big}, spec: {shards: 2}}"),
+		parse(t, "{apiVersion: opentelemetry.io/v1beta1, kind: OpenTelemetryCollector, metadata: {name: logs}, spec: {mode: daemonset}}"),
+		parse(t, "{apiVersion: batch/v1, kind: Job, metadata: {name: import}, spec: {completionMode: Indexed}}"),
+	)
 	for typed, want := range map[string]string{
 		"deploy/web": "deployment/web", "Deployment/web": "deployment/web", "deployments.apps/web": "deployment/web", "deployment.batch/web": "",
 		"svc/web": "service/web", "networkpolicies/web": "networkpolicy/web", "web": "deployment/web", "sts/web": "",
@@ -28,12 +37,17 @@ func TestMatch(t *testing.T) {
 		"web-exporter-x2x4q": "daemonset/web-exporter", "cache-12": "statefulset/cache", "cache-a": "", "svc/cache-0": "",
 		"prune-29123456-x2x4q": "cronjob/prune", "job/prune-29123456": "cronjob/prune", long + "-6d5x2x4q": "deployment/" + long,
 		"prometheus-po-0": "prometheus/po", "sts/prometheus-po": "prometheus/po", "db-1": "cluster/db",
+		"web-logger-x7k2p": "daemonset/web-logger", "web-shipper-x7k2p": "", "web-6d5f7c9b8-redis": "", "web-exporter-redis": "", "rs/web-backend": "",
+		"probe-x2x4q": "", "cache-01": "", "db-0": "", "sts/db": "", "prune-2-x2x4q": "", long + "-logx2x4q": "", "import-3-x2x4q": "job/import",
+		"thanos-ruler-rules-0": "thanosruler/rules", "prometheus-big-shard-1-0": "prometheus/big", "prometheus-po-shard-1-0": "",
+		"pool-6d5f7c9b8-x2x4q": "pooler/pool", "deploy/pool": "pooler/pool", "logs-collector-x2x4q": "opentelemetrycollector/logs",
+		"ds/logs-collector": "opentelemetrycollector/logs", "deploy/logs-collector": "", "logs-collector-6d5f7c9b8-x2x4q": "",
 	} {
 		name := workload.ParseName(typed)
-		best := slices.MaxFunc(known, func(a, b manifest.ID) int { return name.Match(a) - name.Match(b) })
+		best := slices.MaxFunc(known, func(a, b manifest.Object) int { return name.Match(a) - name.Match(b) })
 		got := ""
 		if name.Match(best) > 0 {
-			got = workload.NameOf(best)
+			got = workload.NameOf(best.ID)
 		}
 		if got != want {
 			t.Errorf("%s names %q, want %q", typed, got, want)
