@@ -231,34 +231,3 @@ func parseEntries(check func(value string) []string) func([]string, Flags) ([]ed
 		return edits, nil
 	}
 }
-
-func parseTolerations(arguments []string, _ Flags) (edits []edit, err error) {
-	effects := []string{"NoSchedule", "PreferNoSchedule", "NoExecute"}
-	for _, text := range arguments {
-		taint, removes := strings.CutSuffix(text, "-")
-		entry, effect, _ := strings.Cut(taint, ":")
-		key, value, _ := strings.Cut(entry, "=")
-		isOfAllEffects := removes && effect == ""
-		if len(slices.Concat(validation.IsQualifiedName(key), validation.IsValidLabelValue(value))) > 0 || !isOfAllEffects && !slices.Contains(effects, effect) {
-			return nil, fmt.Errorf("%s: expected KEY[=VALUE]:EFFECT, in which EFFECT is one of %s", text, strings.Join(effects, ", "))
-		}
-		var toleration any
-		switch {
-		case removes:
-		case value == "":
-			toleration = map[string]any{"key": key, "operator": "Exists", "effect": effect}
-		default:
-			toleration = map[string]any{"key": key, "operator": "Equal", "value": value, "effect": effect}
-		}
-		has := func(item any, name, wanted string) bool { return kube.NestedString(item, name) == wanted }
-		isSame := func(item any) bool { return has(item, "key", key) && (isOfAllEffects || has(item, "effect", effect)) }
-		edits = append(edits, edit{apply: func(p place) {
-			items, _ := p.get().([]any)
-			isThere := slices.ContainsFunc(items, func(item any) bool { return isSame(item) && has(item, "value", value) })
-			if removes || !isThere {
-				p.setItem(isSame, deepcopy.Of(toleration))
-			}
-		}})
-	}
-	return edits, nil
-}

@@ -90,7 +90,6 @@ func TestWanted(t *testing.T) {
 		{"resources agent", workload.Flags{Limits: []string{"memory=1GB"}}, "--limits=memory=1GB: expected a resource and a quantity"},
 		{"replicas agent 2", workload.Flags{}, "it has no replicas"},
 		{"replicas agent 2 3", workload.Flags{}, "expected one number"},
-		{"toleration agent t:NoSchedule", workload.Flags{}, "no change"},
 		{"toleration agent t-", workload.Flags{}, "tolerations[0]={}"},
 		{"toleration agent t:Never", workload.Flags{}, "EFFECT is one of"},
 		{"node-selector agent a=b/c", workload.Flags{}, "the value is no label"},
@@ -109,6 +108,54 @@ func TestWanted(t *testing.T) {
 		got, err := changesOf(subcommand, words[1:], tc.flags, o)
 		if err == nil && got != tc.want || err != nil && !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: got %s, %v; want %s", tc.line, got, err, tc.want)
+		}
+	}
+}
+
+func TestTolerations(t *testing.T) {
+	const (
+		a       = "{key: pool, value: a, effect: NoSchedule}"
+		b       = "{key: pool, operator: Equal, value: b, effect: NoSchedule}"
+		c       = "{key: pool, operator: Equal, value: c, effect: NoSchedule}"
+		anyPool = "{key: pool, operator: Exists, effect: NoSchedule}"
+		anyKey  = "{operator: Exists, effect: NoExecute}"
+		timed   = "{operator: Exists, effect: NoExecute, tolerationSeconds: 60}"
+		refused = "refused"
+	)
+	pod := func(tolerations []string) manifest.Object {
+		return parse(t, "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {tolerations: ["+strings.Join(tolerations, ", ")+"]}}")
+	}
+	subcommand := workload.Subcommands()[slices.IndexFunc(workload.Subcommands(), func(s workload.Subcommand) bool { return s.Name == "toleration" })]
+	for _, tc := range []struct {
+		arguments    string
+		before, want []string
+	}{
+		{"pool=b:NoSchedule pool=c:NoSchedule", []string{a}, []string{a, b, c}},
+		{"pool=a:NoSchedule", []string{a}, []string{a}},
+		{"pool=b:NoSchedule", []string{anyPool}, []string{anyPool, b}},
+		{"pool:NoSchedule", []string{a}, []string{a, anyPool}},
+		{"pool:NoSchedule", []string{anyPool}, []string{anyPool}},
+		{":NoExecute", []string{a}, []string{a, anyKey}},
+		{":NoExecute", []string{a, timed}, []string{a, anyKey}},
+		{"pool=a:NoSchedule-", []string{a, b, anyPool}, []string{b, anyPool}},
+		{"pool=b-", []string{a, b}, []string{a}},
+		{"pool:NoSchedule-", []string{a, b, anyKey}, []string{anyKey}},
+		{":NoExecute-", []string{a, anyKey}, []string{a}},
+		{":-", []string{a, "{operator: Exists}"}, []string{a}},
+		{":", nil, []string{refused}},
+		{"-", nil, []string{refused}},
+		{"=a:NoSchedule", nil, []string{refused}},
+	} {
+		_, change, err := subcommand.Parse(strings.Fields(tc.arguments), workload.Flags{})
+		if (err != nil) != (tc.want[0] == refused) {
+			t.Errorf("%s: got the error %v", tc.arguments, err)
+		}
+		if err != nil {
+			continue
+		}
+		got, err := change.Wanted(pod(tc.before))
+		if want := phrase.JSON(pod(tc.want).Tree); err != nil || phrase.JSON(got) != want {
+			t.Errorf("%s: got %s, %v; want %s", tc.arguments, phrase.JSON(got), err, want)
 		}
 	}
 }
