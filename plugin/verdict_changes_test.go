@@ -152,6 +152,7 @@ func objectChanges() []objectChange {
 		withSpec(add("forbidden-kind", clientSide, invalid, aJob), "project: narrow"),
 		add("excluded-kind", clientSide, suspect, aSlice),
 		edit("invalid-image", clientSide, suspect, aDeployment, "a:1", "a:"),
+		edit("half-a-byte", clientSide, suspect, aDeployment, "1Gi", "512m"),
 		edit("forbidden-pods", clientSide, forbidden, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("allowed-pods", clientSide, syncs, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("operated-pods", clientSide, syncs, aPrometheus, "500Mi", "1Gi"),

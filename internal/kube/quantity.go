@@ -3,6 +3,8 @@ package kube
 import (
 	"fmt"
 	"regexp"
+	"strconv"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
@@ -14,6 +16,9 @@ var (
 	quantityKey  = regexp.MustCompile(`(?i)\b(limits|requests|hard)[.\[]|(cpu|memory|storage|size|available|surge)$`)
 	// hugeExponent matches a number whose comparison would take minutes.
 	hugeExponent = regexp.MustCompile(`[eE][+-]?\d{3}`)
+	// bytesResource matches the names of the resources and fields that are measured in bytes.
+	bytesResource = regexp.MustCompile(`^((limits|requests)\.)?(memory|storage|ephemeral-storage|hugepages-\w+)$|^sizeLimit$`)
+	plainOrMilli  = regexp.MustCompile(`^(\d+\.?\d*|\.\d+)(m?)$`)
 )
 
 // BothQuantities reports whether both values are quantities or percentages, as numbers or strings. It also requires a
@@ -31,4 +36,31 @@ func ParseQuantity(value any) (resource.Quantity, bool) {
 	}
 	quantity, err := resource.ParseQuantity(text)
 	return quantity, err == nil
+}
+
+// IsInBytes reports whether a resource, such as memory or requests.storage, is measured in bytes.
+func IsInBytes(resourceName string) bool { return bytesResource.MatchString(resourceName) }
+
+// MeantAmount returns what an amount of memory or storage probably means if its unit is a slip, such as 512Mi for 512m, or
+// else "". A large amount is none: Kubernetes itself writes 1.2Gi as 1288490188800m.
+func MeantAmount(resourceName string, amount any) string {
+	const (
+		leastBytes  = 1e6
+		mostMemory  = 64   // A plain number up to this one suggests Gi, and a larger one Mi.
+		mostStorage = 1000 // It does the same for a volume.
+	)
+	match := plainOrMilli.FindStringSubmatch(fmt.Sprint(amount))
+	if match == nil || !IsInBytes(resourceName) {
+		return ""
+	}
+	digits, isMilli := match[1], match[2] != ""
+	number, _ := strconv.ParseFloat(digits, 64) // A number out of range becomes infinite.
+	suggestsGi := number <= mostMemory || (strings.HasSuffix(resourceName, "storage") && number <= mostStorage)
+	switch {
+	case number == 0, number >= leastBytes:
+		return ""
+	case suggestsGi && !isMilli:
+		return digits + "Gi"
+	}
+	return digits + "Mi"
 }

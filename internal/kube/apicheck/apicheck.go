@@ -55,7 +55,7 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 		result.Problems = append(result.Problems, invalidOperatedPods(o)...)
 	}
 	if !result.Refused() {
-		result.Problems = append(result.Problems, invalidImages(o)...)
+		result.Problems = slices.Concat(result.Problems, invalidImages(o), tinyAmounts(o))
 	}
 	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result

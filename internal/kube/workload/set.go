@@ -141,6 +141,9 @@ func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 			if err != nil || quantity.Sign() < 0 || validation.IsQualifiedName(name) != nil {
 				return nil, fmt.Errorf("--%s=%s: expected a resource and a quantity, as in --%[1]s=cpu=500m,memory=2Gi", kind, text)
 			}
+			if meant := kube.MeantAmount(name, amount); meant != "" {
+				return nil, fmt.Errorf("--%s=%s: that is only %g bytes; did you mean --%[1]s=%[4]s=%[5]s?", kind, text, quantity.AsApproximateFloat64(), name, meant)
+			}
 			edits = append(edits, edit{apply: func(p place) {
 				p.path = p.path.Key(kind)
 				present, err := resource.ParseQuantity(fmt.Sprint(kube.NestedMap(p.get())[name]))
