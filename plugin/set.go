@@ -122,5 +122,6 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	edits.Objects.Settings = overrides.PlatformSettings(o.subcommand, wanted)
+	edits.Objects.AddPassedOver(change, targets)
 	return o.finishEdit(ctx, edits)
 }

@@ -155,4 +155,9 @@ func TestSetOnARealPlatform(t *testing.T) {
 	if changed := len(edits.Objects.Changed); changed < 55 || len(edits.Objects.Missed) == 0 {
 		t.Errorf("%d workloads get the selector, and %d are named as missed", changed, len(edits.Objects.Missed))
 	}
+	for _, o := range slices.Concat(edits.Objects.Changed, edits.Objects.Others) {
+		if strings.HasPrefix(o.Object, "daemonset/") {
+			t.Errorf("%s of %s leaves its nodes", o.Object, o.App)
+		}
+	}
 }

@@ -21,6 +21,7 @@ const (
 	recreatesData verdict = "it forces a claim past an immutable field"
 	breaks        verdict = "it breaks a reference or a CRD"
 	forbidden     verdict = "Pod Security forbids its pods"
+	leavesNodes   verdict = "a DaemonSet leaves nodes"
 	collides      verdict = "it fails because of another app"
 )
 
@@ -49,6 +50,7 @@ const (
 	podTemplate = "template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: 'a:1', env: [], resources: {limits: {memory: 1Gi}}}]}}"
 	aDeployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a, annotations: {NOTE: a}}, " +
 		"spec: {replicas: 2, selector: {matchLabels: {app: a}}, " + podTemplate + "}}"
+	aDaemonSet   = "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: a}, spec: {selector: {matchLabels: {app: a}}, " + podTemplate + "}}"
 	claimSpec    = "spec: {accessModes: [ReadWriteOnce], storageClassName: slow, resources: {requests: {storage: 2Gi}}}"
 	aClaim       = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, annotations: {NOTE: a}}, " + claimSpec + "}"
 	aStatefulSet = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {replicas: 2, selector: {matchLabels: {app: a}}, " + podTemplate +
@@ -155,6 +157,7 @@ func objectChanges() []objectChange {
 		edit("half-a-byte", clientSide, suspect, aDeployment, "1Gi", "512m"),
 		edit("forbidden-pods", clientSide, forbidden, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("allowed-pods", clientSide, syncs, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
+		edit("fewer-nodes", clientSide, leavesNodes, aDaemonSet, "spec: {containers", "spec: {nodeSelector: {pool: a}, containers"),
 		edit("operated-pods", clientSide, syncs, aPrometheus, "500Mi", "1Gi"),
 		edit("invalid-operated-pods", clientSide, invalid, aPrometheus, "500Mi", "4Gi"),
 		edit("claims-that-stay-small", clientSide, suspectUpdate, aPrometheus, "2Gi", "5Gi"),

@@ -54,6 +54,7 @@ var policies = map[verdict]policy{
 	recreatesData: {asks, asks, passes, blocks},
 	breaks:        {asks, asks, passes, passes},
 	forbidden:     {asks, asks, warns, warns},
+	leavesNodes:   {asks, asks, passes, warns},
 	collides:      {blocks, blocks, passes, passes},
 }
 

@@ -23,6 +23,8 @@ type ObjectChange struct {
 	Missed []MissedField `json:"missed,omitempty"`
 	// Others holds the further objects that the edit changes.
 	Others []ObjectName `json:"others,omitempty"`
+	// PassedOver holds the DaemonSets that keep their nodes, because only their app was named.
+	PassedOver []ObjectName `json:"passedOver,omitempty"`
 	// Commands make the same edit by its keys.
 	Commands []string `json:"commands,omitempty"`
 	// Settings names the platform's own settings for the same purpose.

@@ -48,6 +48,15 @@ func WantedBy(change workload.Change, targets []Target) (wanted []Wanted, err er
 
 func (t Target) isSparedBy(change workload.Change) bool { return t.isOfApp && change.Spares(t.Object) }
 
+// AddPassedOver lists the targets that a change spares, unless they share a key with one that it does not spare.
+func (c *ObjectChange) AddPassedOver(change workload.Change, targets []Target) {
+	for _, t := range targets {
+		if t.isSparedBy(change) && !slices.Contains(c.Others, t.objectName()) {
+			c.PassedOver = append(c.PassedOver, t.objectName())
+		}
+	}
+}
+
 // secretAmong returns the name of a variable whose value the scan takes for a secret, or "".
 func secretAmong(detector *secret.Detector, variables map[string]string) string {
 	for _, name := range slices.Sorted(maps.Keys(variables)) {

@@ -158,8 +158,12 @@ func TestFind(t *testing.T) {
 		},
 		"one that is named through a variable": {"", "deployment/web", "spec.template.spec.priorityClassName=high", "--set web.priorityClassName=high"},
 		"an item at another index": {
-			"web: {tolerations: [{key: a, operator: Equal, value: old, effect: NoSchedule}]}", "deployment/web", "toleration a=new:NoSchedule",
+			"web: {tolerations: [{key: a, operator: Equal, value: old, effect: NoSchedule}]}", "deployment/web", "spec.template.spec.tolerations[1].value=new",
 			"--set 'web.tolerations[0].value=new'",
+		},
+		"an item like another one": {
+			"web:\n  tolerations:\n  - {key: a, operator: Equal, value: old, effect: NoSchedule}\n", "deployment/web", "toleration a=new:NoSchedule",
+			`--append-json 'web.tolerations={"effect":"NoSchedule","key":"a","operator":"Equal","value":"new"}'`,
 		},
 		"an item without a name goes": {
 			"web: {tolerations: [{key: a, effect: NoSchedule}]}", "deployment/web", "toleration a-", `--remove-json 'web.tolerations={"effect":"NoSchedule","key":"a"}'`,

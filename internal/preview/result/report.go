@@ -75,12 +75,17 @@ func (r *Report) Warnings() (count int) {
 
 // MayBreak reports whether the change can fail a sync, or break what runs after one.
 func (r *Report) MayBreak() bool {
-	return r.MayFailSync() || len(FailOn{string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD)}.Found(r)) > 0
+	return r.MayFailSync() || len(breaking().Found(r)) > 0
+}
+
+// breaking returns the risks that break what runs after a sync.
+func breaking() FailOn {
+	return FailOn{string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD), string(assess.LeavesNodes)}
 }
 
 // OnlyImmutable reports whether immutable fields change, and nothing else is lost, refused or broken.
 func (r *Report) OnlyImmutable() bool {
-	others := FailOn{string(Failed), string(assess.DataLoss), string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD)}
+	others := append(breaking(), string(Failed), string(assess.DataLoss))
 	return len(FailOn{string(assess.Immutable)}.Found(r)) > 0 && len(others.Found(r)) == 0
 }
 

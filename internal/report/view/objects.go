@@ -20,7 +20,7 @@ func (v View) missedObjects(c *overrides.ObjectChange) *report.Report {
 		r.Verdict = fmt.Sprintf("%d of %s cannot be changed.", len(missed), finding.Count(others+len(missed), "object"))
 	}
 	r.Add(v.missedFields(c.Missed)...)
-	r.Add(v.platformSettings(c))
+	r.Add(v.passedOver(c), v.platformSettings(c))
 	if len(c.Changed) > 0 {
 		r.Next = []string{"add --keep-going to change " + finding.Count(len(c.Changed), "other object")}
 	}
@@ -41,6 +41,14 @@ func (View) missedFields(missed []overrides.MissedField) (groups []report.Group)
 	return groups
 }
 
+func (v View) passedOver(c *overrides.ObjectChange) (g report.Group) {
+	if c.PassedOver != nil {
+		names := report.Distinct(c.PassedOver, func(o overrides.ObjectName) string { return o.Object })
+		g.Line("Passed over, because a DaemonSet belongs on every node: %s. To change one, name it as the target.", v.list(names))
+	}
+	return g
+}
+
 func (v View) platformSettings(c *overrides.ObjectChange) (g report.Group) {
 	if c.Settings != nil {
 		g.Line("The platform has a setting for this too: %s.", v.list(c.Settings))
@@ -57,7 +65,7 @@ func (v View) withObjects(r *report.Report, c *overrides.ObjectChange, isRefused
 	case isRefused:
 		return r
 	case len(c.Changed) == 0:
-		return &report.Report{Verdict: "Already as wanted: " + names(c.Unchanged) + "."}
+		return &report.Report{Verdict: "Already as wanted: " + names(c.Unchanged) + ".", Groups: report.NonEmpty(v.passedOver(c))}
 	case c.Missed != nil:
 		missed := v.missedObjects(c)
 		r.Verdict = missed.Verdict + " " + r.Verdict
@@ -66,7 +74,7 @@ func (v View) withObjects(r *report.Report, c *overrides.ObjectChange, isRefused
 	if c.Others != nil {
 		remarks.Line("The same keys also change %s.", names(c.Others))
 	}
-	r.Groups = slices.Concat(v.missedFields(c.Missed), report.NonEmpty(remarks), r.Groups)
+	r.Groups = slices.Concat(v.missedFields(c.Missed), report.NonEmpty(v.passedOver(c), remarks), r.Groups)
 	r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: c.Commands}, v.platformSettings(c))
 	return r
 }

@@ -117,6 +117,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", true},
 		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", true},
 		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", true},
+		{assess.LeavesNodes, "DaemonSet", "on fewer nodes", "THESE LEAVE SOME NODES", true},
 		{assess.Prune, "object", "pruned", "PRUNED", false},
 		{assess.Restart, "workload", "restarted", "RESTARTED", false},
 		{assess.Image, "image", "changed", "IMAGES", false},

@@ -99,7 +99,8 @@ rules:
     a list has an entry twice, which client-side apply mishandles; an object has the fields of a built-in
     kind, but another API group; a custom resource without a known CRD has an older version than the others of its kind; a
     new Application is in another namespace than all others; a field of `metadata` stands beside it; one of Kubernetes' own
-    API groups has no such kind; an image name is invalid; Pod Security forbids the pods; a SealedSecret has the
+    API groups has no such kind; an image name is invalid; an amount of memory or storage lacks its unit, or has `m` for `Mi`;
+    a DaemonSet leaves nodes; an operator leaves the existing claims as they are; Pod Security forbids the pods; a SealedSecret has the
     encrypted data of another name or namespace; or the API server refuses an object under a condition that only
     the cluster knows.
   fix: Follow the advice of the finding, and compare with the live object.
