@@ -29,10 +29,16 @@ type mark struct {
 	arrived, isWhole bool
 	// reach is the most goals that it has reached in one render.
 	reach int
+	// isElsewhere is true if it has shown up outside the goals.
+	isElsewhere bool
 }
 
-// mayBeHidden reports whether a key may be one for all workloads, which the markers of their own keys have hidden.
-func mayBeHidden(m *mark) bool { return m.reach != 1 || m.place[0].Key == "global" }
+// mayBeHidden reports whether a key may be one for all workloads, which the markers of their own keys have hidden. The own
+// key of another object is none. Its marker would hide that a key for all changes that object too.
+func mayBeHidden(m *mark) bool {
+	isOfAnother := m.isElsewhere && !m.arrived
+	return m.place[0].Key == "global" || (m.reach != 1 && !isOfAnother)
+}
 
 func isAccepted(m *mark) bool { return !m.refused }
 
@@ -224,6 +230,9 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 		}
 	}
 	places := out.countMarkers(marks)
+	for m, count := range places {
+		m.isElsewhere = m.isElsewhere || count > reached[m]
+	}
 	for i, g := range s.goals {
 		for _, o := range g.optionsFor(arrivals[i], out.object(g.object)) {
 			for _, step := range o.steps {
