@@ -20,8 +20,9 @@ import (
 )
 
 // verbatimTemplate renders the managed objects, or the custom ones in next once the platform lets them through. So a change
-// can come from an edit or from an update, and has a custom value as its cause either way.
-const verbatimTemplate = `{{- range and .Values.takesNext .Values.next | default .Values.objects }}
+// can come from an edit or from an update, and has a custom value as its cause either way. Helm by itself knows no kinds, so a
+// command that forgets the cluster's APIs sees no change.
+const verbatimTemplate = `{{- range and .Values.takesNext (.Capabilities.APIVersions.Has "v1/ConfigMap") .Values.next | default .Values.objects }}
 {{- with .fail }}{{ fail . }}{{ end }}
 ---
 {{ toYaml . | replace "RANDOM" (randAlpha 5 | lower) }}

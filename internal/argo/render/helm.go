@@ -31,8 +31,10 @@ type Release struct {
 	// Defaults is the chart's values.yaml. It has no text if the chart has no such file.
 	Defaults File
 	// Inexact is true if the chart was found without regard to its revision.
-	Inexact  bool
-	Warnings []string
+	Inexact bool
+	// AssumesAPIs is true if APIVersions is a guess, so that the cluster may have more.
+	AssumesAPIs bool
+	Warnings    []string
 }
 
 // Render is like that of the Input, for user-supplied values whose parameters are not converted yet.

@@ -77,6 +77,7 @@ func (in *Input) RenderChart(ctx context.Context, release *render.Release, user 
 func (in *Input) SetAPIVersions(versions []string) {
 	if loaded, _ := in.Release(); loaded != nil { // Rendering the source reports the error.
 		loaded.APIVersions = versions
+		loaded.AssumesAPIs = true
 		in.first = &firstRender{}
 	}
 }

@@ -102,6 +102,33 @@ func (p *probe) search(ctx context.Context, counterpart *probe, shown *marker.Sh
 	default:
 		p.secrets = p.Secrets(ctx, p.Uncleared(counterpart.Release, p.changed, p.exposed))
 	}
+	p.secrets = append(p.secrets, p.behindAPIs(ctx)...)
+}
+
+// behindAPIs returns the changed values that look generated, and that reach a Secret if the cluster serves all APIs which the
+// chart asks for. It returns none if the cluster's APIs are known.
+func (p *probe) behindAPIs(ctx context.Context) []marker.Value {
+	if p.Rendered == nil || (len(p.loaded.APIVersions) > 0 && !p.loaded.AssumesAPIs) {
+		return nil
+	}
+	changes := marker.ChangesAt(p.changed)
+	candidates := slices.DeleteFunc(slices.Clone(p.exposed), func(v marker.Value) bool { return !changes.Touch(v) || len(mask.Tokens(v.Text())) == 0 })
+	if len(candidates) == 0 || len(p.loaded.Chart.APIVersions()) == 0 {
+		return nil
+	}
+	release := *p.loaded
+	release.APIVersions = release.Chart.APIVersions()
+	release.Engine.Parsed = &p.parsed
+	withAPIs := p.Release
+	withAPIs.Render = func(ctx context.Context, supplied object) ([]manifest.Text, error) {
+		return p.in.RenderChart(ctx, &release, supplied)
+	}
+	var err error
+	withAPIs.Rendered, err = withAPIs.Render(ctx, p.Supplied)
+	if err != nil || slices.Equal(marker.Data(withAPIs.Rendered), p.data) {
+		return nil
+	}
+	return withAPIs.Secrets(ctx, candidates)
 }
 
 // unknown returns the values to take for secrets in a source that does not render: those with a token, and those that
