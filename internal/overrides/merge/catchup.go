@@ -116,8 +116,16 @@ func (c *catchUp) items(items, old, now []any, at Path) []any {
 
 func (c *catchUp) lines(content, old, now string, at Path) string {
 	var lines []string
+	nowText := newText(now)
 	for _, chunk := range Chunks(SplitLines(old), SplitLines(content), SplitLines(now)) {
-		has := func(container any) bool { return len(newLines(linesOf(container)).find(chunk.Theirs)) > 0 }
+		has := func(container any) bool {
+			t := newLines(linesOf(container))
+			// As in a list, a changed version of an item counts.
+			hasItem := func(line string) bool {
+				return namesItem(line) && len(nowText.places[line]) == 1 && len(t.places[line]) > 0
+			}
+			return len(t.find(chunk.Theirs)) > 0 || slices.ContainsFunc(chunk.Theirs, hasItem)
+		}
 		isInsertion := len(chunk.Base) == 0 && len(chunk.Theirs) > 0
 		switch {
 		case isInsertion && !has(content) && c.takes(Addition{in: has, path: at}):
@@ -130,4 +138,11 @@ func (c *catchUp) lines(content, old, now string, at Path) string {
 		}
 	}
 	return joinLike(lines, content)
+}
+
+// namesItem reports whether a line begins an item of a YAML list with its identity, as in "- name: LEVEL".
+func namesItem(line string) bool {
+	field, isItem := strings.CutPrefix(strings.TrimSpace(line), "- ")
+	key, _, _ := strings.Cut(field, ": ")
+	return isItem && slices.Contains(identityKeys(), key)
 }

@@ -92,8 +92,7 @@ func selectorOf(item any) Selector {
 	case kind.Value != "" && name.Value != "":
 		return Selector{kind, name}
 	}
-	// mountPath comes before name, because one volume can be mounted twice.
-	for _, key := range []string{"mountPath", "name", "job_name", "alert", "secretKey"} {
+	for _, key := range identityKeys() {
 		if field := fieldOf(fields, key); field.Value != "" {
 			return Selector{field}
 		}
@@ -191,3 +190,6 @@ func Digest(value any) string {
 	sum := sha256.Sum256([]byte(encode(value)))
 	return hex.EncodeToString(sum[:6])
 }
+
+// identityKeys returns the fields that name an item. mountPath comes before name, because one volume can be mounted twice.
+func identityKeys() []string { return []string{"mountPath", "name", "job_name", "alert", "secretKey"} }
