@@ -47,7 +47,7 @@ func NewCmdRollback(streams Streams, env Env, connection *connection) *cobra.Com
 		Short: "Take moved apps back to inline values",
 		Long: `Removes the apps' files from git and hands the apps back to apl-operator, or
 restores a backup; no resource is deleted. Exits 1 if an app is refused, or
-cannot sync until you delete an object.`,
+cannot sync its inline values.`,
 		Example: `  # Take all moved apps back, without asking
   kubectl apl rollback --push --yes --repo values
 
@@ -149,14 +149,15 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		r = &report.Report{} // the plan was printed before the prompt
 	}
 	isCarriedOut := err == nil && !o.dry() && !idle
-	steps := view.StepsAfterSwitch(result.Effect)
-	if !isCarriedOut || steps == nil {
+	failures, next := view.FailuresAfterRollback(result.Effect)
+	if !isCarriedOut || failures == "" {
 		return o.finish(r, result, isRefused, did)
 	}
 	// Argo CD will show such an app as Synced, and status does not check an inline app.
-	did.text += " Not all of it will sync: an immutable field changes."
+	did.text += " " + failures
 	did.next = ""
-	r.Next = append(steps, r.Next...)
+	plan.Next = append(next, plan.Next...)
+	r.Next = plan.Next
 	return o.finish(r, result, true, did)
 }
 

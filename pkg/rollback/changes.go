@@ -72,7 +72,7 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 	warn := func(message, next string) {
 		a.add(finding.Finding{Rule: ruleValues, Severity: finding.Warning, Message: message, Next: next})
 	}
-	custom, managed, err := p.changedKeys(ctx, a)
+	changed, err := p.changedKeys(ctx, a)
 	if err != nil {
 		warn("cannot tell which values change: "+err.Error(), "check git log of the app's value files")
 		if ctx.Err() != nil {
@@ -80,13 +80,14 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 		}
 		return p.nameDeletedKeys(a)
 	}
-	if len(custom) > 0 {
-		warn("custom values stop applying: "+strings.Join(custom, ", "), a.keepAdvice())
+	if len(changed.custom) > 0 {
+		warn("custom values stop applying: "+strings.Join(changed.custom, ", "), a.keepAdvice())
 	}
-	if len(managed) == 0 {
+	a.warnOfRemovedKeys(changed.removed)
+	if len(changed.managed) == 0 {
 		return nil
 	}
-	keys := phrase.List(managed, maxPaths)
+	keys := phrase.List(changed.managed, maxPaths)
 	if p.withoutBackup() {
 		operator, err := p.in.Cluster.Operator(ctx)
 		if err != nil || !operator.Running() {
@@ -107,45 +108,80 @@ func (a *App) keepAdvice() string {
 	return "the console has no overrides for this release; use the platform's own settings where it has them, or leave the app in git"
 }
 
-// changedKeys returns the keys that differ between the value files in HEAD and the inline values. A key counts as
-// custom if the custom file sets it or overrides.yaml removes it, and as managed otherwise.
-func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []string, err error) {
+// warnOfRemovedKeys names the keys that overrides.yaml removes, if there are any. Raw values are no way to keep them
+// away: apl-operator passes a null on to the chart, and the API server reads a limit of null as 0.
+func (a *App) warnOfRemovedKeys(keys []string) {
+	if len(keys) == 0 {
+		return
+	}
+	a.add(finding.Finding{
+		Rule: ruleValues, Severity: finding.Warning, Message: "removed keys get the platform's values back: " + strings.Join(keys, ", "),
+		Next: "only leaving the app in git keeps them away; a raw value cannot remove a key, and null can make an object invalid",
+	})
+}
+
+// keyChanges holds the keys that a rollback changes, by what decides their values in git.
+type keyChanges struct {
+	// custom holds the keys that the custom file sets, and removed those that overrides.yaml removes.
+	custom, removed, managed []string
+}
+
+// changedKeys returns the keys that differ between the value files in HEAD and the inline values.
+func (p *Plan) changedKeys(ctx context.Context, a *App) (keyChanges, error) {
 	var files []map[string]any
-	var overrides []values.Leaf
+	var removed []values.Path
 	for _, path := range a.valueFiles() {
 		text, found, err := p.in.Repo.HeadFile(path)
 		if err == nil && !found {
 			err = errors.New("HEAD lacks a value file")
 		}
 		if err != nil {
-			return nil, nil, err
+			return keyChanges{}, err
 		}
 		file, err := values.Parse(path, text)
 		if err != nil {
-			return nil, nil, err
+			return keyChanges{}, err
 		}
 		files = append(files, file.Values)
-		overrides = append(overrides, omitted.In(file.Text())...)
+		removed = append(removed, omitted.Keys(file.Text())...)
 	}
 	reader := live.Reader{Application: a.target.app, ID: a.id, Add: func(finding.Finding) {},
 		File: func(context.Context, argocd.ValueFile) ([]byte, string, error) { return nil, "", errors.ErrUnsupported }}
 	inline, _ := reader.Values(ctx) // nil on an error
 	if inline == nil {
-		return nil, nil, errors.New("the values of spec.source cannot be read from the Application alone")
+		return keyChanges{}, errors.New("the values of spec.source cannot be read from the Application alone")
 	}
-	if len(files[1]) > 0 {
-		overrides = append(overrides, values.Leaves(files[1], nil)...)
+	return compareKeys(files[0], files[1], inline.Values, removed), nil
+}
+
+// compareKeys sorts the differences between an app's values in git and its inline values by their cause.
+func compareKeys(managed, custom, inline map[string]any, removed []values.Path) (changed keyChanges) {
+	var overrides []values.Leaf
+	if len(custom) > 0 {
+		overrides = values.Leaves(custom, nil)
 	}
-	for _, path := range values.Differences(values.Merge(files[0], files[1]), inline.Values, math.MaxInt) {
-		i := slices.IndexFunc(overrides, func(leaf values.Leaf) bool {
+	inGit := values.Merge(managed, custom)
+	for _, path := range values.Differences(inGit, inline, math.MaxInt) {
+		override := slices.IndexFunc(overrides, func(leaf values.Leaf) bool {
 			_, emptyMap := leaf.Value.(map[string]any) // an empty map overrides no nested keys
-			return path.HasPrefix(leaf.Path) && !emptyMap || leaf.Path.HasPrefix(path)
+			isBelow := path.HasPrefix(leaf.Path) && !emptyMap
+			return isBelow || leaf.Path.HasPrefix(path)
 		})
-		if i < 0 {
-			managed = append(managed, path.String())
-		} else {
-			custom = append(custom, overrides[i].Path.String())
+		returning := slices.DeleteFunc(slices.Clone(removed), func(key values.Path) bool {
+			return !path.HasPrefix(key) && !key.HasPrefix(path)
+		})
+		switch {
+		case override >= 0:
+			changed.custom = append(changed.custom, overrides[override].Path.String())
+		case len(returning) > 0:
+			for _, key := range returning {
+				changed.removed = append(changed.removed, key.String())
+			}
+		default:
+			changed.managed = append(changed.managed, path.String())
 		}
 	}
-	return slices.Compact(custom), managed, nil
+	changed.custom = slices.Compact(changed.custom)
+	changed.removed = slices.Compact(changed.removed)
+	return changed
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -41,8 +42,26 @@ func (p *Plan) disabledApps(ctx context.Context) ([]app.ID, error) {
 	return slices.DeleteFunc(ids, isLive), nil
 }
 
-// nameDeletedKeys warns of every key in the app's custom file, which the rollback is about to delete.
+// nameDeletedKeys warns of every override in the app's value files, which the rollback is about to delete.
 func (p *Plan) nameDeletedKeys(a *App) error {
+	if err := p.nameCustomKeys(a); err != nil {
+		return err
+	}
+	path := layout.ManagedFile(a.id)
+	text, _, err := p.in.Repo.HeadFile(path)
+	if err != nil {
+		return fmt.Errorf("read %s in HEAD: %w", path, err)
+	}
+	var keys []string
+	for _, key := range omitted.Keys(string(text)) {
+		keys = append(keys, key.String())
+	}
+	a.warnOfRemovedKeys(keys)
+	return nil
+}
+
+// nameCustomKeys warns of every key in the app's custom file.
+func (p *Plan) nameCustomKeys(a *App) error {
 	path := layout.CustomFile(a.id)
 	text, _, err := p.in.Repo.HeadFile(path)
 	if err != nil {

@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
@@ -155,28 +153,14 @@ func (v View) RollbackWithEffect(planned rollbackeffect.Result) *report.Report {
 	}
 	ofPlan := r.Groups
 	r.Groups = nil
+	for _, a := range planned.Effect.Apps {
+		errs, _ := splitErrors(a.Findings)
+		r.Add(report.Group{Findings: errs})
+	}
 	r.Add(risks...)
 	r.Add(v.notCompared(planned.Effect.Apps, false))
 	r.Add(ofPlan...)
 	return r
-}
-
-// StepsAfterSwitch returns what each object needs whose immutable fields a rollback changes. The effect can be nil.
-func StepsAfterSwitch(effect *result.Report) (steps []string) {
-	if effect == nil {
-		return nil
-	}
-	for _, a := range effect.Apps {
-		for _, o := range a.Objects {
-			for _, command := range o.Steps {
-				steps = append(steps, "for "+a.Name+": "+command)
-			}
-			if o.Steps == nil && slices.ContainsFunc(o.Risks, assess.Risk.IsSurelyImmutable) {
-				steps = append(steps, fmt.Sprintf("for %s: %s %s holds data, so keep its value: set it in the platform's settings, or move the app again", a.Name, o.Kind, o.Name))
-			}
-		}
-	}
-	return steps
 }
 
 // Remove reports the resources that are deleted with an Application. It lists all resources that hold data.

@@ -116,6 +116,7 @@ rules:
   fix: >-
     Set the custom values that you need as raw values in the console, and wait for the operator's round. A database or an
     `-artifacts` release gets no raw values. Use the platform's own settings, such as `size` in `env/databases`, or leave it in git.
+    A raw value cannot remove a key, so only an app in git keeps a removed key away.
   example: |-
     git show HEAD:env/values/shop/web/values.custom.yaml
 
