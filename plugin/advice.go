@@ -7,6 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 )
 
 const (
@@ -18,7 +21,7 @@ const (
 
 var (
 	// commandStart matches the first words of a command in a sentence. Those of kubectl itself need an argument.
-	commandStart = regexp.MustCompile(`\bkubectl (?:apl\b|(?:annotate|apply -f|auth|create|delete|describe|get|logs|patch|scale) )`)
+	commandStart = regexp.MustCompile(`\bkubectl (?:apl\b|(?:annotate|apply -f|auth|create|delete|describe|get|logs|patch|scale|wait) )`)
 	// nextWord matches a word of a shell command. It stops at the punctuation of the sentence around that.
 	nextWord = regexp.MustCompile(`^ ?((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\$\([^)]*\)|,\S|[^\s;,()|&'"])+)`)
 	// plainArgument matches a flag, an app, a path, a value or a placeholder. None of these is a word of a sentence.
@@ -28,6 +31,8 @@ var (
 // withTarget adds the --repo and the connection flags of this run to each command in a text that takes them. Without
 // them, the advice about one cluster would be typed against the current context, which may be another.
 func (c *command) withTarget(text string) string {
+	inRepo := strings.ReplaceAll(assess.PulledCommit, "git ", c.repo.git(""))
+	text = strings.ReplaceAll(text, assess.PulledCommit, inRepo)
 	var done strings.Builder
 	for {
 		start := commandStart.FindStringIndex(text)
@@ -40,6 +45,22 @@ func (c *command) withTarget(text string) string {
 			done.WriteString(" " + flag)
 		}
 		text = text[end:]
+	}
+}
+
+// targetSteps passes the steps of a preview through withTarget, so that they are the same in every format. The preview
+// can be nil.
+func (c *command) targetSteps(previewed *result.Report) {
+	if previewed == nil {
+		return
+	}
+	for i, a := range previewed.Apps {
+		previewed.Apps[i].RetryStep = c.withTarget(a.RetryStep)
+		for _, o := range a.Objects {
+			for at, step := range o.Steps {
+				o.Steps[at] = c.withTarget(step)
+			}
+		}
 	}
 }
 

@@ -31,6 +31,7 @@ func TestAdviceKeepsItsTarget(t *testing.T) {
 		"OurName":      "a newer kubectl apl may have written the file",
 		"Kubectl":      "kubectl scale deployment apl-operator -n apl-operator --replicas=0<C>; or pass --accept-operator",
 		"Patch":        `kubectl patch pvc a -p '{"a": 1, "b": 2}'<C>, then kubectl delete statefulset.apps a --cascade=orphan<C>`,
+		"Wait":         `kubectl wait pvc a --for=jsonpath='{.spec.a[0]}'=1Gi --timeout=10s<C>`,
 		"Pipe":         "kubectl apl webhook manifests --image IMAGE | kubectl apply -f -<C>",
 		"Substitution": "kubectl annotate appinst a retry=$(date +%s)<C>",
 		"NoArgument":   "print it with kubectl get",

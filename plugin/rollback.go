@@ -112,6 +112,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	if err != nil {
 		return err
 	}
+	o.targetSteps(result.Effect)
 	idle, begun := plan.Pending()+len(plan.Files) == 0, false
 	asks := o.push && !o.yes && !o.dry() && !idle && !plan.Refused()
 	if asks {
@@ -158,6 +159,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	did.next = ""
 	plan.Next = append(next, plan.Next...)
 	r.Next = plan.Next
+	r.Add(view.StepsAfterRollback(result.Effect)...)
 	return o.finish(r, result, true, did)
 }
 

@@ -36,8 +36,9 @@ type describer struct {
 	schemas  *schema.Cache
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
-	// history is that of Request.
-	history func() *filelog.Log
+	// isRollback and history are those of Request.
+	isRollback bool
+	history    func() *filelog.Log
 }
 
 // description is the entry of one app, with what it is made from.
@@ -60,6 +61,7 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c.Judged = synced.Counts(true)
 	c.FailsInBase = app.Before.Failed != nil
 	c.describeObjects(synced)
+	c.describeReplacements(synced)
 	c.PairCharts(func(before, after *rendered.Release) {
 		c.Values = append(c.Values, c.changedValues(before, after)...)
 		c.checkUpgrade(ctx, before, after)

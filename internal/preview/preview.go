@@ -49,6 +49,8 @@ type Request struct {
 	Manifests bool
 	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.
 	KeysChecked bool
+	// IsRollback is true if the later side stands for the inline values that the apps go back to.
+	IsRollback bool
 	// MayDeclare is that of render.Loader.
 	MayDeclare func(*argocd.Application) bool
 	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
@@ -149,6 +151,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
+		isRollback: request.IsRollback,
 	}
 	descriptions := make([]*description, len(comparisons))
 	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {

@@ -253,7 +253,7 @@ func (d *decision) checkProof() {
 		if fields := d.Proof.immutable; len(fields) > 0 {
 			d.add(finding.Finding{Rule: ruleImmutable, Severity: finding.Warning,
 				Message: "sync would fail on immutable fields: " + strings.Join(fields, "; "),
-				Next:    "pin them with --exact, or delete the resources before the sync (--cascade=orphan keeps pods); " + dryrun.MindData})
+				Next:    "pin them with --exact, or replace the resources after the push, which stops their pods; " + dryrun.MindData})
 		}
 	}
 	if d.blocked() {

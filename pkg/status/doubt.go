@@ -70,7 +70,7 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 // maxReverted is the most commits that wayBack names. If an older one is the cause, the next status names that.
 const maxReverted = 3
 
-// refusalNext returns the way out of a refusal. For an immutable field, it names the object to create again.
+// refusalNext returns the way out of a refusal. It has no command that deletes, because it does not know which field changes.
 func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal, back string) string {
 	if !refused.Immutable || refused.Kind == "" {
 		return "remove the cause and run " + r.reconcileCommand() + ", or " + back
@@ -79,19 +79,16 @@ func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal
 	for _, resource := range live.Resources() {
 		if resource.Kind == refused.Kind && resource.Name == refused.Name {
 			object.Group = resource.Group
-			object.Namespace = resource.Namespace
 		}
 	}
-	if dryrun.HoldsData(object) { // No command that loses data stands ready to be copied.
+	if dryrun.HoldsData(object) {
 		return dryrun.Recreate(object) + "; or " + back
 	}
 	advice := back + "; or " + dryrun.Recreate(object)
-	command := "kubectl delete " + phrase.ShellQuote(strings.ToLower(phrase.Join(".", object.Kind, object.Group))) + " " + phrase.ShellQuote(object.Name)
-	if object.Namespace != "" {
-		command += " -n " + phrase.ShellQuote(object.Namespace)
+	synced := arrival.SyncedCommit(live)
+	if object.Kind != "StatefulSet" || synced == "" {
+		return advice
 	}
-	if object.Kind == "StatefulSet" {
-		return advice + "; its existing PVCs do not change: " + command + " --cascade=orphan" + r.in.ClusterFlags
-	}
-	return advice + ": " + command + r.in.ClusterFlags
+	diff := fmt.Sprintf("kubectl apl diff %s --base %.10s", phrase.ShellQuote(live.Name()), synced)
+	return advice + "; if only a volume's size changes, get the steps with " + diff + r.in.RepoFlags + r.in.ClusterFlags
 }

@@ -156,6 +156,8 @@ type App struct {
 	Settings []Field  `json:"settings,omitempty"`
 	Values   []Field  `json:"values,omitempty"`
 	Objects  []Object `json:"objects,omitempty"`
+	// RetryStep is the command that makes Argo CD sync again, if an object stays missing after its steps.
+	RetryStep string `json:"retryStep,omitempty"`
 	// Files lists the changed files that an added, removed or changed app reads.
 	Files []ChangedFile `json:"files,omitempty"`
 	// Hooks lists the unchanged hooks that run again, because other changes start a sync.
@@ -187,6 +189,14 @@ func (a App) IsFile() bool {
 	return a.Result == NotCompared && a.Application == "" && (a.Cause == CauseUnowned || a.Cause == CauseOperator)
 }
 
+// Steps returns the steps of the app's objects, in the order in which they are typed.
+func (a App) Steps() (commands []string) {
+	for _, o := range a.Objects {
+		commands = append(commands, o.Steps...)
+	}
+	return commands
+}
+
 // Object is a rendered object that is added, removed or changed.
 type Object struct {
 	manifest.ID
@@ -201,8 +211,10 @@ type Object struct {
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
 	Fields []Field       `json:"fields,omitempty"`
 	Risks  []assess.Risk `json:"risks,omitempty"`
-	// Steps holds the commands that get a change of an immutable field into the cluster, once git has it.
+	// Steps holds the commands that get a change of an immutable field into the cluster, once git has it. Those of an
+	// app's objects are one sequence. Without steps, Cost says what replacing the object costs.
 	Steps []string `json:"steps,omitempty"`
+	Cost  string   `json:"cost,omitempty"`
 	// Hidden is true if preview.hide has the object.
 	Hidden bool `json:"hidden,omitempty"`
 

@@ -27,10 +27,6 @@ func (m *Masker) Object(o assess.Object) result.Object {
 		f.NotSynced = field.NotSynced
 		out.Fields = append(out.Fields, f)
 	}
-	hasSecret := func(step string) bool { return found().Hide(step) != step }
-	if steps := o.Steps(); out.ID == o.ID && !slices.ContainsFunc(steps, hasSecret) { // They work only unmasked, and all together.
-		out.Steps = steps
-	}
 	for _, r := range o.Risks {
 		if r.Kind == assess.Image {
 			r.Detail = m.maskImages(o, r.Detail, found())

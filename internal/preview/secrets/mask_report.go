@@ -43,10 +43,15 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 		}
 	}
 	hideInRisks(a.Risks)
+	// A command with a mask cannot be typed, and the steps of an app work only together.
+	dropsSteps := slices.ContainsFunc(a.Steps(), secrets.HasToken)
+	if dropsSteps {
+		a.RetryStep = ""
+	}
 	for i, o := range a.Objects {
 		a.Objects[i].Kept = secrets.HideTokens(o.Kept)
 		hideInRisks(o.Risks)
-		if slices.ContainsFunc(o.Steps, secrets.HasToken) { // A command with a mask cannot be typed.
+		if dropsSteps {
 			a.Objects[i].Steps = nil
 		}
 	}

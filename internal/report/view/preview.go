@@ -34,6 +34,9 @@ func (v View) Preview(p *result.Report) *report.Report {
 	changes, anchors := v.changes(p.Apps)
 	r.Add(changes...)
 	r.Add(v.notCompared(p.Apps, true), v.counted(p), v.overridesVerdict(p.Apps))
+	if !v.Page { // A page shows no commands.
+		r.Add(stepsAfterPush(p.Apps)...)
+	}
 	r.Alerts = gaps(p.Apps)
 	r.Index = appLinks(p.Apps, anchors)
 	return r

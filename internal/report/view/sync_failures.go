@@ -55,9 +55,7 @@ func syncFailures(a result.App) (failures []syncFailure) {
 				refusal := phrase.Join(": ", o.Kind+" "+o.Name+" is invalid", r.Detail, r.Reason)
 				failures = append(failures, syncFailure{invalid, refusal + "; " + correct})
 			default:
-				for _, next := range afterImmutableChange(o) {
-					failures = append(failures, syncFailure{"an immutable field changes", next})
-				}
+				failures = append(failures, syncFailure{"an immutable field changes", afterImmutableChange(o)})
 			}
 		}
 	}
@@ -65,9 +63,13 @@ func syncFailures(a result.App) (failures []syncFailure) {
 }
 
 // afterImmutableChange says what an object needs whose immutable field a rollback has changed.
-func afterImmutableChange(o result.Object) []string {
-	if o.Steps != nil {
-		return o.Steps
+func afterImmutableChange(o result.Object) string {
+	const keep = "keep its value: set it in the platform's settings, or move the app again"
+	switch {
+	case o.Steps != nil:
+		return "run the steps that replace " + o.Kind + " " + o.Name
+	case dryrun.HoldsData(o.ID):
+		return o.Kind + " " + o.Name + " holds data, so " + keep
 	}
-	return []string{o.Kind + " " + o.Name + " holds data, so keep its value: set it in the platform's settings, or move the app again"}
+	return mustBeReplaced(o) + ". Or " + keep
 }

@@ -138,29 +138,9 @@ func (v View) withEffect(r *report.Report, edits *overrides.Edits) *report.Repor
 		})
 	}
 	r.Add(report.Group{Findings: rest}, report.Group{Lines: slices.Concat(effect.Notes, v.counted(effect).Lines)})
-	r.Add(recreationSteps(effect))
+	r.Add(replacedByHand(effect.Apps))
+	r.Add(stepsAfterPush(effect.Apps)...)
 	return r
-}
-
-// recreationSteps lists the commands that an edit of immutable fields needs.
-func recreationSteps(effect *result.Report) report.Group {
-	g := report.Group{Title: "AFTER THE PUSH, IN THIS ORDER"}
-	for _, a := range effect.Apps {
-		for _, o := range a.Objects {
-			g.Commands = append(g.Commands, o.Steps...)
-		}
-	}
-	if g.Commands == nil {
-		return g
-	}
-	g.Line("Run these commands. Until then, Argo CD applies nothing of the app. After them, it creates the objects again.")
-	switch commands := strings.Join(g.Commands, "\n"); {
-	case strings.Contains(commands, "kubectl patch pvc"):
-		g.Line("The pods keep running, and keep their PVCs. A PVC can only grow, and only if its StorageClass has allowVolumeExpansion.")
-	case strings.Contains(commands, "--cascade=orphan"):
-		g.Line("The pods keep running. Their PVCs stay as they are, also in size.")
-	}
-	return g
 }
 
 // Danger says the worst that a change does, to follow "this change". It returns "" if nothing is lost or can break.

@@ -66,7 +66,7 @@ func TestRestore(t *testing.T) {
 	defer u.logControllerIfFailed()
 	u.reaches("docs", "wiki", "--search=true")
 
-	u.aplSays("status", 1, "the API server refuses StatefulSet db", "kubectl delete statefulset.apps db -n docs --cascade=orphan")
+	u.aplSays("status", 1, "the API server refuses StatefulSet db", "replace the object")
 	u.behindAre(1)
 	u.check(u.Client.AppsV1().StatefulSets("docs").Delete(t.Context(), "db", metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))
 	u.aplSays("status", 0)

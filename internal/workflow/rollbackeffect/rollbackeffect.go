@@ -144,7 +144,8 @@ func previewFiles(ctx context.Context, d workflow.Deps, options source.Options, 
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
 		Apps: names, Helm: major, Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}, Worker: d.Worker,
-		Cluster:  d.ClusterFacts(ctx, facts.Flags{}),
-		Progress: func(done, total int) { d.Progress("comparing", done, total) },
+		IsRollback: true,
+		Cluster:    d.ClusterFacts(ctx, facts.Flags{}),
+		Progress:   func(done, total int) { d.Progress("comparing", done, total) },
 	})
 }

@@ -64,10 +64,10 @@ rules:
     the sync would fail. This is a warning in `diff --manifests` and `migrate --verify=manifests`. It is an error when a
     PersistentVolumeClaim's file would be rewritten.
   fix: >-
-    Keep the old value (`--exact` in `migrate`), or delete the resource before the sync; `--cascade=orphan` keeps its
+    Keep the old value (`--exact` in `migrate`), or replace the resource once Argo CD has the commit, which stops its
     pods. For a claim, restore the setting, or back up its data and edit the file yourself to replace the volume.
   example: |-
-    kubectl delete statefulset web -n shop --cascade=orphan
+    kubectl apl values web --set persistence.size=10Gi --allow-immutable
 
 - id: object-refused
   severity: warning, info
