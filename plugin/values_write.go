@@ -52,6 +52,7 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
 	o.adviseOnFlags(edits)
+	o.targetSteps(edits.Effect)
 	r := o.view().Edits(edits)
 	if o.preface != "" {
 		r.Groups = slices.Insert(r.Groups, 0, report.Group{Lines: []string{o.preface}})

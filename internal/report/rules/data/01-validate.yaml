@@ -699,8 +699,8 @@ rules:
 
     Commands that know the earlier values, such as `values --set`, also report a change to an immutable field.
   fix: >-
-    Correct the value. To change an immutable field, add `--allow-immutable` to the edit, and delete the object so that Argo CD
-    creates it again. `kubectl delete --cascade=orphan` keeps the pods of a StatefulSet. Deleting a claim or a database can
+    Correct the value. To change an immutable field, add `--allow-immutable` to the edit, and replace the object. The report has
+    the commands for the size of a StatefulSet's volume, and says what replacing costs for any other field. Deleting a claim or a database can
     lose its data, so back that up first.
   example: |-
     resources:

@@ -88,9 +88,9 @@ rules:
   cause: >-
     It drops or changes a stored version of a CRD, or the API server would refuse one of its objects (error).
     Or it changes a field that the API server keeps immutable (warning).
-  fix: Correct the values or the chart, migrate the stored resources, or delete the object before the sync.
+  fix: Correct the values or the chart, migrate the stored resources, or replace the object once Argo CD has the commit.
   example: |-
-    kubectl delete deployment shop-dev -n app-shop-dev --cascade=orphan
+    kubectl apl chart upgrade --to v1.1.0 --dry-run -o wide
 
 - id: adopt-not-generated
   severity: error
