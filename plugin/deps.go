@@ -60,6 +60,6 @@ func snapshot(filenames []string, read func(context.Context, []string) ([]*argoc
 // write returns the workflow.Write options from --dry-run, --no-commit, --push, --wait and --timeout.
 func (c *command) write() workflow.Write {
 	return workflow.Write{
-		DryRun: c.dry(), NoCommit: c.repo.noCommit, Push: c.push, Wait: c.has("wait"), Timeout: c.waitTimeout(),
+		DryRun: c.dry(), NoCommit: c.repo.noCommit, Push: c.push, MayRebase: true, Wait: c.has("wait"), Timeout: c.waitTimeout(),
 	}
 }

@@ -23,7 +23,7 @@ func TestOverridesInATeam(t *testing.T) {
 	t.Parallel()
 	first, end := 0, 100
 	if testing.Short() {
-		first, end = 4, 8 // Release ab18f23a fails with seed 5.
+		first, end = 4, 8
 	}
 	for seed := first; seed < end; seed++ {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {

@@ -59,9 +59,8 @@ func (t Texts) has(text []byte) bool {
 	return charset.SameText(text, t.Before) || charset.SameText(text, t.After)
 }
 
-// Override writes the edited files of apps, commits, pushes, and waits until the cluster has the changed fields.
-// It fails if, since the edit was checked, such a
-// file has changed in the work tree, or one of those apps' files has changed on the remote.
+// Override writes the edited files of apps, commits, pushes, and waits until the cluster has the changed fields. It fails if,
+// since the edit was checked, such a file has changed in the work tree, or one of those apps' files has changed on the remote.
 func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) (workflow.Written, error) {
 	changes := &arrival{apps: request.edits, namespace: deps.Namespace}
 	awaited := workflow.Awaited{RootApp: request.RootApp, Look: changes.look}
@@ -72,9 +71,9 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 	written, err := deps.CommitAndWait(ctx, request.Write, awaited, func(repo *gitrepo.Repo) (git.Plan, error) {
 		clone = repo
 		plan, err := request.plan(repo)
-		commits := err == nil && plan.Refusal == nil && len(plan.Changes) > 0 && !request.NoCommit
-		if commits {
-			_ = request.noteUnfinished(repo) // If the git folder takes no file, the commit fails too, and says why.
+		commits := len(plan.Changes) > 0 && !request.NoCommit
+		if err == nil && plan.Refusal == nil && (commits || request.Push) {
+			_ = request.noteUnfinished(repo) // If the git folder takes no file, a commit fails too, and says why.
 		}
 		return plan, err
 	})

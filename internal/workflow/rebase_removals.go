@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -25,33 +26,48 @@ import (
 
 // ErrRebased is wrapped if a push was rejected, and the branch has been put on top of the remote's commits since. What the
 // run has checked is then out of date.
-var ErrRebased = errors.New("the remote has changed a managed file, so the branch was rebased, and is not pushed yet")
+var ErrRebased = errors.New("the remote has changed a managed file, so the branch was rebased")
 
 // maxFetchTime limits a fetch that keeps making progress.
 const maxFetchTime = 10 * time.Minute
 
+// afterRejection returns the result and the error of a rejected push, once rebaseRemovals has been tried.
+func afterRejection(ctx context.Context, repo *gitrepo.Repo, result git.Result, rejection error) (git.Result, error) {
+	head := rebaseRemovals(ctx, repo)
+	if head == "" {
+		return result, rejection
+	}
+	if result.Commit != "" {
+		result.Commit = head
+	}
+	return result, fmt.Errorf("%w: %w; run the same command again", gitrepo.ErrNotPushed, ErrRebased)
+}
+
 // rebaseRemovals does for a rejected push what git pull --rebase cannot. The removal of a managed key changes the digest
-// of the managed file, so it conflicts with any other change of that file, which nobody may merge by hand. It reports
-// whether it has moved the branch. It leaves the branch alone if there is no such conflict, or any other.
-func rebaseRemovals(ctx context.Context, repo *gitrepo.Repo) bool {
+// of the managed file, so it conflicts with any other change of that file, which nobody may merge by hand. It returns the
+// new head. It returns "" and leaves the branch alone if there is no such conflict, or any other.
+func rebaseRemovals(ctx context.Context, repo *gitrepo.Repo) string {
 	clone := gitcmd.Find(os.Getenv("PATH"), os.Environ(), repo.Root())
 	if !clone.Found() || len(managedChanges(ctx, clone, "@{upstream}...HEAD")) == 0 || fetch(ctx, clone) != nil {
-		return false
+		return ""
 	}
 	ours := managedChanges(ctx, clone, "@{upstream}...HEAD")
 	theirs := managedChanges(ctx, clone, "HEAD...@{upstream}")
 	if !slices.ContainsFunc(ours, func(file string) bool { return slices.Contains(theirs, file) }) {
-		return false
+		return ""
 	}
 	unlock, err := repo.Lock(ctx)
 	if err != nil {
-		return false
+		return ""
 	}
 	defer unlock() //nolint:errcheck // The lock ends with the process anyway.
 
 	ctx = context.WithoutCancel(ctx) // An interrupt must not leave half a work tree.
 	rebased, err := rebaseAside(ctx, clone)
-	return err == nil && clone.Run(ctx, "reset", "--quiet", "--keep", rebased) == nil
+	if err != nil || clone.Run(ctx, "reset", "--quiet", "--keep", rebased) != nil {
+		return ""
+	}
+	return rebased
 }
 
 // managedChanges returns the managed files that differ in a range of commits. It returns none after an error.

@@ -16,6 +16,8 @@ type Write struct {
 	DryRun   bool
 	NoCommit bool // leave the files in the work tree
 	Push     bool
+	// MayRebase lets a rejected push move the branch of a person's clone; see ErrRebased.
+	MayRebase bool
 	// Wait waits after the push, for at most Timeout, until Argo CD has synced the changed apps.
 	Wait    bool
 	Timeout time.Duration
@@ -94,9 +96,8 @@ func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, wri
 		d.Progress("writing files", 0, 0)
 	}
 	result, err := git.Apply(ctx, repo, plan)
-	isRejected := errors.Is(err, gitrepo.ErrNotPushed) && d.Push == nil
-	if isRejected && rebaseRemovals(ctx, repo) {
-		return Written{Status: Failed}, fmt.Errorf("%w; run the same command again", ErrRebased)
+	if write.MayRebase && errors.Is(err, gitrepo.ErrNotPushed) {
+		result, err = afterRejection(ctx, repo, result, err)
 	}
 	return write.Classify(len(plan.Changes), result, err)
 }
