@@ -82,9 +82,6 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 		if c.retry != "" {
 			next = "keep waiting with " + c.retry
 		}
-		if errors.Is(err, workflow.ErrNotApplied) {
-			next = "stop what changes the field, or see why Argo CD has not applied it with kubectl apl diff --manifests"
-		}
 		if errors.Is(err, rootapp.ErrStuck) {
 			next = "see what to do with " + c.statusCommand()
 		}

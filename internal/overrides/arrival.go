@@ -1,6 +1,7 @@
 package overrides
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -47,6 +48,7 @@ func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrep
 		}
 	}
 	var missing, unread []string
+	var next string
 	for _, edited := range a.apps {
 		application, err := liveapps.Get(ctx, client, a.namespace, edited.files.App.Name())
 		if err != nil {
@@ -62,6 +64,7 @@ func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrep
 		}
 		for _, m := range result.Missing {
 			missing = append(missing, edited.of.describeMissing(m))
+			next = cmp.Or(next, nextFor(m, edited.App))
 		}
 		for _, u := range result.Unread {
 			unread = append(unread, edited.of.hidden.Hide(u.Object.String())+" ("+u.Reason+")")
@@ -71,7 +74,16 @@ func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrep
 	if seen.Missing != "" && a.checker.LacksSettings {
 		seen.Missing += "; argocd-cm may ignore that, but you may not get it"
 	}
+	seen.Missing = phrase.Join("; ", seen.Missing, next)
 	return seen, nil
+}
+
+func nextFor(m livefields.Missing, app string) string {
+	isOther := func(manager string) bool { return !livefields.IsArgoCD(manager) }
+	if slices.ContainsFunc(m.Managers, isOther) {
+		return "make that manager leave the field alone"
+	}
+	return "see what a sync would do with kubectl apl diff " + app + " --manifests"
 }
 
 func (s *AppValues) describeMissing(m livefields.Missing) string {

@@ -17,14 +17,11 @@ type Look func(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, 
 
 // Seen is the result of a Look. Its texts have no secrets, and are "" if there is nothing to name.
 type Seen struct {
-	// Missing names the changed fields that the cluster does not have.
+	// Missing names the changed fields that the cluster does not have, and what to do.
 	Missing string
 	// Unconfirmed names the objects that were not read.
 	Unconfirmed string
 }
-
-// ErrNotApplied is wrapped if Argo CD shows Synced, and the cluster does not have a changed field.
-var ErrNotApplied = errors.New("the app shows Synced, but the cluster does not have the change")
 
 // lookTime is how long a changed field may be missing once Argo CD shows Synced. A self-heal takes some seconds.
 const lookTime = 30 * time.Second
@@ -56,7 +53,7 @@ func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, wr
 	case err != nil:
 		return fmt.Errorf("read the changed objects: %w", err)
 	case !hasArrived:
-		return fmt.Errorf("%w: %s", ErrNotApplied, seen.Missing)
+		return fmt.Errorf("the app shows Synced, but the cluster does not have the change: %s", seen.Missing)
 	}
 	written.Unconfirmed = seen.Unconfirmed
 	return nil
