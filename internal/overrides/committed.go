@@ -30,7 +30,7 @@ func (r ValuesRequest) reader(id app.ID) func(file string) ([]byte, error) {
 }
 
 // committedFiles returns HEAD's text of each file of an app that an edit can have changed in the work tree, or nil for one
-// that HEAD lacks. It returns none if HEAD has no readable version of the app.
+// that HEAD lacks. It returns none if HEAD or the work tree lacks a value file, or HEAD has an unreadable one.
 func (r ValuesRequest) committedFiles(id app.ID) map[string][]byte {
 	if r.Head == nil {
 		return nil
@@ -40,9 +40,10 @@ func (r ValuesRequest) committedFiles(id app.ID) map[string][]byte {
 		now, errNow := r.Tree.Read(file)
 		text, isCommitted, err := r.Head.HeadFile(file)
 		isUnreadable := errNow != nil && !errors.Is(errNow, fs.ErrNotExist)
+		isMissing := errNow != nil || !isCommitted
 		isOptional := file == platform.OverridesFile(id)
 		switch {
-		case err != nil, isUnreadable, !isCommitted && !isOptional:
+		case err != nil, isUnreadable, isMissing && !isOptional:
 			return nil
 		case charset.SameText(text, now):
 			continue
