@@ -50,6 +50,7 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	}
 	for i, o := range a.Objects {
 		a.Objects[i].Kept = secrets.HideTokens(o.Kept)
+		a.Objects[i].Cost = secrets.HideTokens(o.Cost)
 		hideInRisks(o.Risks)
 		if dropsSteps {
 			a.Objects[i].Steps = nil
