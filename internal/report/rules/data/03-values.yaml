@@ -132,7 +132,7 @@ rules:
 
 - id: helm-setting
   severity: warning, info
-  meaning: .apl.yaml does not name the Helm that Argo CD runs
+  meaning: the repo does not name the Helm that Argo CD runs
   cause: >-
     A command that reads no cluster takes the Helm version from `.apl.yaml`, or else uses Helm 3. So `migrate` adds `helm: 4`
     to its commit if it finds Argo CD 3.5 or later (note). It only warns if the file has another value or uncommitted changes,
