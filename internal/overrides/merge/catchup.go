@@ -116,7 +116,7 @@ func (c *catchUp) items(items, old, now []any, at Path) []any {
 
 func (c *catchUp) lines(content, old, now string, at Path) string {
 	var lines []string
-	nowText := newText(now)
+	oldText, nowText := newText(old), newText(now)
 	for _, chunk := range Chunks(SplitLines(old), SplitLines(content), SplitLines(now)) {
 		has := func(container any) bool {
 			t := newLines(linesOf(container))
@@ -126,7 +126,7 @@ func (c *catchUp) lines(content, old, now string, at Path) string {
 			}
 			return len(t.find(chunk.Theirs)) > 0 || slices.ContainsFunc(chunk.Theirs, hasItem)
 		}
-		isInsertion := len(chunk.Base) == 0 && len(chunk.Theirs) > 0
+		isInsertion := len(chunk.Theirs) > 0 && (len(chunk.Base) == 0 || replacesRemovedItem(chunk, oldText))
 		switch {
 		case isInsertion && !has(content) && c.takes(Addition{in: has, path: at}):
 			lines = slices.Concat(lines, chunk.Theirs, chunk.Ours)
@@ -138,6 +138,13 @@ func (c *catchUp) lines(content, old, now string, at Path) string {
 		}
 	}
 	return joinLike(lines, content)
+}
+
+// replacesRemovedItem reports whether their side, which must have lines, has only new items in place of one that our side
+// has removed. As in a list, those are an addition, and no change of the removed item.
+func replacesRemovedItem(chunk Chunk, old text) bool {
+	isOldItem := func(line string) bool { return namesItem(line) && len(old.places[line]) > 0 }
+	return len(chunk.Ours) == 0 && namesItem(chunk.Base[0]) && namesItem(chunk.Theirs[0]) && !slices.ContainsFunc(chunk.Theirs, isOldItem)
 }
 
 // namesItem reports whether a line begins an item of a YAML list with its identity, as in "- name: LEVEL".
