@@ -68,6 +68,8 @@ type model struct {
 	// be undone by itself.
 	lastCommit string
 	lastWishes int
+	// takenBack holds the edits that were undone or reverted.
+	takenBack []wish
 
 	compared, edited, attended, undone int
 }
@@ -173,6 +175,7 @@ func (m *model) land(person int) {
 func (m *model) revert() {
 	last := len(m.landed) - 1
 	if last >= 0 && m.landed[last].revert != nil && m.revertOnMain(m.landed[last].revert) {
+		m.takenBack = append(m.takenBack, m.landed[last].wishes...)
 		m.landed = m.landed[:last]
 		m.lastWishes = 0
 		m.reconcile()
@@ -199,16 +202,19 @@ func (m *model) undo() {
 	if m.headOf(m.main) != head {
 		m.fail("the second undo has made a commit")
 	}
+	m.takenBack = append(m.takenBack, last.wishes[left:]...)
 	*last = landing{wishes: last.wishes[:left]}
 	m.undone++
 	m.reconcile()
 }
 
-// isSharedRemoval reports whether both people have removed an item. git merges those edits into one, which an undo takes back.
+// isSharedRemoval reports whether both people have removed an item, one of them perhaps by taking back its addition. git
+// merges those edits into one, which an undo takes back.
 func (m *model) isSharedRemoval(w wish) bool {
 	isSame := func(other wish) bool { return other.isRemoval && other.key == w.key && other.name == w.name }
 	hasSame := func(l landing) bool { return slices.ContainsFunc(l.wishes, isSame) }
-	return w.isRemoval && slices.ContainsFunc(m.landed[:len(m.landed)-1], hasSame)
+	addedIt := func(other wish) bool { return !other.isRemoval && other.key == w.key && other.name == w.name }
+	return w.isRemoval && (slices.ContainsFunc(m.landed[:len(m.landed)-1], hasSame) || slices.ContainsFunc(m.takenBack, addedIt))
 }
 
 // update lets the platform change one item, or go back to an earlier state.
