@@ -2,12 +2,10 @@ package assess
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -41,7 +39,8 @@ func keptSize(before, after manifest.Object, old, now workload.Volume) []dryrun.
 	is, _ := values.Lookup(after.Tree, now.Size)
 	oldSize, hadSize := kube.ParseQuantity(was)
 	size, hasSize := kube.ParseQuantity(is)
-	if now.Grows || !hadSize || !hasSize || size.Equal(oldSize) {
+	isResized := hadSize && hasSize && !size.Equal(oldSize)
+	if now.Grows || !isResized {
 		return nil
 	}
 	problem := dryrun.Problem{Type: dryrun.Suspect, At: now.Size, Message: "the existing claims keep their size, since the operator does not resize them"}
@@ -51,21 +50,9 @@ func keptSize(before, after manifest.Object, old, now workload.Volume) []dryrun.
 	case size.Cmp(oldSize) < 0:
 		problem.Next = "a claim cannot shrink, so only new claims get this size"
 	case claims != nil:
-		problem.Next += ": " + resizeCommand(after.ID.Namespace, claims, size.String())
+		problem.Next += ": " + patchClaimsCommand(after.ID.Namespace, claims, size.String())
 	}
 	return []dryrun.Problem{problem}
-}
-
-func resizeCommand(namespace string, claims []string, size string) string {
-	words := []string{"kubectl", "patch", "pvc"}
-	if namespace != "" {
-		words = append(words, "-n", phrase.ShellQuote(namespace))
-	}
-	for _, claim := range claims {
-		words = append(words, phrase.ShellQuote(claim))
-	}
-	patch := phrase.JSON(object{"spec": object{"resources": object{"requests": object{"storage": size}}}})
-	return strings.Join(append(words, "-p", phrase.ShellQuote(patch)), " ")
 }
 
 // keptClass passes over a class that only one side names, because that can be the cluster's default.

@@ -176,15 +176,24 @@ func (o Object) resizeCommands() (commands []string) {
 	for _, r := range o.resizes() {
 		var claims []string
 		for ordinal := from; ordinal < to; ordinal++ {
-			claims = append(claims, phrase.ShellQuote(fmt.Sprintf("%s-%s-%d", r.name, o.ID.Name, ordinal)))
+			claims = append(claims, fmt.Sprintf("%s-%s-%d", r.name, o.ID.Name, ordinal))
 		}
 		if r.grows && claims != nil {
-			patch := phrase.JSON(object{"spec": object{"resources": object{"requests": object{"storage": r.size}}}})
-			commands = append(commands, "kubectl patch pvc"+inNamespace(o.ID.Namespace)+" "+strings.Join(claims, " ")+" -p "+phrase.ShellQuote(patch))
+			commands = append(commands, patchClaimsCommand(o.ID.Namespace, claims, r.size))
 		}
 	}
 	// Without --cascade=orphan, the pods would stop, and a retention policy could delete the claims.
 	return append(commands, "kubectl delete "+o.statefulSet()+" --cascade=orphan")
+}
+
+// patchClaimsCommand requests another size for existing claims.
+func patchClaimsCommand(namespace string, claims []string, size string) string {
+	words := []string{"kubectl patch pvc" + inNamespace(namespace)}
+	for _, claim := range claims {
+		words = append(words, phrase.ShellQuote(claim))
+	}
+	patch := phrase.JSON(object{"spec": object{"resources": object{"requests": object{"storage": size}}}})
+	return strings.Join(append(words, "-p", phrase.ShellQuote(patch)), " ")
 }
 
 // checkCommands fail unless the StatefulSet comes back with its new sizes. By default, Argo CD pauses for at most 80
