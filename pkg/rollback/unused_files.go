@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -52,11 +53,7 @@ func (p *Plan) nameDeletedKeys(a *App) error {
 	if err != nil {
 		return fmt.Errorf("read %s in HEAD: %w", path, err)
 	}
-	var keys []string
-	for _, key := range omitted.Keys(string(text)) {
-		keys = append(keys, key.String())
-	}
-	a.warnOfRemovedKeys(keys)
+	a.warnOfRemovedKeys(phrase.Strings(omitted.Keys(string(text))))
 	return nil
 }
 
