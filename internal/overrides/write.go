@@ -72,7 +72,8 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 		clone = repo
 		plan, err := request.plan(repo)
 		commits := len(plan.Changes) > 0 && !request.NoCommit
-		if err == nil && plan.Refusal == nil && (commits || request.Push) {
+		isAccepted := err == nil && plan.Refusal == nil
+		if isAccepted && (commits || request.Push) {
 			_ = request.noteUnfinished(repo) // If the git folder takes no file, a commit fails too, and says why.
 		}
 		return plan, err
@@ -122,12 +123,13 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 func planEdit(repo *gitrepo.Repo, plan *git.Plan, file string, texts Texts) error {
 	now, found, err := repo.ReadFile(file) // From this read on, the repo detects changes to the file.
 	isUncommitted := func() bool { return workflow.WorkTree{Repo: repo}.Uncommitted(file) }
+	hasOtherText := found && !texts.has(now)
 	switch {
 	case err != nil:
 		return fmt.Errorf("read %s: %w", file, err)
-	case found && !texts.has(now) && !plan.NoCommit && isUncommitted():
+	case hasOtherText && !plan.NoCommit && isUncommitted():
 		plan.Refusal = fmt.Errorf("%s has uncommitted changes, and nothing was written; commit or stash them first", file)
-	case found && !texts.has(now):
+	case hasOtherText:
 		plan.Refusal = fmt.Errorf("%s has just changed, and nothing was written; try again", file)
 	case texts.differ():
 		plan.Changes = append(plan.Changes, gitrepo.Change{Path: file, Data: texts.After, Delete: texts.After == nil})

@@ -185,5 +185,6 @@ func (c appCheck) isPruned(live map[string]any) bool {
 	isOwn := strings.HasPrefix(kube.NestedString(annotations, "argocd.argoproj.io/tracking-id"), c.application.Name()+":")
 	isKept := strings.Contains(kube.NestedString(annotations, "argocd.argoproj.io/sync-options"), "Prune=false")
 	isGoing := kube.NestedString(live, "metadata", "deletionTimestamp") != ""
-	return isOwn && !isKept && !isGoing && c.application.Automation()["prune"] == true
+	isPrunable := isOwn && !isKept && !isGoing
+	return isPrunable && c.application.Automation()["prune"] == true
 }

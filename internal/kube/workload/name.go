@@ -103,7 +103,8 @@ func (n Name) Match(o manifest.Object) int {
 	id := o.ID
 	_, group, hasGroup := strings.Cut(n.Kind, ".")
 	isOfGroup := !hasGroup || group == id.Group || strings.HasSuffix(group, "."+id.Group)
-	isOfKind := (n.HasKind(id.Kind) && isOfGroup) || (n.Kind == "" && Is(id))
+	namesKind := n.HasKind(id.Kind) && isOfGroup
+	isOfKind := namesKind || (n.Kind == "" && Is(id))
 	switch {
 	case isOfKind && n.Name == id.Name:
 		return len(id.Name) + 1
@@ -124,9 +125,9 @@ func (n Name) isMadeBy(o manifest.Object) bool {
 	if k.operator != nil && kube.Nested[any](o.Tree, "spec", "shards") != nil {
 		suffix = shardSuffix.ReplaceAllString(suffix, "")
 	}
-	isOperatorsWorkload := k.operator != nil && k.controller != postgres && hasOwner && suffix == ""
+	operatorMakesWorkload := k.operator != nil && k.controller != postgres && k.controller != noController
 	switch {
-	case isOperatorsWorkload && k.controller != noController:
+	case operatorMakesWorkload && hasOwner && suffix == "":
 		return n.Kind == "" || n.HasKind(string(k.controller))
 	case n.HasKind("ReplicaSet"):
 		return hasOwner && k.controller == deployment && replicaSetSuffix.MatchString(suffix)

@@ -144,7 +144,9 @@ func (c *catchUp) lines(content, old, now string, at Path) string {
 // has removed. As in a list, those are an addition, and no change of the removed item.
 func replacesRemovedItem(chunk Chunk, old text) bool {
 	isOldItem := func(line string) bool { return namesItem(line) && len(old.places[line]) > 0 }
-	return len(chunk.Ours) == 0 && namesItem(chunk.Base[0]) && namesItem(chunk.Theirs[0]) && !slices.ContainsFunc(chunk.Theirs, isOldItem)
+	oursRemovesItem := len(chunk.Ours) == 0 && namesItem(chunk.Base[0])
+	theirsHasNewItems := namesItem(chunk.Theirs[0]) && !slices.ContainsFunc(chunk.Theirs, isOldItem)
+	return oursRemovesItem && theirsHasNewItems
 }
 
 // namesItem reports whether a line begins an item of a YAML list with its identity, as in "- name: LEVEL".
