@@ -4,13 +4,13 @@ package controller_test
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -18,14 +18,7 @@ import (
 //test:race
 func TestWithoutEngines(t *testing.T) {
 	t.Parallel()
-	w := start(t)
-	crds, err := os.ReadFile("../../../testdata/crds/argoproj.yaml")
-	w.check(err)
-	w.cluster.Uninstall(t, crds)
-	w.await(func() error {
-		_, err := w.cluster.Client.Discovery().ServerResourcesForGroupVersion("argoproj.io/v1alpha1")
-		return contains(err, "could not find")
-	})
+	w := newWorld(t, testcluster.StartWithoutCRDs(t))
 	stop := w.serve("", false)
 
 	w.run("guide", testGuide)

@@ -83,9 +83,12 @@ type world struct {
 	ns        string
 }
 
-// start returns an API server with the manifests that ship, and the namespace of the guide.
-func start(t testing.TB) world {
-	w := world{TB: t, cluster: testcluster.Start(t), ns: "ops"}
+// start returns an API server with Argo CD's CRDs, the manifests that ship, and the namespace of the guide.
+func start(t testing.TB) world { return newWorld(t, testcluster.Start(t)) }
+
+// newWorld installs the manifests that ship on an API server, and creates the namespace of the guide.
+func newWorld(t testing.TB, cluster *testcluster.Cluster) world {
+	w := world{TB: t, cluster: cluster, ns: "ops"}
 	var err error
 	w.manifests, err = config.Manifests(config.Options{Instances: true})
 	w.check(err)

@@ -54,6 +54,14 @@ func Start(t testing.TB) *Cluster {
 	return c
 }
 
+// StartWithoutCRDs is like Start, but the server has Argo CD's namespace and none of its kinds.
+func StartWithoutCRDs(t testing.TB) *Cluster {
+	t.Helper()
+	c := start(t, &envtest.Environment{})
+	c.Namespace(t, "argocd")
+	return c
+}
+
 // StartBare starts a server without CRDs, and without the admission plugins that look at other objects. So an object
 // needs no namespace, and a quota, a class or a webhook has no effect.
 func StartBare(t testing.TB) *Cluster {

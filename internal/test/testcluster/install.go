@@ -27,6 +27,9 @@ func (c *Cluster) Install(t testing.TB, manifests []byte) {
 }
 
 // Uninstall deletes the objects in manifests, and ignores missing ones.
+//
+// Do not wait for a CRD to go. If its storage is still starting, a busy server can stop finalizing it, and serve its
+// kind for minutes. A test that needs a kind to be missing uses StartWithoutCRDs.
 func (c *Cluster) Uninstall(t testing.TB, manifests []byte) {
 	t.Helper()
 	c.each(t, manifests, func(resource dynamic.ResourceInterface, object *unstructured.Unstructured) error {
