@@ -126,7 +126,8 @@ func (o Object) onlyResizes() bool {
 	return to-from <= maxClaims && values.Equal(fixedSpec(o.Before), fixedSpec(o.After))
 }
 
-// fixedSpec returns the immutable fields of a StatefulSet, without the sizes of its volumes.
+// fixedSpec returns the immutable fields of a StatefulSet, without the sizes of its volumes. A size that cannot be
+// compared stays, so that its change gets no steps.
 func fixedSpec(tree object) object {
 	spec := kube.NestedMap(argocd.Copy(tree), "spec")
 	for _, mutable := range []string{
@@ -135,7 +136,10 @@ func fixedSpec(tree object) object {
 		delete(spec, mutable)
 	}
 	for _, template := range kube.Nested[[]any](spec, "volumeClaimTemplates") {
-		delete(kube.NestedMap(template, "spec", "resources", "requests"), "storage")
+		requests := kube.NestedMap(template, "spec", "resources", "requests")
+		if _, isUsable := kube.ParseQuantity(requests["storage"]); isUsable {
+			delete(requests, "storage")
+		}
 	}
 	return spec
 }
@@ -161,9 +165,8 @@ func (o Object) resizes() (changed []resize) {
 }
 
 func sizeOf(template any) resource.Quantity {
-	size := kube.Nested[any](template, "spec", "resources", "requests", "storage")
-	parsed, _ := resource.ParseQuantity(fmt.Sprint(size)) // An invalid size fails the sync for another reason.
-	return parsed
+	size, _ := kube.ParseQuantity(kube.Nested[any](template, "spec", "resources", "requests", "storage"))
+	return size
 }
 
 func (o Object) statefulSet() string {

@@ -71,6 +71,7 @@ func TestSteps(t *testing.T) {
 		"the old pods cannot get a second volume":    {objects: []Object{set("a", "Templates: [", "Templates: [{metadata: {name: log}},")}},
 		"or another service's name":                  {objects: []Object{set("a", "serviceName: cache", "serviceName: store")}},
 		"existing claims keep their class":           {objects: []Object{set("a", "slow", "fast")}},
+		"a huge size cannot be compared":             {objects: []Object{set("a", "2Gi", "'1e999999999'")}},
 		"another kind has no sequence":               {objects: []Object{{ID: manifest.ID{Kind: "Service"}, Risks: larger.Risks}}},
 		"another immutable field keeps it missing":   {objects: []Object{larger, set("b", "slow", "fast")}},
 		"so does an invalid object":                  {objects: []Object{larger, {Risks: []Risk{{Kind: Refused}}}}},

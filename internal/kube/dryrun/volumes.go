@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -43,6 +44,5 @@ func shrunkVolumes(change Change) (problems []Problem) {
 
 func quantityAt(tree map[string]any, at values.Path) (resource.Quantity, bool) {
 	value, _ := values.Lookup(tree, at)
-	quantity, err := resource.ParseQuantity(fmt.Sprint(value))
-	return quantity, err == nil
+	return kube.ParseQuantity(value)
 }

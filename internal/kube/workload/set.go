@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
@@ -137,8 +136,8 @@ func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 	for i, kind := range []string{"limits", "requests"} {
 		for _, text := range [][]string{flags.Limits, flags.Requests}[i] {
 			name, amount, _ := strings.Cut(strings.TrimSpace(text), "=")
-			quantity, err := resource.ParseQuantity(amount)
-			if err != nil || quantity.Sign() < 0 || validation.IsQualifiedName(name) != nil {
+			quantity, isQuantity := kube.ParseQuantity(amount)
+			if !isQuantity || quantity.Sign() < 0 || validation.IsQualifiedName(name) != nil {
 				return nil, fmt.Errorf("--%s=%s: expected a resource and a quantity, as in --%[1]s=cpu=500m,memory=2Gi", kind, text)
 			}
 			if meant := kube.MeantAmount(name, amount); meant != "" {
@@ -146,11 +145,11 @@ func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 			}
 			edits = append(edits, edit{apply: func(p place) {
 				p.path = p.path.Key(kind)
-				present, err := resource.ParseQuantity(fmt.Sprint(kube.NestedMap(p.get())[name]))
+				present, isPresent := kube.ParseQuantity(kube.NestedMap(p.get())[name])
 				switch {
 				case quantity.IsZero():
 					p.setEntry(name, nil)
-				case err != nil || !present.Equal(quantity):
+				case !isPresent || !present.Equal(quantity):
 					p.setEntry(name, amount)
 				}
 			}})

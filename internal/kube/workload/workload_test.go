@@ -88,6 +88,7 @@ func TestWanted(t *testing.T) {
 		{"image agent *=x", workload.Flags{}, `containers[name=a].image="x" containers[name=b].image="x" initContainers[name=i].image="x"`},
 		{"resources agent", workload.Flags{Requests: []string{"cpu=1"}}, `containers[name=b].resources={"requests":{"cpu":"1"}}`},
 		{"resources agent", workload.Flags{Limits: []string{"memory=1GB"}}, "--limits=memory=1GB: expected a resource and a quantity"},
+		{"resources agent", workload.Flags{Limits: []string{"memory=1e999999999"}}, "expected a resource and a quantity"},
 		{"resources agent", workload.Flags{Limits: []string{"memory=512m"}}, "only 0.512 bytes; did you mean --limits=memory=512Mi?"},
 		{"resources agent", workload.Flags{Requests: []string{"memory=2"}}, "did you mean --requests=memory=2Gi?"},
 		{"replicas agent 2", workload.Flags{}, "it has no replicas"},

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -65,6 +66,5 @@ func quantityOf(value any) (resource.Quantity, bool) {
 	if len(spellings) == 0 {
 		return resource.Quantity{}, false
 	}
-	quantity, err := resource.ParseQuantity(spellings[0])
-	return quantity, err == nil
+	return kube.ParseQuantity(spellings[0])
 }
