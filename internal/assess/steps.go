@@ -123,17 +123,18 @@ func (o Object) onlyResizes() bool {
 		return false
 	}
 	from, to := ordinals(o.Before)
-	return to-from <= maxClaims && values.Equal(fixedSpec(o.Before), fixedSpec(o.After))
+	return to-from <= maxClaims && values.Equal(fixedSpec(o.ID, o.Before), fixedSpec(o.ID, o.After))
 }
 
 // fixedSpec returns the immutable fields of a StatefulSet, without the sizes of its volumes. A size that cannot be
 // compared stays, so that its change gets no steps.
-func fixedSpec(tree object) object {
+func fixedSpec(id manifest.ID, tree object) object {
 	spec := kube.NestedMap(argocd.Copy(tree), "spec")
-	for _, mutable := range []string{
-		"minReadySeconds", "ordinals", "persistentVolumeClaimRetentionPolicy", "replicas", "revisionHistoryLimit", "template", "updateStrategy",
-	} {
-		delete(spec, mutable)
+	for field := range spec {
+		// Without the object's trees, its kind alone decides, and no sync option does.
+		if !manifest.Immutable(id, nil, nil, values.Path{}.Key("spec").Key(field)) {
+			delete(spec, field)
+		}
 	}
 	for _, template := range kube.Nested[[]any](spec, "volumeClaimTemplates") {
 		requests := kube.NestedMap(template, "spec", "resources", "requests")
