@@ -78,9 +78,13 @@ func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrep
 	return seen, nil
 }
 
+// otherManagers returns the managers of a missing field that are not Argo CD's.
+func otherManagers(m livefields.Missing) []string {
+	return slices.DeleteFunc(slices.Clone(m.Managers), livefields.IsArgoCD)
+}
+
 func nextFor(m livefields.Missing, app string) string {
-	isOther := func(manager string) bool { return !livefields.IsArgoCD(manager) }
-	if slices.ContainsFunc(m.Managers, isOther) {
+	if len(otherManagers(m)) > 0 {
 		return "make that manager leave the field alone"
 	}
 	return "see what a sync would do with kubectl apl diff " + app + " --manifests"
@@ -88,7 +92,7 @@ func nextFor(m livefields.Missing, app string) string {
 
 func (s *AppValues) describeMissing(m livefields.Missing) string {
 	object := s.hidden.Hide(m.Object.String())
-	others := slices.DeleteFunc(slices.Clone(m.Managers), livefields.IsArgoCD)
+	others := otherManagers(m)
 	switch {
 	case m.IsLeftOver:
 		return object + " still exists"
