@@ -14,22 +14,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type editOptions struct {
 	valuesOptions
 	tree *repotree.Tree
-	app  string
+	// name is the argument: an app, or an object.
+	name string
 	key  merge.Path
-	// edited is the app whose files the text comes from.
-	edited app.ID
-	// showsOtherLines is true unless the editor has the custom file, whose lines the findings name.
-	showsOtherLines bool
+	// opened is the text that the editor starts with.
+	opened *overrides.Draft
 }
 
 func newCmdEdit(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -57,7 +54,7 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 }
 
 func (o *editOptions) run(ctx context.Context, args []string) (err error) {
-	o.app = args[0]
+	o.name = args[0]
 	o.identity = fmt.Sprint("edit", args, o.path)
 	o.key, err = itempath.Parse(o.path)
 	if err != nil {
@@ -72,43 +69,47 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 		return err
 	}
 	defer o.tree.Close()
+	o.opened, err = o.readDraft(ctx)
+	if err != nil {
+		return err
+	}
+	return o.editDraft(ctx)
+}
+
+// readDraft returns the text to edit: an object, the custom file, or one value.
+func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
 	isObject, err := o.namesObject(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if isObject {
-		o.showsOtherLines = true
-		return o.editObject(ctx)
+		return o.readObject(ctx)
 	}
-	return o.editApp(ctx)
+	apps, err := o.appsFor(ctx, o.tree, []string{o.name})
+	if err != nil {
+		return nil, err
+	}
+	repo, err := o.readRepo(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return overrides.DraftValues(ctx, repo, apps[0], o.key)
 }
 
-// editApp opens the custom file, or one value.
-func (o *editOptions) editApp(ctx context.Context) error {
-	names, err := o.appsFor(ctx, o.tree, []string{o.app})
-	if err != nil {
-		return err
-	}
-	o.app = names[0]
-	o.showsOtherLines = len(o.key) > 0
+func (o *editOptions) readRepo(ctx context.Context) (overrides.Repo, error) {
 	if err := o.loadFacts(ctx, o.tree); err != nil {
-		return err
+		return overrides.Repo{}, err
 	}
-	subject, original, err := o.readDraft(ctx)
-	if err != nil {
-		return err
-	}
-	o.edited = subject.App.ID
-	return o.editDraft(ctx, o.instructions(ctx, subject, original), original, func(d *draft) (*overrides.Edits, error) { return o.checkDraft(ctx, d) })
+	return o.repoToRender(o.tree)
 }
 
-// editDraft lets the user edit a text until it passes a check, and writes the result. After an error, the text is kept.
-func (o *editOptions) editDraft(ctx context.Context, instructions string, original []byte, check func(*draft) (*overrides.Edits, error)) error {
-	d, err := newDraft(instructions, original)
+// editDraft lets the user edit the text until it passes the checks, and writes the result. After an error, the text is kept.
+func (o *editOptions) editDraft(ctx context.Context) error {
+	d, err := newDraft(o.instructions(), o.opened.Text)
 	if err != nil {
 		return err
 	}
-	err = o.editUntilValid(ctx, d, check)
+	err = o.editUntilValid(ctx, d)
 	if err == nil || !d.isEdited() {
 		d.discard()
 		return err
@@ -117,36 +118,32 @@ func (o *editOptions) editDraft(ctx context.Context, instructions string, origin
 	return err
 }
 
-// readDraft reads the app, and returns the text to edit.
-func (o *editOptions) readDraft(ctx context.Context) (*overrides.AppValues, []byte, error) {
-	apps, err := o.readAll(ctx, o.tree, []string{o.app})
-	if err != nil {
-		return nil, nil, err
-	}
-	text, err := apps[0].Draft(ctx, o.key)
-	return apps[0], text, err
-}
+// opensCustomFile reports whether the editor has the custom file itself, whose lines the findings name.
+func (o *editOptions) opensCustomFile() bool { return o.opened.Object == "" && len(o.key) == 0 }
 
 const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
 
-func (o *editOptions) instructions(ctx context.Context, subject *overrides.AppValues, text []byte) string {
-	if len(o.key) == 0 {
-		return fmt.Sprintf("The overrides of %s.\n%s", subject.App.ID, howToEnd)
+// instructions returns the comment above the text.
+func (o *editOptions) instructions() string {
+	opened := o.opened
+	isOnlyNull := bytes.Count(opened.Text, []byte("\n")) == 1 && bytes.HasSuffix(opened.Text, []byte(": null\n"))
+	switch {
+	case opened.Object != "":
+		return fmt.Sprintf("%s as the app %s renders it. Your changes become overrides of the keys that reach them.\n%s", opened.Object, opened.App, howToEnd)
+	case o.opensCustomFile():
+		return fmt.Sprintf("The overrides of %s.\n%s", opened.App, howToEnd)
+	case isOnlyNull:
+		return fmt.Sprintf("%s has no value at this path, so check its spelling.\n%s", opened.App, howToEnd)
 	}
-	if bytes.Count(text, []byte("\n")) == 1 && bytes.HasSuffix(text, []byte(": null\n")) {
-		return fmt.Sprintf("%s has no value at this path, so check its spelling.\n%s", subject.App.ID, howToEnd)
-	}
-	lines := []string{fmt.Sprintf("The value that %s has. Only what you change is written, without comments.", subject.App.ID)}
-	for _, f := range subject.OverrideFindings(ctx, "") {
-		if key, _ := values.ParsePath(f.Path); f.Rule == state.RuleConflict && key.HasPrefix(itempath.Key(o.key)) {
-			lines = append(lines, f.Path+": "+f.Message+".", "The text has the platform's changes. What you save answers the conflict.")
-		}
+	lines := []string{fmt.Sprintf("The value that %s has. Only what you change is written, without comments.", opened.App)}
+	for _, f := range opened.Conflicts {
+		lines = append(lines, f.Path+": "+f.Message+".", "The text has the platform's changes. What you save answers the conflict.")
 	}
 	return strings.Join(append(lines, howToEnd), "\n")
 }
 
 // editUntilValid opens the editor again after each error, until the text is accepted or is saved without a change.
-func (o *editOptions) editUntilValid(ctx context.Context, d *draft, check func(*draft) (*overrides.Edits, error)) error {
+func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 	var problem string
 	var giveUp func() error
 	for {
@@ -160,17 +157,17 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft, check func(*
 			d.text = last
 			return cmp.Or(d.save(""), giveUp())
 		case !d.isEdited() && o.isUnfinished(ctx):
-			return o.finishEarlier(ctx, []app.ID{o.edited})
+			return o.finishEarlier(ctx, []app.ID{o.opened.App})
 		case len(bytes.TrimSpace(d.text)) == 0, !d.isEdited():
 			return o.finish(&report.Report{}, printFunc(func(io.Writer) error { return nil }), false, outcome{text: "Edit cancelled. Nothing was written."})
 		case bytes.Equal(d.text, last):
 			return giveUp()
 		}
-		edits, err := check(d)
+		edits, err := o.checkDraft(ctx, d)
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case errors.Is(err, errOutdatedDraft):
+		case errors.Is(err, overrides.ErrOutdatedDraft):
 			return err
 		case err != nil:
 			problem = "error: " + err.Error() + "\n" + linesStartBelow
@@ -181,7 +178,7 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft, check func(*
 				refusal.Groups = refusal.Groups[:1]
 			}
 			problem = (&report.Text{}).Render(&report.Report{Groups: refusal.Groups})
-			if !o.showsOtherLines {
+			if o.opensCustomFile() {
 				problem += linesStartBelow
 			}
 			giveUp = func() error { return o.finishEdit(ctx, edits) }
@@ -199,27 +196,18 @@ func (o *editOptions) isUnfinished(ctx context.Context) bool {
 	if !o.push {
 		return false
 	}
-	return overrides.Unfinished(o.head(), o.identity) != nil || overrides.HasUnpushed(ctx, o.head(), o.edited)
+	return overrides.Unfinished(o.head(), o.identity) != nil || overrides.HasUnpushed(ctx, o.head(), o.opened.App)
 }
 
 const linesStartBelow = "\nLine numbers count from the next line."
 
-var errOutdatedDraft = errors.New("the values have changed while you edited them, and nothing was written; run the command again")
-
-// checkDraft validates and previews the saved text. It reads the app again, because a check uses it up.
+// checkDraft validates and previews the saved text.
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
+	o.streams.busy(ctx, "checking the edit")
 	o.clone = nil // The branch may have moved while the editor was open.
-	subject, current, err := o.readDraft(ctx)
+	repo, err := o.repoToRender(o.tree)
 	if err != nil {
 		return nil, err
 	}
-	if !bytes.Equal(current, d.original) {
-		return nil, errOutdatedDraft
-	}
-	request, err := subject.EditFrom(ctx, o.key, d.text)
-	if err != nil {
-		return nil, err
-	}
-	request.Helm = o.helm
-	return o.check(ctx, []*overrides.AppValues{subject}, request)
+	return o.opened.Check(ctx, repo, d.text, o.editRequest())
 }

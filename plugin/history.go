@@ -12,8 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -144,14 +142,5 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 		return history.Request{}, err
 	}
 	application, _ := applist.Application(repo, ids[0]) // The history of a broken file is wanted most.
-	return o.historyRequest(ids[0], application), nil
-}
-
-// historyRequest returns the request for an app. Its Application can be nil.
-func (c *command) historyRequest(id app.ID, application *argocd.Application) history.Request {
-	request := history.Request{App: id, Helm: c.helm}
-	if application != nil {
-		request.ApplicationFile = application.File
-	}
-	return request
+	return history.RequestFor(ids[0], application, o.helm), nil
 }

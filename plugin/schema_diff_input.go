@@ -140,7 +140,7 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 	if err != nil {
 		return nil, err
 	}
-	definitions := &blame.Repo{Files: repo, KubeVersion: known.KubeVersion}
+	definitions := &blame.Repo{Files: repo, Cluster: facts.Cluster{KubeVersion: known.KubeVersion}}
 	in.Gate = gate.Gate(definitions.Checker(known.Server(&apicheck.Server{}, true)))
 	return drift.Compare(ctx, in)
 }

@@ -92,36 +92,16 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 	if err := o.checkWriteFlags(); err != nil {
 		return err
 	}
-	silenceHelm()
-	o.streams.busy(ctx, "finding the keys")
-	tree, err := openTree(o.repo.dir)
+	repo, err := o.openForSearch(ctx)
 	if err != nil {
 		return err
 	}
-	defer tree.Close()
-	if err := o.loadFacts(ctx, tree); err != nil {
-		return err
-	}
-	finder, err := o.finder(ctx, tree)
+	defer repo.Tree.Close()
+	edits, err := overrides.Set(ctx, repo, overrides.SetRequest{
+		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
+	})
 	if err != nil {
 		return err
 	}
-	targets, missed, err := finder.Targets(ctx, names)
-	if err != nil {
-		return err
-	}
-	wanted, err := overrides.WantedBy(change, targets)
-	if err != nil && len(missed) > 0 {
-		return errors.New(missed[0].Reason)
-	}
-	if err != nil {
-		return err
-	}
-	edits, err := overrides.ChangeObjects(ctx, overrides.ChangeRequest{EditRequest: o.editRequest(), Wanted: wanted, Missed: missed, KeepGoing: o.keepGoing})
-	if err != nil {
-		return err
-	}
-	edits.Objects.Settings = overrides.PlatformSettings(o.subcommand, wanted)
-	edits.Objects.AddPassedOver(change, targets)
 	return o.finishEdit(ctx, edits)
 }

@@ -2,35 +2,22 @@ package plugin
 
 import (
 	"context"
-	"errors"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 )
 
-// finder returns a Finder for the apps of a tree, and for the namespace of -n.
-func (o *valuesOptions) finder(ctx context.Context, tree *repotree.Tree) (*overrides.Finder, error) {
-	request, err := o.valuesRequest(tree)
-	if err != nil {
-		return nil, err
-	}
-	request.ChartOptional = false
-	tuneGCForSmallHeap(o.env)
-	finder, err := overrides.NewFinder(ctx, o.valuesDeps(), request)
-	if err != nil {
-		return nil, err
-	}
+// objectNamespace returns the value of -n, which limits the objects that a name can mean. It is "" without the flag.
+func (o *valuesOptions) objectNamespace() string {
 	if flag := o.cmd.Flag("namespace"); flag != nil {
-		finder.Namespace = flag.Value.String()
+		return flag.Value.String()
 	}
-	return finder, nil
+	return ""
 }
 
 // releaseNamespace is called once -n has named a workload's namespace. --wait must not take it for that of Argo CD.
@@ -41,57 +28,42 @@ func (c *command) releaseNamespace() {
 }
 
 // appsFor returns the names, with its app in place of each workload or pod. It leaves other unknown names to the caller, and
-// asks for no chart, since such a name is mostly a typo.
+// does not offer to fetch a chart, since such a name is mostly a typo.
 func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []string) ([]string, error) {
 	if len(names) == 0 || o.skipCharts {
 		return names, nil
 	}
-	repo, err := tree.Repo(ctx)
+	files, err := tree.Repo(ctx)
 	if err != nil {
 		return nil, err
 	}
-	isUnknown := func(name string) bool { return len(appname.Matches(name, repo.Apps())) == 0 }
+	isUnknown := func(name string) bool { return len(appname.Matches(name, files.Apps())) == 0 }
 	if !slices.ContainsFunc(names, isUnknown) {
 		return names, nil
 	}
 	silenceHelm()
-	quiet := *o
-	quiet.streams.ErrOut = io.Discard
+	quiet := o.withoutWarnings()
 	quiet.loaded, err = o.charts.withOffer()
 	if err != nil {
 		return nil, err
 	}
 	quiet.loaded.offered = true
-	finder, err := quiet.finder(ctx, tree)
+	repo, err := quiet.repoToRender(tree)
 	if err != nil {
 		return nil, err
 	}
-	names = slices.Clone(names)
-	for i, name := range names {
-		if !isUnknown(name) {
-			continue
-		}
-		typed := workload.ParseName(name)
-		find := finder.Likely
-		if typed.HasBuiltInKind() {
-			find = finder.Object
-		}
-		target, err := find(ctx, name)
-		isLikePod := typed.Stem() != typed.Name && appname.Similar(name, repo.Apps()) == ""
-		if errors.Is(err, overrides.ErrNoObject) && !typed.HasBuiltInKind() && !isLikePod {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		names[i] = target.App().String()
+	apps, err := overrides.AppsOf(ctx, repo, o.objectNamespace(), names)
+	if err != nil {
+		return nil, err
+	}
+	if namesObject := !slices.Equal(apps, names); namesObject {
 		o.releaseNamespace()
 	}
-	return names, nil
+	return apps, nil
 }
 
-// completeTargets offers the objects after KIND/, and otherwise the kinds of workloads beside what a completion of apps
-// offers. That can be nil.
+// completeTargets offers the objects after KIND/. Otherwise it offers what the completion of apps does, or else the kinds of
+// workloads. The completion of apps is nil for a command that takes no app.
 func (o *valuesOptions) completeTargets(apps cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) (names []string, directive cobra.ShellCompDirective) {
 		directive = cobra.ShellCompDirectiveNoFileComp
@@ -126,21 +98,11 @@ func (o *valuesOptions) completeOneTarget(apps cobra.CompletionFunc) cobra.Compl
 func (o *valuesOptions) completeObjects(cmd *cobra.Command, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
-	silenceHelm()
-	if o.applyInputs() != nil {
-		return nil
-	}
-	quiet := *o
-	quiet.streams.ErrOut = io.Discard
-	quiet.charts.offline = true
-	tree, err := openTree(o.repo.dir)
+	repo, err := o.openForCompletion()
 	if err != nil {
 		return nil
 	}
-	defer tree.Close()
-	finder, err := quiet.finder(ctx, tree)
-	if err != nil {
-		return nil
-	}
-	return finder.Complete(ctx, word)
+	defer repo.Tree.Close()
+	tuneGCForSmallHeap(o.env)
+	return overrides.CompleteObjects(ctx, repo, o.objectNamespace(), word)
 }

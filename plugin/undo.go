@@ -70,17 +70,17 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	if err := o.loadFacts(ctx, tree); err != nil {
 		return err
 	}
+	repo, err := o.valuesRepo(tree)
+	if err != nil {
+		return err
+	}
 	var each []overrides.AppEdit
 	for _, edit := range undo.Edits {
-		subject, err := o.read(ctx, tree, edit.App.String())
-		if err != nil {
-			return err
-		}
 		edit.Request.Helm = o.helm
-		each = append(each, overrides.AppEdit{Of: subject, Request: edit.Request})
+		each = append(each, overrides.AppEdit{App: edit.App.String(), Request: edit.Request})
 	}
 	o.describe(undo)
-	edits, err := overrides.EditEach(ctx, each, o.editRequest())
+	edits, err := overrides.EditEach(ctx, repo, each, o.editRequest())
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	request.HasFailed = func(mark string) bool { return overrides.HasFailed(files, mark) }
 	for _, id := range repo.Apps() {
 		application, _ := applist.Application(repo, id) // The edit reports a broken file.
-		request.Apps = append(request.Apps, o.historyRequest(id, application))
+		request.Apps = append(request.Apps, history.RequestFor(id, application, o.helm))
 	}
 	if len(names) > 0 {
 		names, err = o.appsFor(ctx, tree, names)

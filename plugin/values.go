@@ -8,25 +8,20 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -124,7 +119,8 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 }
 
 func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
-	if cmd.Flags().Changed("search") || len(args) > 1 && o.edits() {
+	editsSeveral := len(args) > 1 && o.edits()
+	if cmd.Flags().Changed("search") || editsSeveral {
 		return nil
 	}
 	if len(args) > 1 {
@@ -216,153 +212,55 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if o.search != "" {
 		return o.searchKeys(ctx, tree, args, path)
 	}
-	o.identity = fmt.Sprint("values", args, request)
-	if unfinished := overrides.Unfinished(o.head(), o.identity); unfinished != nil {
-		return o.finishEarlier(ctx, unfinished)
-	}
-	apps, err := o.readAll(ctx, tree, args)
+	repo, err := o.valuesRepo(tree)
 	if err != nil {
 		return err
 	}
 	if o.edits() {
-		return o.override(ctx, apps, request)
+		o.identity = fmt.Sprint("values", args, request)
+		return o.override(ctx, repo, args, request)
 	}
-	return o.show(ctx, tree.Dir, apps[0], path)
+	selected := overrides.ValuesRequest{App: args[0], Path: path, Origin: o.layer, Flags: o.repo.args() + o.charts.args()}
+	if o.blame {
+		return o.showBlame(ctx, repo, selected)
+	}
+	return o.show(ctx, repo, selected)
 }
 
-// loadFacts reads the recording that the repo names, and the cluster with --wait. Only then is the current context known to
-// be the app's cluster. Call it before the first use of the Helm version.
-func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err error) {
-	var live facts.Cluster
-	if o.has("wait") {
-		live = o.deps().ClusterFacts(ctx, facts.Flags{})
-	}
-	o.known, err = o.readRepoFacts(ctx, live, nil, tree)
-	return err
-}
-
-// readAll reads the named apps, each once.
-func (o *valuesOptions) readAll(ctx context.Context, tree *repotree.Tree, names []string) (apps []*overrides.AppValues, err error) {
-	editing := o.apply || o.edits()
-	if editing {
-		tuneGCForSmallHeap(o.env)
-	}
-	for _, name := range names {
-		subject, err := o.read(ctx, tree, name)
-		if err != nil {
-			return nil, err
-		}
-		if editing && subject.CustomSize() > 3<<20 {
-			tuneGC(o.env, 20, 360) // An edit parses the file several times, and each time takes up to 60 times its size.
-		}
-		if !slices.ContainsFunc(apps, func(other *overrides.AppValues) bool { return other.App.ID == subject.App.ID }) {
-			apps = append(apps, subject)
-		}
-	}
-	return apps, nil
-}
-
-// read reads the named app, with its chart.
-func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (*overrides.AppValues, error) {
-	request, err := o.valuesRequest(tree)
-	if err != nil {
-		return nil, err
-	}
-	request.App = name
-	return overrides.ReadValues(ctx, o.valuesDeps(), request)
-}
-
-// valuesRequest says how any app of a tree is read.
-func (o *valuesOptions) valuesRequest(tree *repotree.Tree) (request overrides.ValuesRequest, err error) {
-	request = overrides.ValuesRequest{Tree: tree, Helm: o.helm, Cluster: o.known, Writes: o.apply, Head: o.head()}
-	request.ChartsDir = o.charts.dir
-	request.ChartsCache = o.charts.cacheDir()
-	request.History = sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) })
-	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
-	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
-	request.Schemas, err = schemaCache(o.schemaDir)
-	if err != nil {
-		return request, err
-	}
-	if !o.skipCharts && o.loaded == nil {
-		o.loaded, err = o.charts.withOffer()
-		if err != nil {
-			return request, err
-		}
-	}
-	if !o.skipCharts {
-		request.Charts = o.loaded
-		request.LocalCharts = o.loaded.cache
-	}
-	return request, nil
-}
-
-func (o *valuesOptions) valuesDeps() workflow.Deps {
-	return workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable, ValuesFlags: o.valuesFlags()}
-}
-
-// show lists the values at or below a path.
-func (o *valuesOptions) show(ctx context.Context, dir string, subject *overrides.AppValues, named merge.Path) error {
-	path, err := resolve(subject, named)
-	if err != nil {
-		return fmt.Errorf("--path: %w", err)
-	}
-	result, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return subject.Report(ctx) })
+// override shows an edit of custom files and its effect, and writes it with --write.
+func (o *valuesOptions) override(ctx context.Context, repo overrides.Repo, apps []string, edit customedit.Request) error {
+	tuneGCForSmallHeap(o.env)
+	o.streams.busy(ctx, "checking the edit")
+	request := o.editRequest()
+	request.Request = edit
+	edits, err := overrides.EditApps(ctx, repo, apps, request)
 	if err != nil {
 		return err
 	}
-	unread := slices.Clone(result.Unknown)
-	if len(path) > 0 {
-		near := result.Near(path)
-		result.Below(path)
-		if len(result.Values)+len(result.Removed) == 0 {
-			return fmt.Errorf("--path %s: %s has no such value; %s", path, subject.App.ID, near)
-		}
-	}
-	if o.layer != "" {
-		result.From(o.layer)
-	}
-	if o.blame {
-		return o.showBlame(ctx, dir, subject, result)
-	}
-	findings := slices.DeleteFunc(subject.FindingsWithIdle(ctx, o.repo.args()+o.charts.args(), unread), func(f finding.Finding) bool {
-		key, _ := values.ParsePath(f.Path) // A finding about a whole file has none.
-		return !key.HasPrefix(path) && !path.HasPrefix(key)
-	})
-	r := o.view().ValuesWith(result, findings)
-	if o.format == printer.YAML { // It has only the values, with their origins as comments.
-		o.printStderr(&report.Report{Groups: []report.Group{{Findings: findings}}})
-		return o.finish(r, printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, result) }), false, outcome{})
-	}
-	data := struct {
-		*origin.Report
-		Findings []finding.Finding `json:"findings,omitempty"`
-	}{result, findings}
-	return o.finish(r, data, false, outcome{})
+	o.isFinishing = edits.FinishesEarlier
+	return o.finishEdit(ctx, edits)
 }
 
-// resolve replaces the identities in a path by indexes.
-func resolve(subject *overrides.AppValues, path merge.Path) (_ values.Path, err error) {
-	var tree map[string]any
-	if itempath.HasSelector(path) {
-		tree, err = subject.Effective()
-		if err != nil {
-			return nil, err
-		}
+// show lists the selected values.
+func (o *valuesOptions) show(ctx context.Context, repo overrides.Repo, selected overrides.ValuesRequest) error {
+	list, err := overrides.ListValues(ctx, repo, selected)
+	if err != nil {
+		return err
 	}
-	return itempath.Resolve(tree, path)
+	r := o.view().ValuesWith(list.Report, list.Findings)
+	if o.format != printer.YAML {
+		return o.finish(r, list, false, outcome{})
+	}
+	// The YAML has only the values, with their origins as comments.
+	o.printStderr(&report.Report{Groups: []report.Group{{Findings: list.Findings}}})
+	return o.finish(r, printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, list.Report) }), false, outcome{})
 }
 
-func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *overrides.AppValues, listed *origin.Report) error {
-	clone, err := history.Open(ctx, dir)
+func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, selected overrides.ValuesRequest) error {
+	result, err := overrides.BlameValues(ctx, repo, selected, o.repo.dir)
 	if err != nil {
-		return fmt.Errorf("--blame: %w", err)
+		return err
 	}
-	read, err := clone.Read(ctx, o.historyRequest(s.App.ID, s.App.Application))
-	if err != nil {
-		return fmt.Errorf("--blame: %w", err)
-	}
-	result := read.Blame(listed, s.App, o.repo.dir)
 	return o.finish(o.view().Blame(result, o.repo.args()), result, false, outcome{})
 }
 

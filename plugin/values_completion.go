@@ -2,12 +2,12 @@ package plugin
 
 import (
 	"context"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 )
@@ -43,40 +43,38 @@ func (o *valuesOptions) completePaths(format func(merge.Path) string, end string
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 		isInBrackets := strings.LastIndex(word, "[") > strings.LastIndex(word, "]")
-		if _, _, hasValue := itempath.Cut(word); len(args) == 0 || hasValue && !isInBrackets {
+		_, _, hasEquals := itempath.Cut(word)
+		typesValue := hasEquals && !isInBrackets
+		if len(args) == 0 || typesValue {
 			return nil, directive
 		}
-		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
-		defer cancel()
-		silenceHelm()
-		if o.applyInputs() != nil {
-			return nil, directive
-		}
-		quiet := *o
-		quiet.streams.ErrOut = io.Discard
-		quiet.charts.offline = true
-		repo, err := openTree(o.repo.dir)
-		if err != nil {
-			return nil, directive
-		}
-		defer repo.Close()
-		subject, err := quiet.read(ctx, repo, args[0])
-		if err != nil {
-			return nil, directive
-		}
-		paths, err := subject.Paths()
+		paths, err := o.valuePaths(cmd.Context(), args[0])
 		if err != nil {
 			return nil, directive
 		}
 		var offered []merge.Path
 		for _, path := range paths {
 			offered = append(offered, cut(path))
-			if key := keysOnly(path); len(cut(path)) > len(key) && end != "" { // A list can be set whole too.
+			key := keysOnly(path)
+			leadsIntoList := len(cut(path)) > len(key)
+			if leadsIntoList && end != "" { // A list can be set whole too.
 				offered = append(offered, key)
 			}
 		}
 		return pathSteps(offered, word, format, end), directive
 	}
+}
+
+// valuePaths returns the paths of an app's values, within the time that a completion has.
+func (o *valuesOptions) valuePaths(ctx context.Context, name string) ([]merge.Path, error) {
+	ctx, cancel := context.WithTimeout(ctx, completionTime)
+	defer cancel()
+	repo, err := o.openForCompletion()
+	if err != nil {
+		return nil, err
+	}
+	defer repo.Tree.Close()
+	return overrides.ValuePaths(ctx, repo, name)
 }
 
 // pathSteps returns, for each path, its shortest prefix that extends the typed word. The last argument is appended to a

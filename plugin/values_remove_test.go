@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -99,7 +100,7 @@ func renderApp(t *testing.T, r *platformRepo, name string, major helm.Major) []m
 	must(err)
 	loaded, err = loaded.For(major)
 	must(err)
-	_, output, err := blame.NewApp(a, loaded, benchKubernetes, nil).TryPinned(t.Context())
+	_, output, err := blame.NewApp(a, loaded, facts.Cluster{KubeVersion: benchKubernetes}).TryPinned(t.Context())
 	must(err)
 	return output.Texts
 }

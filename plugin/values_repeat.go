@@ -4,8 +4,6 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -27,24 +25,28 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error 
 	}
 	defer tree.Close()
 	o.clone = nil // The branch may have moved.
-	subjects, err := o.readAll(ctx, tree, phrase.Strings(apps))
+	repo, err := o.repoToRender(tree)
+	if err != nil {
+		return err
+	}
+	o.streams.busy(ctx, "checking the edit")
+	edits, err := overrides.FinishEdit(ctx, repo, apps, o.editRequest())
 	if err != nil {
 		return err
 	}
 	o.isFinishing = true
-	return o.override(ctx, subjects, customedit.Request{Helm: o.helm})
+	return o.finishEdit(ctx, edits)
 }
 
 // pushRebased goes on after a push for which the branch was rebased. The edit is checked again, on the remote's files.
 func (o *valuesOptions) pushRebased(ctx context.Context, edits *overrides.Edits) error {
 	o.warn("the remote has changed a managed file, so the branch was rebased, and the edit is checked again")
 	o.isRebased = true
-	var apps []app.ID
-	for _, a := range edits.Override.Apps {
-		apps = append(apps, a.App)
-	}
-	if err := o.finishEarlier(ctx, apps); err != nil || !edits.MissesFields() {
+	if err := o.finishEarlier(ctx, edits.IDs()); err != nil {
 		return err
 	}
-	return errFindings
+	if edits.MissesFields() {
+		return errFindings
+	}
+	return nil
 }

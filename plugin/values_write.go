@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -17,23 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
-
-// override shows an edit of custom files and its effect, and writes it with --write.
-func (o *valuesOptions) override(ctx context.Context, apps []*overrides.AppValues, edit customedit.Request) error {
-	edits, err := o.check(ctx, apps, edit)
-	if err != nil {
-		return err
-	}
-	return o.finishEdit(ctx, edits)
-}
-
-// check validates and previews an edit.
-func (o *valuesOptions) check(ctx context.Context, apps []*overrides.AppValues, edit customedit.Request) (*overrides.Edits, error) {
-	o.streams.busy(ctx, "checking the edit")
-	request := o.editRequest()
-	request.Request = edit
-	return overrides.EditApps(ctx, apps, request)
-}
 
 // editRequest returns a request without edits.
 func (o *valuesOptions) editRequest() overrides.EditRequest {

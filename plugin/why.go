@@ -9,10 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -48,44 +45,15 @@ func (o *whyOptions) run(ctx context.Context, args []string) error {
 	if len(field) == 0 {
 		return errors.New("FIELD is empty; name one such as spec.replicas")
 	}
-	silenceHelm()
-	o.streams.busy(ctx, "finding the keys")
-	tree, err := openTree(o.repo.dir)
+	repo, err := o.openForSearch(ctx)
 	if err != nil {
 		return err
 	}
-	defer tree.Close()
-	if err := o.loadFacts(ctx, tree); err != nil {
-		return err
-	}
-	finder, err := o.finder(ctx, tree)
+	defer repo.Tree.Close()
+	result, err := overrides.Why(ctx, repo, overrides.WhyRequest{Object: args[0], Namespace: o.objectNamespace(), Field: field})
 	if err != nil {
 		return err
 	}
-	target, err := finder.Object(ctx, args[0])
-	if err != nil {
-		return err
-	}
-	past, err := o.readHistory(ctx, tree, target)
-	if err != nil && ctx.Err() == nil {
-		o.warn("the last changes are unknown: %v", err)
-	}
-	result, err := target.Why(ctx, field, past)
-	if err != nil {
-		return err
-	}
-	return o.finish(o.view().FieldOrigin(result), result, result.Value == nil && len(result.Keys) == 0, outcome{})
-}
-
-func (o *whyOptions) readHistory(ctx context.Context, tree *repotree.Tree, target overrides.Target) (*history.History, error) {
-	clone, err := history.Open(ctx, tree.Dir)
-	if err != nil {
-		return nil, err
-	}
-	repo, err := tree.Repo(ctx)
-	if err != nil {
-		return nil, err
-	}
-	application, _ := applist.Application(repo, target.App()) // The app has been rendered with it.
-	return clone.Read(ctx, o.historyRequest(target.App(), application))
+	isMissing := result.Value == nil && len(result.Keys) == 0
+	return o.finish(o.view().FieldOrigin(result), result, isMissing, outcome{})
 }

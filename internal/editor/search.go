@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
@@ -106,7 +107,11 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 		}
 		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
 		all := layers{values.Plain(b.defaults), cmp.Or(a.Managed, &values.Document{}).Values, cmp.Or(a.Custom, &values.Document{}).Values}
-		s.maskerFor = all.maskers(ctx, b, a, secretvalues.ReleaseOf(a, c, query.Cluster))
+		var release blame.App
+		if c != nil {
+			release = blame.NewApp(a, c, query.Cluster)
+		}
+		s.maskerFor = all.maskers(ctx, b, a, release.Input)
 		s.walk(nil, b.root, all)
 		result.Keys = append(result.Keys, s.found...)
 	}

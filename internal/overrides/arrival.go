@@ -10,16 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // maxMissing limits the fields and objects that the end of a wait names.
@@ -36,46 +32,68 @@ type arrival struct {
 }
 
 // look implements workflow.Look.
-func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, before workflow.Branch) (seen workflow.Seen, err error) {
+func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, before workflow.Branch) (workflow.Seen, error) {
 	if a.checker == nil {
-		a.checker, err = livefields.NewChecker(ctx, client, a.namespace)
-		if err != nil {
-			return seen, err
-		}
-		a.changes = map[*EditResult]*livefields.Change{}
-		for _, edited := range a.apps {
-			a.changes[edited] = edited.pushedChange(ctx, repo, before.Tracked)
+		if err := a.prepare(ctx, client, repo, before); err != nil {
+			return workflow.Seen{}, err
 		}
 	}
-	var missing, unread []string
-	var next string
+	var found lacks
 	for _, edited := range a.apps {
-		application, err := liveapps.Get(ctx, client, a.namespace, edited.files.App.Name())
-		if err != nil {
-			return seen, err
-		}
-		if application == nil || a.changes[edited] == nil {
-			unread = append(unread, "the objects of "+edited.App+" (they are not known)")
-			continue
-		}
-		result, err := a.checker.Check(ctx, application, *a.changes[edited])
-		if err != nil {
-			return seen, err
-		}
-		for _, m := range result.Missing {
-			missing = append(missing, edited.of.describeMissing(m))
-			next = cmp.Or(next, nextFor(m, edited.App))
-		}
-		for _, u := range result.Unread {
-			unread = append(unread, edited.of.hidden.Hide(u.Object.String())+" ("+u.Reason+")")
+		if err := a.lookAt(ctx, client, edited, &found); err != nil {
+			return workflow.Seen{}, err
 		}
 	}
-	seen = workflow.Seen{Missing: phrase.List(missing, maxMissing), Unconfirmed: phrase.List(unread, maxMissing)}
-	if seen.Missing != "" && a.checker.LacksSettings {
-		seen.Missing += "; argocd-cm may ignore that, but you may not get it"
+	missing := phrase.List(found.missing, maxMissing)
+	if missing != "" && a.checker.LacksSettings {
+		missing += "; argocd-cm may ignore that, but you may not get it"
 	}
-	seen.Missing = phrase.Join("; ", seen.Missing, next)
-	return seen, nil
+	return workflow.Seen{Missing: phrase.Join("; ", missing, found.next), Unconfirmed: phrase.List(found.unread, maxMissing)}, nil
+}
+
+// prepare reads Argo CD's settings and renders the apps, which only the first look has to do.
+func (a *arrival) prepare(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, before workflow.Branch) (err error) {
+	a.checker, err = livefields.NewChecker(ctx, client, a.namespace)
+	if err != nil {
+		return err
+	}
+	a.changes = map[*EditResult]*livefields.Change{}
+	for _, edited := range a.apps {
+		a.changes[edited] = edited.pushedChange(ctx, repo, before.Tracked)
+	}
+	return nil
+}
+
+// lacks describes what one look has not found in the cluster.
+type lacks struct {
+	// missing describes each field that the cluster lacks, and unread each object that could not be read.
+	missing, unread []string
+	// next is the advice for the first missing field.
+	next string
+}
+
+// lookAt adds what the cluster lacks of one app's change.
+func (a *arrival) lookAt(ctx context.Context, client *cluster.Client, edited *EditResult, found *lacks) error {
+	application, err := liveapps.Get(ctx, client, a.namespace, edited.before.applicationName())
+	if err != nil {
+		return err
+	}
+	if application == nil || a.changes[edited] == nil {
+		found.unread = append(found.unread, "the objects of "+edited.App+" (they are not known)")
+		return nil
+	}
+	result, err := a.checker.Check(ctx, application, *a.changes[edited])
+	if err != nil {
+		return err
+	}
+	for _, m := range result.Missing {
+		found.missing = append(found.missing, describeMissing(m, edited.hidden))
+		found.next = cmp.Or(found.next, nextFor(m, edited.App))
+	}
+	for _, u := range result.Unread {
+		found.unread = append(found.unread, edited.hidden.text(u.Object.String())+" ("+u.Reason+")")
+	}
+	return nil
 }
 
 // otherManagers returns the managers of a missing field that are not Argo CD's.
@@ -90,8 +108,8 @@ func nextFor(m livefields.Missing, app string) string {
 	return "see what a sync would do with kubectl apl diff " + app + " --manifests"
 }
 
-func (s *AppValues) describeMissing(m livefields.Missing) string {
-	object := s.hidden.Hide(m.Object.String())
+func describeMissing(m livefields.Missing, hidden hider) string {
+	object := hidden.text(m.Object.String())
 	others := otherManagers(m)
 	switch {
 	case m.IsLeftOver:
@@ -99,37 +117,49 @@ func (s *AppValues) describeMissing(m livefields.Missing) string {
 	case m.Field == nil:
 		return object + " does not exist"
 	case len(others) > 0:
-		return fmt.Sprintf("%s has another %s, which %s manages", object, s.shownPath(m.Field), strings.Join(others, " and "))
+		return fmt.Sprintf("%s has another %s, which %s manages", object, hidden.path(m.Field), strings.Join(others, " and "))
 	case len(m.Managers) > 0:
-		return fmt.Sprintf("%s has another %s, which %s manages and has not applied", object, s.shownPath(m.Field), m.Managers[0])
+		return fmt.Sprintf("%s has another %s, which %s manages and has not applied", object, hidden.path(m.Field), m.Managers[0])
 	}
-	return fmt.Sprintf("%s lacks %s", object, s.shownPath(m.Field))
+	return fmt.Sprintf("%s lacks %s", object, hidden.path(m.Field))
 }
 
-// pushedChange returns what the push has done to the objects of an app, or nil if that is not known. The remote had the given
-// commit before. If that had these overrides already, as for a repeated command, their last change counts.
-func (a *EditResult) pushedChange(ctx context.Context, repo *gitrepo.Repo, remote string) *livefields.Change {
-	s, id := a.of, a.files.App
+// pushedChange returns what the push has done to the objects of an app, or nil if that is not known. remoteBefore is the
+// commit that the remote had before the push.
+func (e *EditResult) pushedChange(ctx context.Context, repo *gitrepo.Repo, remoteBefore string) *livefields.Change {
 	log := repo.FileLog()
-	if s.chart == nil || a.isForUpgrade || log == nil {
+	if e.after.Chart == nil || e.isForUpgrade || log == nil {
 		return nil
 	}
-	files := []string{layout.CustomFile(id), platform.OverridesFile(id)}
-	isNew := func(file string) bool { return !log.SameAt(remote, log.Head, file) }
-	base := remote
-	if remote == "" || !slices.ContainsFunc(files, isNew) {
-		last, err := log.LastChangeBelow(ctx, log.Head, files...)
-		if err != nil || len(last.Parents) == 0 {
-			return nil
-		}
-		base = last.Parents[0]
+	base := commitBefore(ctx, log, remoteBefore, pathsOf(e.files.owned))
+	if base == "" {
+		return nil
 	}
-	before, errBefore := a.withOverridesOf(ctx, repo, base)
-	after, errAfter := a.withOverridesOf(ctx, repo, log.Head)
+	before, errBefore := withOverridesAt(ctx, e.after, repo, base)
+	after, errAfter := withOverridesAt(ctx, e.after, repo, log.Head)
 	if errBefore != nil || errAfter != nil {
 		return nil
 	}
-	_, later, err := s.release(after).TryApplied(ctx)
+	return objectChange(ctx, before, after)
+}
+
+// commitBefore returns the commit that a push has changed some files from, or "". Mostly that is the one that the remote had.
+// If the remote had these files already, as for a repeated command, it is the parent of their last change.
+func commitBefore(ctx context.Context, log *filelog.Log, remoteBefore string, files []string) string {
+	isNew := func(file string) bool { return !log.SameAt(remoteBefore, log.Head, file) }
+	if remoteBefore != "" && slices.ContainsFunc(files, isNew) {
+		return remoteBefore
+	}
+	last, err := log.LastChangeBelow(ctx, log.Head, files...)
+	if err != nil || len(last.Parents) == 0 {
+		return ""
+	}
+	return last.Parents[0]
+}
+
+// objectChange returns the objects that differ between two states of an app, or nil if the later one does not render.
+func objectChange(ctx context.Context, before, after App) *livefields.Change {
+	_, later, err := after.Release().TryApplied(ctx)
 	if err != nil {
 		return nil
 	}
@@ -137,36 +167,8 @@ func (a *EditResult) pushedChange(ctx context.Context, repo *gitrepo.Repo, remot
 	if err != nil {
 		return nil
 	}
-	_, earlier, _ := s.release(before).TryApplied(ctx) // If the app did not render, all its objects count as new.
+	_, earlier, _ := before.Release().TryApplied(ctx) // If the app did not render, all its objects count as new.
 	return &livefields.Change{
 		Before: assess.IndexObjects(earlier.Texts, later.Texts, false), After: assess.IndexObjects(later.Texts, earlier.Texts, false), Random: noise,
 	}
-}
-
-// withOverridesOf returns the app with today's managed values, and the overrides and removals of a commit.
-func (a *EditResult) withOverridesOf(ctx context.Context, repo *gitrepo.Repo, commit string) (inventory.App, error) {
-	id, parser := a.files.App, valuesinput.For(a.of.request.Helm)
-	read := func(file string) ([]byte, error) {
-		text, _, err := repo.FileAt(ctx, commit, file)
-		return text, err
-	}
-	versioned := a.of.App
-	custom, err := read(layout.CustomFile(id))
-	if err != nil {
-		return versioned, err
-	}
-	versioned.Custom, err = parser.Skim(layout.CustomFile(id), custom)
-	if err != nil {
-		return versioned, err
-	}
-	choices, err := state.Read(id, read)
-	if err != nil {
-		return versioned, err
-	}
-	body, err := choices.ManagedBody(a.files.Managed.After)
-	if err != nil {
-		return versioned, err
-	}
-	versioned.Managed, err = parser.Skim(layout.ManagedFile(id), body)
-	return versioned, err
 }

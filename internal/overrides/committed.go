@@ -15,7 +15,7 @@ import (
 
 // reader returns the function that reads the files of an app. An edit that is going to be committed starts from HEAD, since
 // a killed run leaves its files in the work tree. Override then accepts a work tree that has this very edit, and no other.
-func (r ValuesRequest) reader(id app.ID) func(file string) ([]byte, error) {
+func (r Repo) reader(id app.ID) func(file string) ([]byte, error) {
 	committed := r.committedFiles(id)
 	return func(file string) ([]byte, error) {
 		text, isReplaced := committed[file]
@@ -29,31 +29,31 @@ func (r ValuesRequest) reader(id app.ID) func(file string) ([]byte, error) {
 	}
 }
 
-// committedFiles returns HEAD's text of each file of an app that an edit can have changed in the work tree, or nil for one
-// that HEAD lacks. It returns none if HEAD or the work tree lacks a value file, or HEAD has an unreadable one.
-func (r ValuesRequest) committedFiles(id app.ID) map[string][]byte {
+// committedFiles returns HEAD's text of each file of an app that an edit can have changed in the work tree. The text is nil
+// if HEAD lacks the file. It returns no file if a value file is missing on either side, or if HEAD's cannot be parsed.
+func (r Repo) committedFiles(id app.ID) map[string][]byte {
 	if r.Head == nil {
 		return nil
 	}
 	files := map[string][]byte{}
-	for file := range (AppFiles{App: id}).byPath() {
-		now, errNow := r.Tree.Read(file)
-		text, isCommitted, err := r.Head.HeadFile(file)
-		isUnreadable := errNow != nil && !errors.Is(errNow, fs.ErrNotExist)
-		isMissing := errNow != nil || !isCommitted
+	for _, file := range []string{layout.CustomFile(id), platform.OverridesFile(id), layout.ManagedFile(id)} {
+		inWorkTree, errWorkTree := r.Tree.Read(file)
+		inHead, isCommitted, errHead := r.Head.HeadFile(file)
+		isUnreadable := errWorkTree != nil && !errors.Is(errWorkTree, fs.ErrNotExist)
+		isMissing := errWorkTree != nil || !isCommitted
 		isOptional := file == platform.OverridesFile(id)
 		switch {
-		case err != nil, isUnreadable, isMissing && !isOptional:
+		case errHead != nil, isUnreadable, isMissing && !isOptional:
 			return nil
-		case charset.SameText(text, now):
+		case charset.SameText(inHead, inWorkTree):
 			continue
-		case file == layout.ManagedFile(id) && removeSameKeys(text, now): // No edit has changed the file.
+		case file == layout.ManagedFile(id) && removeSameKeys(inHead, inWorkTree): // No edit has changed the file.
 			continue
 		}
-		if _, err := valuesinput.For(r.Helm).Skim(file, text); err != nil {
+		if _, err := valuesinput.For(r.Helm).Skim(file, inHead); err != nil {
 			return nil
 		}
-		files[file] = text
+		files[file] = inHead
 	}
 	return files
 }

@@ -3,9 +3,11 @@ package overrides
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"regexp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
@@ -14,121 +16,193 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const byteOrderMark = "\ufeff"
 
-// Draft returns the text that a user edits, with LF. For an empty path that is the custom file. Otherwise it is a YAML
-// document whose only key is the path, with the effective value. A followed key has the platform's latest changes there, and
-// its conflicts stand between the markers of git.
-func (s *AppValues) Draft(ctx context.Context, path merge.Path) ([]byte, error) {
-	if len(path) == 0 {
-		return charset.LF(bytes.TrimPrefix(s.custom, []byte(byteOrderMark))), nil
-	}
-	layers, conflicts, err := s.layers(ctx, path)
+// savedName is what messages call the text that the user has saved.
+const savedName = "the text"
+
+// ErrOutdatedDraft is returned by Draft.Check if the files no longer give the text that the editor has shown.
+var ErrOutdatedDraft = errors.New("the values have changed while you edited them, and nothing was written; run the command again")
+
+// Draft is a text for the user's editor: the overrides of an app, one of its values, or one of its objects.
+type Draft struct {
+	App app.ID
+	// Object is the KIND/NAME of the object, or "" for values.
+	Object string
+	// Text has LF as its line ending.
+	Text []byte
+	// Conflicts has a finding for each followed key whose conflict stands in the text.
+	Conflicts []finding.Finding
+	// Check reads the app again, turns the saved text into an edit, and checks and previews that. The request has no edits.
+	Check func(ctx context.Context, repo Repo, saved []byte, request EditRequest) (*Edits, error)
+}
+
+// DraftValues returns the draft of an app's overrides. With a path, it returns that of one effective value.
+func DraftValues(ctx context.Context, repo Repo, name string, path merge.Path) (*Draft, error) {
+	opened, text, err := readDraft(ctx, repo, name, path)
 	if err != nil {
 		return nil, err
 	}
-	var sides [3]string
-	for i := range sides {
-		tree := layers.Effective
-		for _, c := range conflicts {
-			tree = values.Merge(tree, state.Nested(c.key, []any{c.Base, c.Last, c.Managed}[i]))
-		}
-		at, err := itempath.Resolve(tree, path)
+	draft := &Draft{App: opened.ID, Text: text}
+	if len(path) > 0 {
+		draft.Conflicts = conflictsAt(ctx, opened, itempath.Key(path))
+	}
+	draft.Check = func(ctx context.Context, repo Repo, saved []byte, request EditRequest) (*Edits, error) {
+		current, currentText, err := readDraft(ctx, repo, name, path)
 		if err != nil {
-			return nil, fmt.Errorf("--path: %w", err)
+			return nil, err
 		}
-		value, _ := values.Lookup(tree, at) // A new key starts as null.
-		text, err := values.Marshal(map[string]any{itempath.String(path): value})
-		if err != nil || conflicts == nil {
-			return text, err
+		if !bytes.Equal(currentText, text) {
+			return nil, ErrOutdatedDraft
 		}
-		sides[i] = string(text)
+		request.Request, err = editFromSaved(ctx, current, path, saved)
+		if err != nil {
+			return nil, err
+		}
+		request.Helm = repo.Helm
+		return repo.editAll(ctx, []plannedEdit{{app: current, request: request.Request}}, request)
+	}
+	return draft, nil
+}
+
+// readDraft reads an app, and returns it with the text to edit.
+func readDraft(ctx context.Context, repo Repo, name string, path merge.Path) (App, []byte, error) {
+	a, err := repo.appToEdit(ctx, name)
+	if err != nil {
+		return App{}, nil, err
+	}
+	if len(path) == 0 {
+		return a, charset.LF(bytes.TrimPrefix(a.editable().Text, []byte(byteOrderMark))), nil
+	}
+	text, err := valueText(ctx, a, path)
+	return a, text, err
+}
+
+// valueText returns a YAML document whose only key is a path, with the effective value. A followed key has the platform's
+// latest changes there, and its conflicts stand between the markers of git.
+func valueText(ctx context.Context, a App, path merge.Path) ([]byte, error) {
+	layers, conflicts, err := caughtUp(ctx, a, path)
+	if err != nil {
+		return nil, err
+	}
+	if conflicts == nil {
+		return documentAt(layers.Effective, path)
+	}
+	base, yours, platforms := layers.Effective, layers.Effective, layers.Effective
+	for _, c := range conflicts {
+		base = values.Merge(base, state.Nested(c.key, c.Base))
+		yours = values.Merge(yours, state.Nested(c.key, c.Last))
+		platforms = values.Merge(platforms, state.Nested(c.key, c.Managed))
+	}
+	var sides []string
+	for _, side := range []map[string]any{base, yours, platforms} {
+		text, err := documentAt(side, path)
+		if err != nil {
+			return nil, err
+		}
+		sides = append(sides, string(text))
 	}
 	return []byte(merge.WithMarkers(sides[0], sides[1], sides[2], "yours", "the platform's")), nil
+}
+
+// documentAt returns a YAML document whose only key is a path, with the value that a tree has there.
+func documentAt(tree map[string]any, path merge.Path) ([]byte, error) {
+	at, err := itempath.Resolve(tree, path)
+	if err != nil {
+		return nil, fmt.Errorf("--path: %w", err)
+	}
+	value, _ := values.Lookup(tree, at) // A new key starts as null.
+	return values.Marshal(map[string]any{itempath.String(path): value})
+}
+
+// editFromSaved returns the edit that gives an app the text that the user has saved. With a path, the text has only that value.
+func editFromSaved(ctx context.Context, a App, path merge.Path, saved []byte) (customedit.Request, error) {
+	if len(path) == 0 {
+		return customedit.Request{Text: encodedLike(saved, a.editable().Text)}, nil
+	}
+	value, err := parseSavedValue(a.Config.Helm, path, saved)
+	if err != nil {
+		return customedit.Request{}, err
+	}
+	layers, conflicts, err := caughtUp(ctx, a, path)
+	if err != nil {
+		return customedit.Request{}, err
+	}
+	for _, c := range conflicts { // Any saved value answers the conflict, so it has to count as a change even if the app has it.
+		layers.Effective = values.Merge(layers.Effective, state.Nested(c.key, nil))
+	}
+	return layers.Replacing(path, value), nil
 }
 
 // conflictMarker matches a line that begins or ends a conflict.
 var conflictMarker = regexp.MustCompile(`(?m)^(<{7}|>{7}) `)
 
-// EditFrom returns the edit that leads from the Draft of a path to a text with LF.
-func (s *AppValues) EditFrom(ctx context.Context, path merge.Path, text []byte) (customedit.Request, error) {
-	if len(path) == 0 {
-		return customedit.Request{Text: s.savedLikeCustom(text)}, nil
-	}
+// parseSavedValue returns the value of a saved text, which must have the path as its only key.
+func parseSavedValue(major helm.Major, path merge.Path, text []byte) (any, error) {
 	if marker := conflictMarker.FindIndex(text); marker != nil {
 		line := bytes.Count(text[:marker[0]], []byte("\n")) + 1
-		return customedit.Request{}, fmt.Errorf("the text:%d: a conflict is left; keep the right lines, and remove the markers", line)
+		return nil, fmt.Errorf("%s:%d: a conflict is left; keep the right lines, and remove the markers", savedName, line)
 	}
-	doc, err := valuesinput.For(s.request.Helm).Parse("the text", text)
+	saved, err := valuesinput.For(major).Parse(savedName, text)
 	if err != nil {
-		return customedit.Request{}, err
+		return nil, err
 	}
-	if len(doc.Warnings) > 0 { // Such as a key that stands twice. The custom file would not show what is lost.
-		return customedit.Request{}, fmt.Errorf("the text:%d: %s", doc.Warnings[0].Line, doc.Warnings[0].Message)
+	if err := firstWarning(saved); err != nil {
+		return nil, err
 	}
-	value, found := doc.Values[itempath.String(path)]
-	if !found || len(doc.Values) > 1 {
-		return customedit.Request{}, fmt.Errorf("the text must have %s as its only key; indent the value below it", itempath.String(path))
+	value, hasKey := saved.Values[itempath.String(path)]
+	if !hasKey || len(saved.Values) > 1 {
+		return nil, fmt.Errorf("the text must have %s as its only key; indent the value below it", itempath.String(path))
 	}
-	layers, conflicts, err := s.layers(ctx, path)
-	for _, c := range conflicts { // Any saved value answers the conflict, also the one that the app has.
-		layers.Effective = values.Merge(layers.Effective, state.Nested(c.key, nil))
-	}
-	return layers.Replacing(path, value), err
+	return value, nil
 }
 
-// savedLikeCustom gives a text the line endings and the byte order mark of the custom file.
-func (s *AppValues) savedLikeCustom(text []byte) []byte {
-	if bytes.Contains(s.custom, []byte("\r\n")) {
+// firstWarning turns a mistake that Helm accepts into an error, such as a key that stands twice. The saved text is not kept,
+// so nothing would show what was lost.
+func firstWarning(saved *values.Document) error {
+	if len(saved.Warnings) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s:%d: %s", savedName, saved.Warnings[0].Line, saved.Warnings[0].Message)
+}
+
+// encodedLike gives a text with LF the line endings and the byte order mark of another text.
+func encodedLike(text, other []byte) []byte {
+	if bytes.Contains(other, []byte("\r\n")) {
 		text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
 	}
-	if bytes.HasPrefix(s.custom, []byte(byteOrderMark)) {
+	if bytes.HasPrefix(other, []byte(byteOrderMark)) {
 		text = append([]byte(byteOrderMark), text...)
 	}
 	return text
 }
 
-// keyInConflict is a followed key whose edits do not fit its managed value.
-type keyInConflict struct {
-	state.Merged
-	key values.Path
-}
-
-// layers returns the values of the app once its followed keys have caught up, and the conflicts at or below a path.
-func (s *AppValues) layers(ctx context.Context, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
-	user := s.App.User()
-	a, _ := state.Load(s.repo.Files, s.App, s.request.History()) // The edit reports a file that cannot be read.
-	edited := itempath.Key(path)
-	for _, key := range a.Choices.For(a.Custom.Values).Followed() {
-		m, err := a.Merge(ctx, key, state.Lookup(a.Managed.Values, key))
-		isShownWhole := len(edited) == len(path) && key.HasPrefix(edited)
-		switch {
-		case !isShownWhole && !edited.HasPrefix(key):
-		case err != nil:
-			return layers, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
-		case len(m.Conflicts) == 0:
-			user = values.Merge(user, state.Nested(key, m.Value))
-		case isShownWhole:
-			conflicts = append(conflicts, keyInConflict{key: key, Merged: m.Shown(state.Lookup(user, key))})
-		}
-	}
-	layers.Effective, err = s.overDefaults(user)
+// caughtUp returns the values of an app once its followed keys have caught up, and the conflicts at or below a path.
+func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
+	supplied, conflicts, err := followAt(ctx, a, path)
 	if err != nil {
 		return layers, nil, err
 	}
-	layers.Below, err = s.overDefaults(omitted.Computed(a.Managed))
+	layers.Effective, err = overDefaults(a.Chart, supplied)
+	if err != nil {
+		return layers, nil, err
+	}
+	layers.Below, err = overDefaults(a.Chart, omitted.Computed(a.split().Managed))
 	return layers, conflicts, err
 }
 
 // overDefaults returns the effective values, with the types of a parsed file. The user's numbers keep all their digits.
-func (s *AppValues) overDefaults(user map[string]any) (map[string]any, error) {
-	effective, err := s.chart.Effective(user)
+func overDefaults(loaded *chart.Chart, supplied map[string]any) (map[string]any, error) {
+	effective, err := loaded.Effective(supplied)
 	if err != nil {
 		return nil, err
 	}
 	asInFile, err := values.DecodeObject("", []byte(phrase.JSON(effective)))
-	return values.Merge(asInFile, user), err
+	return values.Merge(asInFile, supplied), err
 }

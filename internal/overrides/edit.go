@@ -6,24 +6,17 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/aymanbagabas/go-udiff"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// EditRequest is the input of EditApps.
+// EditRequest is an edit, with how it is previewed and written.
 type EditRequest struct {
 	customedit.Request
 	// Write says how the edit is going to be written. Its DryRun is set if it is not.
@@ -43,7 +36,7 @@ type EditRequest struct {
 // EditResult is the edit of one app, which is checked but not written.
 type EditResult struct {
 	*origin.Report
-	// Effect and Pushed are those of Edits, if no other app was named.
+	// Effect and Pushed are copies from Edits, if no other app was named.
 	Effect *result.Report `json:"effect,omitempty"`
 	// Choices is nil unless the edit changes overrides.yaml.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
@@ -55,186 +48,116 @@ type EditResult struct {
 	Changes bool `json:"-"`
 	Sets    bool `json:"-"`
 
-	of      *AppValues
-	files   AppFiles
+	before, after App
+	files         appFiles
+	hidden        hider
+	// written holds the keys that the edit writes to the editable layer.
+	written []values.Path
 	clauses []customedit.Clause
 	choices state.Choices
+	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
+	isValid bool
+	// checkFindings counts the findings of the checks, which come first in Change. The later findings only describe the edit.
+	checkFindings int
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
 }
 
-// ChoicesChange describes an edited overrides.yaml.
-type ChoicesChange struct {
-	File string `json:"file"`
-	// Followed holds all keys that follow the platform after the edit.
-	Followed []string `json:"followed"`
-	// Removed holds all keys that the managed file leaves out after the edit.
-	Removed []string `json:"removed,omitempty"`
-}
-
-// edit makes an edit of the custom file in memory, and validates it.
-func (s *AppValues) edit(ctx context.Context, request EditRequest) (*EditResult, error) {
-	request.Set = slices.Clone(request.Set) // keepDigits decides for each app.
-	awaited := s.awaitedVersion()
-	isForUpgrade := awaited != "" && len(request.Rename) > 0
-	if isForUpgrade {
-		if err := s.useChartAt(ctx, awaited); err != nil {
-			return nil, err
-		}
+// edit makes an edit of an app's editable layer in memory, and checks the values that it leads to.
+func edit(ctx context.Context, before App, request EditRequest) (*EditResult, error) {
+	layer := before.editable()
+	hasMoreDocuments := layer.Document != nil && layer.MoreDocuments
+	if hasMoreDocuments && request.Writes() && request.Helm.Is4() {
+		return nil, fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layer.File)
 	}
-	if err := s.prepare(ctx, &request); err != nil {
-		return nil, err
-	}
-	edit, err := limit.Cancellable(ctx, func() (*customedit.Edit, error) { return request.Apply(ctx, s.App, s.custom) })
+	hidden := hideBeforeEdit(ctx, before, request.Request)
+	after, applied, err := apply(ctx, before, request.Request)
 	if err != nil {
 		return nil, err
 	}
-	choices, err := edit.Choices.Update(request.Choices, s.choices)
-	if err != nil {
+	hidden, newSecrets := hideAfterEdit(ctx, hidden, before, after, slices.Concat(applied.Paths, applied.Shown, request.Paths()))
+	if workflow.HasSecret(before.Detector, request.Reason) || hidden.texts.In(request.Reason) {
+		return nil, errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+	}
+	edited := &EditResult{
+		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0,
+		before: before, after: after, files: filesOf(before, after), hidden: hidden,
+		written: applied.Set, clauses: applied.Clauses, choices: applied.Choices,
+	}
+	if err := edited.check(ctx, request.Request, applied); err != nil {
 		return nil, err
 	}
-	managedBefore := s.App.Managed
-	s.App = edit.App
-	newSecrets := s.hideEdited(ctx, slices.Concat(edit.Paths, edit.Shown, request.Paths()))
-	if err := s.checkReason(request.Reason); err != nil {
-		return nil, err
+	edited.Changes = !edited.Change.Refused && slices.ContainsFunc(edited.files.all(), file.differs)
+	if edited.Changes {
+		edited.NewSecrets = newSecrets
 	}
-	checked, err := s.check(ctx, request.Request, edit, managedBefore)
+	return edited, nil
+}
+
+// apply returns an app as a request leaves it, and what the request has done. It checks nothing.
+func apply(ctx context.Context, before App, request customedit.Request) (App, *customedit.Edit, error) {
+	layer := before.editable()
+	request.Chart = before.Chart
+	request.File = layer.File
+	request, err := withChoices(before, request)
 	if err != nil {
-		return nil, err
+		return App{}, nil, err
 	}
-	refused := checked.Change.Refused
-	result := &EditResult{
-		Report: checked, Sets: request.Sets() || len(edit.Set) > 0, of: s, clauses: edit.Clauses, choices: edit.Choices, isForUpgrade: isForUpgrade,
-		files: AppFiles{App: s.App.ID, Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices}},
-	}
-	result.files.Managed = Texts{Before: s.managed, After: edit.Managed}
-	result.Changes = !refused && (result.files.changeValues() || result.files.Choices.differ())
-	if result.Changes {
-		result.NewSecrets = newSecrets
-	}
-	if result.files.Choices.differ() {
-		file := platform.OverridesFile(s.App.ID)
-		result.Choices = &ChoicesChange{File: file, Followed: s.keyNames(edit.Choices.Followed()), Removed: s.keyNames(edit.Choices.Removed())}
-	}
-	return result, nil
-}
-
-// prepare completes a request, and returns an error if the files rule out the edit.
-func (s *AppValues) prepare(ctx context.Context, request *EditRequest) error {
-	if request.Writes() && request.Helm.Is4() && s.App.Custom != nil && s.App.Custom.MoreDocuments {
-		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layout.CustomFile(s.App.ID))
-	}
-	if err := s.addPresent(&request.Request); err != nil {
-		return err
-	}
-	s.keepDigits(request.Set)
-	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset, request.Remove))
-	s.hideWords(ctx, request.Keys())
-	s.releaseCustom()
-	return nil
-}
-
-// addPresent adds to a request what the app has before the edit.
-func (s *AppValues) addPresent(request *customedit.Request) error {
-	var log *filelog.Log
-	s.choices, _ = s.repo.Files.Read(platform.OverridesFile(s.App.ID)) // The file is optional, and Load reports other errors.
-	needsPast := len(request.Rename)+len(request.Follow)+len(request.Items) > 0
-	if needsPast || len(s.choices) > 0 {
-		log = s.request.History()
-	}
-	a, err := state.Load(s.repo.Files, s.App, log)
+	applied, err := limit.Cancellable(ctx, func() (*customedit.Edit, error) { return request.Apply(ctx, before.split(), layer.Text) })
 	if err != nil {
-		return fmt.Errorf("%w; %s", err, state.Unreadable(s.App.ID, err).Next)
+		return App{}, nil, err
 	}
-	request.Chart = s.chart
-	request.Choices = a.Choices
-	request.Past = a.Past
-	s.managed, _ = s.repo.Files.Read(layout.ManagedFile(s.App.ID)) // ReadValues has warned of a missing file.
-	request.Managed = s.managed
-	return nil
+	after := before.withLayer(before.Editable, applied.Text, applied.App.Custom)
+	applied.App.Custom = nil // Only the returned App holds the parsed file, so that withoutPositions can free it.
+	after, err = withRemovals(after, request, applied)
+	return after, applied, err
 }
 
-// checkReason refuses a commit message that has a secret.
-func (s *AppValues) checkReason(reason string) error {
-	if workflow.HasSecret(s.detector, reason) || s.hidden.In(reason) {
-		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+// check sets the report of an edit: the values that it leads to, its lines, and its findings.
+func (e *EditResult) check(ctx context.Context, request customedit.Request, applied *customedit.Edit) error {
+	keys := applied.Set
+	if len(keys) == 0 { // The values are set already, so the report tells where they come from.
+		keys = request.Paths()
 	}
-	return nil
-}
-
-func (s *AppValues) keyNames(paths []values.Path) (names []string) {
-	for _, path := range paths {
-		names = append(names, s.detector.MaskPath(path).String())
-	}
-	return names
-}
-
-// check validates an edit, and reports its lines and the values that it leads to. It frees the parsed custom file.
-func (s *AppValues) check(ctx context.Context, request customedit.Request, edit *customedit.Edit, managedBefore *values.Document) (*origin.Report, error) {
-	edit.App.Custom = nil
-	paths := edit.Set
-	if len(paths) == 0 { // The values are set already, so the report tells where they come from.
-		paths = request.Paths()
-	}
-	shown := edit.Shown
+	shown := applied.Shown
 	if len(shown) == 0 {
-		shown = paths
+		shown = keys
 	}
 	var notes []finding.Finding
-	if len(paths) > 0 {
-		notes = s.rules.Notes(s.source, s.chart, s.App.ID, s.App.Custom, paths)
+	if len(keys) > 0 {
+		notes = e.after.Checks.Notes(e.after.Source, e.after.Chart, e.after.ID, e.after.editable().Document, keys)
 	}
-	checked, err := limit.Cancellable(ctx, func() (*origin.Report, error) {
-		return s.reportEdit(ctx, slices.Concat(shown, request.Unset, edit.Unset))
+	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) {
+		return e.reportValues(ctx, slices.Concat(shown, request.Unset, applied.Unset))
 	})
+	if err != nil {
+		return err
+	}
+	e.Report = report
+	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.hidden)}
+	if e.after.Chart != nil {
+		e.validate(ctx, applied)
+	}
+	if !e.Change.Refused {
+		e.Change.Findings = slices.Concat(e.Change.Findings, applied.Findings, notes)
+	}
+	e.hidden.findings(e.Change.Findings)
+	return nil
+}
+
+// reportValues reports the values at the edited keys. Only these keys can be reported as unknown, so an edit of keys that
+// the chart defines needs no render here.
+func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*origin.Report, error) {
+	undefined := undefinedKeys(prunedTo(e.after, keys))
+	report, err := traceAt(e.after, e.hidden, keys, undefined)
 	if err != nil {
 		return nil, err
 	}
-	file := layout.CustomFile(s.App.ID)
-	checked.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
-	if s.chart != nil {
-		s.validateEdit(ctx, edit, managedBefore, checked.Change)
-	}
-	if !checked.Change.Refused {
-		checked.Change.Findings = slices.Concat(checked.Change.Findings, edit.Findings, notes)
-	}
-	s.hide(checked.Change.Findings)
-	return checked, nil
-}
-
-// lines returns the lines that differ between two texts, with secrets masked.
-func (s *AppValues) lines(file, before, after string) []origin.Line {
-	out := []origin.Line{}
-	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), 0)
-	if err != nil {
-		return out // unreachable: the edits were computed from this text
-	}
-	excerpts := func(text string) func(int) string {
-		e := check.NewExcerpts(func(string) ([]byte, error) { return []byte(text), nil }, s.detector)
-		return func(line int) string {
-			shown, ok := e.Line(finding.Finding{File: file, Line: line})
-			if !ok {
-				return redact.Mask
-			}
-			return s.hidden.Hide(shown)
-		}
-	}
-	old, now := excerpts(before), excerpts(after)
-	for _, hunk := range unified.Hunks {
-		from, to := hunk.FromLine, hunk.ToLine
-		for _, line := range hunk.Lines {
-			switch line.Kind {
-			case udiff.Delete:
-				out = append(out, origin.Line{Number: from, Text: old(from), Gone: true})
-				from++
-			case udiff.Insert:
-				out = append(out, origin.Line{Number: to, Text: now(to)})
-				to++
-			case udiff.Equal:
-				from, to = from+1, to+1
-			}
-		}
-	}
-	return out
+	e.after = e.after.withoutPositions() // A render copies the values twice.
+	unread := keysOf(unreadKeys(ctx, e.after, undefined))
+	report.Unknown = slices.DeleteFunc(report.Unknown, func(key origin.Key) bool {
+		isUnread := slices.ContainsFunc(unread, func(other origin.Key) bool { return slices.Equal(key.At, other.At) })
+		return !isUnread
+	})
+	return report, nil
 }

@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -17,43 +16,41 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// maxPreviewed is the largest custom file, in bytes, whose edit is previewed. The preview holds both sides in memory.
+// maxPreviewed is the largest editable layer, in bytes, whose edit is previewed. The preview holds both sides in memory.
 const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
 // Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
-func (e *Edits) previewBase(ctx context.Context, write workflow.Write) (string, error) {
+func (e *Edits) previewBase(ctx context.Context, deps workflow.Deps, write workflow.Write) (string, error) {
 	if !write.Push {
 		return "", nil
 	}
-	deps := e.Apps[0].of.deps
-	repo, err := deps.Repo()
+	clone, err := deps.Repo()
 	if err != nil {
 		return "", err
 	}
-	branch, err := workflow.ReadBranch(ctx, repo)
+	branch, err := workflow.ReadBranch(ctx, clone)
 	if err != nil {
 		return "", err
 	}
-	if err := e.checkCommitted(ctx, workflow.WorkTree{Repo: repo}, branch.Ahead > 0); err != nil || branch.Ahead == 0 {
+	hasEarlierCommits := branch.Ahead > 0
+	if err := e.checkCommitted(ctx, workflow.WorkTree{Repo: clone}, hasEarlierCommits); err != nil {
 		return "", err
+	}
+	if !hasEarlierCommits {
+		return "", nil
 	}
 	deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
 	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
 }
 
-// checkCommitted checks the files that an edit is judged by: those of its apps, or of all apps, and the exceptions for
-// secrets. Override checks the files that it writes.
+// checkCommitted returns an error if a file that the edit is judged by has uncommitted changes. These are the files of the
+// edited apps, or of all apps, and .apl.yaml if it accepts secrets. Override checks the files that it writes.
 func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allApps bool) error {
 	var files, written []string
-	for _, a := range e.Override.Apps {
-		files = append(files, layout.ApplicationFile(a.App))
-		written = append(written, layout.CustomFile(a.App), platform.OverridesFile(a.App))
-		if a.Managed.differ() {
-			written = append(written, layout.ManagedFile(a.App))
-		} else {
-			files = append(files, layout.ManagedFile(a.App))
-		}
+	for _, edited := range e.Apps {
+		files = append(files, edited.files.onlyRead()...)
+		written = append(written, pathsOf(edited.files.written())...)
 	}
 	if allApps {
 		all, err := tree.YAMLFiles(ctx, "env")
@@ -62,68 +59,75 @@ func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allA
 		}
 		files = slices.DeleteFunc(all, func(file string) bool { return slices.Contains(written, file) })
 	}
-	now, err := workflow.ReadConfig(tree.Repo)
+	settings, err := workflow.ReadConfig(tree.Repo)
 	if err != nil {
 		return err
 	}
-	if len(now.Secrets) > 0 {
+	if len(settings.Secrets) > 0 {
 		files = append(files, layout.ConfigFile)
 	}
 	return tree.CheckCommitted(files)
 }
 
-// effect previews the work tree with the new texts of the custom files. If it cannot, an app counts as not compared.
-func (e *Edits) effect(ctx context.Context, request EditRequest, base string) (*result.Report, error) {
-	unknown := func(a *EditResult, cause result.Cause, reason string) *result.Report {
-		return result.Unknown(result.App{Name: a.App, File: layout.ApplicationFile(a.files.App)}, cause, reason)
-	}
-	for _, a := range e.Apps {
+// effect previews the work tree with the edited files. If it cannot, an app counts as not compared.
+func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
+	for _, edited := range e.Apps {
+		layer := edited.files.editable()
 		switch {
-		case a.of.chart == nil:
-			return unknown(a, result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
-		case max(len(a.files.Custom.Before), len(a.files.Custom.After)) > maxPreviewed:
+		case edited.before.Chart == nil:
+			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
+		case max(len(layer.before), len(layer.after)) > maxPreviewed:
 			const format = "its custom file is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
-			return unknown(a, result.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
+			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
 		}
 	}
-	report, err := e.compare(ctx, request, base)
+	report, err := e.compare(ctx, repo, request, base)
 	if err != nil {
-		return unknown(e.Apps[0], result.CauseOther, err.Error()), ctx.Err()
+		return e.Apps[0].notCompared(result.CauseOther, err.Error()), ctx.Err()
 	}
 	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
 	return report, nil
 }
 
-// compare compares all apps, because another one can read the same file.
-func (e *Edits) compare(ctx context.Context, request EditRequest, base string) (*result.Report, error) {
+// notCompared returns the effect of an edit that cannot be previewed.
+func (e *EditResult) notCompared(cause result.Cause, reason string) *result.Report {
+	return result.Unknown(result.App{Name: e.App, File: e.files.application}, cause, reason)
+}
+
+// compare previews the edit for all apps, because another app can read the same file.
+func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
 	before, after := map[string][]byte{}, map[string][]byte{}
-	for _, a := range e.Override.Apps {
-		before[layout.CustomFile(a.App)] = a.Custom.Before
-		after[layout.CustomFile(a.App)] = a.Custom.After
-		for file, texts := range map[string]Texts{platform.OverridesFile(a.App): a.Choices, layout.ManagedFile(a.App): a.Managed} {
-			if texts.differ() {
-				before[file] = texts.Before
-				after[file] = texts.After
+	for _, edited := range e.Apps {
+		for _, f := range edited.files.all() {
+			if f.differs() || f.path == edited.files.editable().path {
+				before[f.path] = f.before
+				after[f.path] = f.after
 			}
 		}
 	}
-	s := e.Apps[0].of
-	// The charts of the apps are in the cache by now, so nothing is fetched.
-	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: s.request.ChartsDir, Cache: s.request.ChartsCache}
-	repo, err := source.OpenEdit(ctx, options, before, after)
+	options := repo.previewOptions()
+	options.Base = base
+	options.MergeBase = base != ""
+	sides, err := source.OpenEdit(ctx, options, before, after)
 	if err != nil {
 		return nil, err
 	}
-	defer repo.Close()
-	return preview.Run(ctx, repo, preview.Request{
-		Cluster: s.request.Cluster, Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
-		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: s.deps.Worker, KeysChecked: true,
-		History:    sync.OnceValue(s.request.History),
-		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.names(a) },
+	defer sides.Close()
+	return preview.Run(ctx, sides, preview.Request{
+		Cluster: repo.Cluster, Helm: request.Helm, Schemas: repo.Schemas, Detector: e.Apps[0].before.Detector,
+		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: repo.Deps.Worker, KeysChecked: true,
+		History: sync.OnceValue(repo.History),
+		// An Application that the chart of another app renders cannot read the edited files, so such charts are not searched.
+		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.edits(a) },
 	})
 }
 
-// names reports whether an Application is one of the edited apps. What the chart of another owns reads no custom file.
-func (e *Edits) names(a *argocd.Application) bool {
-	return slices.ContainsFunc(e.Override.Apps, func(edited AppFiles) bool { return edited.App.Name() == a.Name() })
+// previewOptions says where a preview finds the work tree and the charts. The charts are in the cache by now, so it fetches none.
+func (r Repo) previewOptions() source.Options {
+	return source.Options{Dir: r.Tree.Dir, Charts: r.ChartsDir, Cache: r.ChartsCache}
+}
+
+// edits reports whether an Application is that of an edited app.
+func (e *Edits) edits(a *argocd.Application) bool {
+	return slices.ContainsFunc(e.Apps, func(edited *EditResult) bool { return edited.before.applicationName() == a.Name() })
 }

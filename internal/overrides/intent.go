@@ -17,8 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -34,36 +32,38 @@ const maxTried = 20
 
 // intent finds where an edit does something else than its author can have meant. Most edits need no render for that.
 type intent struct {
-	*AppValues
+	// app is the app after the edit.
+	app           App
 	before, after blame.App
-	// set holds the leaves that the edit writes to the custom file.
-	set []values.Leaf
+	// written holds the leaves that the edit writes to the editable layer.
+	written []values.Leaf
 }
 
-func (s *AppValues) checkIntent(ctx context.Context, before, after inventory.App, edit *customedit.Edit) []finding.Finding {
-	if len(edit.Text) > maxPreviewed {
+func checkIntent(ctx context.Context, before, after App, applied *customedit.Edit) []finding.Finding {
+	if len(applied.Text) > maxPreviewed {
 		return nil
 	}
+	i := &intent{app: after, before: before.Release(), after: after.Release(), written: leavesAt(after, applied.Set)}
 	parsed := &engine.Parsed{}
-	i := &intent{AppValues: s, before: s.release(before), after: s.release(after)}
 	i.before.Engine.Parsed = parsed
 	i.after.Engine.Parsed = parsed
-	for _, key := range edit.Set {
-		if value, isSet := values.Lookup(after.Custom.Values, key); isSet {
-			i.set = append(i.set, values.Leaves(value, key)...)
+	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, applied.Removed), i.newMaps(ctx))
+}
+
+// leavesAt returns the leaves that the editable layer has at or below some keys.
+func leavesAt(a App, keys []values.Path) (leaves []values.Leaf) {
+	for _, key := range keys {
+		if value, isSet := values.Lookup(a.editable().Values, key); isSet {
+			leaves = append(leaves, values.Leaves(value, key)...)
 		}
 	}
-	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, edit.Removed), i.newMaps(ctx))
+	return leaves
 }
 
-// release returns one state of the app, to render it.
-func (s *AppValues) release(a inventory.App) blame.App {
-	return blame.NewApp(a, s.chart, s.request.Cluster.KubeVersion, s.request.Cluster.APIVersions)
-}
-
-func (s *AppValues) findingAt(key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
+// findingAt returns a finding about a key of the editable layer.
+func findingAt(a App, key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
 	return finding.Finding{
-		Rule: rule, Severity: severity, App: s.App.ID.String(), File: layout.CustomFile(s.App.ID), Path: state.ShownKey(s.detector, key).String(),
+		Rule: rule, Severity: severity, App: a.Name, File: a.editable().File, Path: state.ShownKey(a.Detector, key).String(),
 		Message: message, Next: next,
 	}
 }
@@ -80,11 +80,11 @@ func changedObjects(ctx context.Context, before, after blame.App) (old, now map[
 
 // keptNulls warns of each new null that removes nothing, and reaches an object.
 func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
-	nulls := slices.DeleteFunc(slices.Clone(i.set), func(leaf values.Leaf) bool { return leaf.Value != nil })
+	nulls := slices.DeleteFunc(slices.Clone(i.written), func(leaf values.Leaf) bool { return leaf.Value != nil })
 	if len(nulls) == 0 {
 		return nil
 	}
-	effective, _ := i.chart.Effective(i.after.Values) // The check of the schema reports this error.
+	effective, _ := i.app.Chart.Effective(i.after.Values) // The check of the schema reports this error.
 	for _, leaf := range nulls[:min(len(nulls), maxTried)] {
 		if _, isKept := values.Lookup(effective, leaf.Path); !isKept {
 			continue
@@ -93,9 +93,9 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 		without.Values = tree.Without(i.after.Values, leaf.Path)
 		if _, reached := changedObjects(ctx, without, i.after); len(reached) > 0 {
 			kind := slices.MinFunc(slices.Collect(maps.Keys(reached)), assess.CompareIDs).Kind
-			found = append(found, i.findingAt(leaf.Path, ruleNull, finding.Warning,
+			found = append(found, findingAt(i.app, leaf.Path, ruleNull, finding.Warning,
 				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
-				"remove the key with --remove "+phrase.ShellQuote(state.ShownKey(i.detector, leaf.Path).String())))
+				"remove the key with --remove "+phrase.ShellQuote(state.ShownKey(i.app.Detector, leaf.Path).String())))
 		}
 	}
 	return found
@@ -106,21 +106,29 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 	if len(removed) == 0 {
 		return nil
 	}
-	old, now := changedObjects(ctx, i.before, i.after)
+	kind, field := firstGap(changedObjects(ctx, i.before, i.after))
+	if field == nil {
+		return nil
+	}
+	message := "the chart needs the key: without it, a " + kind + " has an empty value at " + state.ShownKey(i.app.Detector, field).String()
+	refusal := findingAt(i.app, removed[0], ruleNull, finding.Error, message, "give it another value with --set")
+	if len(removed) > 1 {
+		refusal.Path = ""
+		refusal.Next = "remove one key at a time, to find it; " + refusal.Next
+	}
+	return []finding.Finding{refusal}
+}
+
+// firstGap returns the first field that a change of objects leaves empty, and the kind of its object. The field is nil if there is none.
+func firstGap(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
 	for _, id := range slices.SortedFunc(maps.Keys(now), assess.CompareIDs) {
-		for _, field := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
-			if leavesGap(state.Lookup(old[id].Tree, field), state.Lookup(now[id].Tree, field)) {
-				message := "the chart needs the key: without it, a " + id.Kind + " has an empty value at " + state.ShownKey(i.detector, field).String()
-				f := i.findingAt(removed[0], ruleNull, finding.Error, message, "give it another value with --set")
-				if len(removed) > 1 {
-					f.Path = ""
-					f.Next = "remove one key at a time, to find it; " + f.Next
-				}
-				return []finding.Finding{f}
+		for _, changed := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
+			if leavesGap(state.Lookup(old[id].Tree, changed), state.Lookup(now[id].Tree, changed)) {
+				return id.Kind, changed
 			}
 		}
 	}
-	return nil
+	return "", nil
 }
 
 // emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
@@ -133,13 +141,13 @@ func leavesGap(before, after any) bool {
 	case nil, merge.Absent, map[string]any, []any:
 		return false
 	}
-	text, isText := after.(string)
-	if !isText || text == "" {
-		return after == nil || isText
+	if after == nil || after == "" {
+		return true
 	}
-	had := merge.SplitLines(fmt.Sprint(before))
+	text, _ := after.(string)
+	oldLines := merge.SplitLines(fmt.Sprint(before))
 	return slices.ContainsFunc(merge.SplitLines(text), func(line string) bool {
-		isKnown := slices.Contains(had, line) || slices.Contains(had, line+",")
-		return emptySetting.MatchString(line) && !isKnown
+		isOld := slices.Contains(oldLines, line) || slices.Contains(oldLines, line+",")
+		return emptySetting.MatchString(line) && !isOld
 	})
 }

@@ -16,29 +16,45 @@ import (
 // goMap matches the start of a map as a template prints it without toYaml.
 var goMap = regexp.MustCompile(`\bmap\[[^\]\s]+:`)
 
-// newMaps refuses a path that spells a key with dots as several keys, and warns if a template prints a new map as Go does.
-func (i *intent) newMaps(ctx context.Context) (found []finding.Finding) {
-	leaves := slices.DeleteFunc(slices.Clone(i.set), func(leaf values.Leaf) bool { return !addsMap(i.before.Values, leaf) })
+// newMaps checks the leaves for which the edit makes a map that the app did not have.
+func (i *intent) newMaps(ctx context.Context) []finding.Finding {
+	leaves := slices.DeleteFunc(slices.Clone(i.written), func(leaf values.Leaf) bool { return !addsMap(i.before.Values, leaf) })
+	if len(leaves) == 0 { // Most edits end here, without the chart's defaults.
+		return nil
+	}
+	effective, _ := i.app.Chart.Effective(i.before.Values) // The check of the schema reports this error.
+	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !addsMap(effective, leaf) })
 	if len(leaves) == 0 {
 		return nil
 	}
-	effective, _ := i.chart.Effective(i.before.Values) // The check of the schema reports this error.
-	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !addsMap(effective, leaf) })
-	for _, leaf := range leaves[:min(len(leaves), maxTried)] {
-		if meant := withDots(effective, leaf.Path); meant != nil && len(meant) < len(leaf.Path) {
-			shown := state.ShownKey(i.detector, meant)
-			found = append(found, i.findingAt(leaf.Path, ruleDotted, finding.Error,
-				"this makes a new map, although the app has a key with dots: "+shown.String(), "write the path as "+phrase.ShellQuote(shown.Name())))
-		}
-	}
-	if len(found) > 0 || len(leaves) == 0 {
+	if found := i.splitKeys(effective, leaves); found != nil {
 		return found
 	}
-	if printed := countGoMaps(ctx, i.after); printed > 0 && printed > countGoMaps(ctx, i.before) {
-		return []finding.Finding{i.findingAt(leaves[0].Path, ruleGoMap, finding.Warning,
-			"a template expects a plain value here, and prints the new map as map[...]", `if the key has dots, write each as \. in the path; otherwise set a plain value`)}
+	return i.printedMaps(ctx, leaves[0].Path)
+}
+
+// splitKeys refuses a path that spells a key with dots as several keys: grafana.ini.server for "grafana.ini".server.
+func (i *intent) splitKeys(effective map[string]any, leaves []values.Leaf) (found []finding.Finding) {
+	for _, leaf := range leaves[:min(len(leaves), maxTried)] {
+		meant := withDots(effective, leaf.Path)
+		if meant == nil || len(meant) == len(leaf.Path) {
+			continue
+		}
+		shown := state.ShownKey(i.app.Detector, meant)
+		found = append(found, findingAt(i.app, leaf.Path, ruleDotted, finding.Error,
+			"this makes a new map, although the app has a key with dots: "+shown.String(), "write the path as "+phrase.ShellQuote(shown.Name())))
 	}
-	return nil
+	return found
+}
+
+// printedMaps warns at a key if the edit makes a template print a map as Go does.
+func (i *intent) printedMaps(ctx context.Context, key values.Path) []finding.Finding {
+	printed := countGoMaps(ctx, i.after)
+	if printed == 0 || printed <= countGoMaps(ctx, i.before) {
+		return nil
+	}
+	return []finding.Finding{findingAt(i.app, key, ruleGoMap, finding.Warning,
+		"a template expects a plain value here, and prints the new map as map[...]", `if the key has dots, write each as \. in the path; otherwise set a plain value`)}
 }
 
 // addsMap reports whether a leaf puts a map with keys where a tree has none: around the leaf, or among the items of its list.
@@ -49,10 +65,12 @@ func addsMap(tree map[string]any, leaf values.Leaf) bool {
 	}
 	parent, _ := state.Lookup(tree, leaf.Path[:len(leaf.Path)-1]).(map[string]any)
 	isInNewMap := len(leaf.Path) > 1 && len(parent) == 0
-	return isInNewMap || hasMaps(leaf.Value) && !hasMaps(state.Lookup(tree, leaf.Path))
+	addsMapsToList := hasMaps(leaf.Value) && !hasMaps(state.Lookup(tree, leaf.Path))
+	return isInNewMap || addsMapsToList
 }
 
-// withDots returns the path at which a tree has a value if some keys are joined by dots, or nil.
+// withDots returns the path at which a tree has a value if some steps are joined by dots, or nil. For the path a.b.c, that
+// can be "a.b".c.
 func withDots(tree map[string]any, path values.Path) values.Path {
 	var names []string
 	for i, step := range path {

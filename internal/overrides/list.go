@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -22,7 +22,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -70,10 +69,8 @@ type ListedOverride struct {
 
 // ListOverrides lists the overrides of apps with their states.
 func ListOverrides(ctx context.Context, request ListRequest) (*OverrideList, error) {
-	detector := secret.New()
-	l := &overrideLister{ListRequest: request, detector: detector, rules: check.NewCustom(&config.Config{}, detector, schema.NewCache(nil))}
-	repo := &blame.Repo{Files: request.Repo, Charts: request.Charts, KubeVersion: request.Cluster.KubeVersion, APIVersions: request.Cluster.APIVersions}
-	l.invalid = invalidFinder{repo: repo, cluster: request.Cluster, rules: l.rules, detector: detector}
+	definitions := &blame.Repo{Files: request.Repo, Charts: request.Charts, Cluster: request.Cluster}
+	l := &overrideLister{ListRequest: request, rules: NewRules(&config.Config{}, schema.NewCache(nil), definitions)}
 	items, findings := make([][]ListedOverride, len(request.Apps)), make([][]finding.Finding, len(request.Apps))
 	err := concurrent.Each(ctx, request.Apps, func(i int, id app.ID) { items[i], findings[i] = l.list(ctx, id) })
 	if err != nil {
@@ -86,102 +83,131 @@ func ListOverrides(ctx context.Context, request ListRequest) (*OverrideList, err
 
 type overrideLister struct {
 	ListRequest
-	detector *secret.Detector
-	rules    *check.Custom
-	invalid  invalidFinder
+	rules Rules
 }
 
-func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOverride, findings []finding.Finding) {
-	files, err := l.Repo.App(id)
+// list returns the overrides of one app, or the finding about a file that cannot be read.
+func (l *overrideLister) list(ctx context.Context, id app.ID) ([]ListedOverride, []finding.Finding) {
+	a, err := l.read(id)
 	if err != nil {
-		f := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
-		f.App = id.String()
-		return nil, []finding.Finding{f}
+		unreadable := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
+		unreadable.App = id.String()
+		return nil, []finding.Finding{unreadable}
 	}
-	a, err := state.Load(l.Repo, files, l.History)
+	loaded, err := loadState(a)
 	if err != nil {
 		return nil, []finding.Finding{state.Unreadable(id, err)}
 	}
-	a.WarningsOnly = l.WarningsOnly
-	a.Flags = l.Flags
-	loaded := l.load(ctx, files, a)
-	a.Chart = l.chart(ctx, files, a, loaded)
-	a.FindInvalid = l.invalid.of(ctx, files, loaded)
-	release := secretvalues.ReleaseOf(files, loaded, l.Cluster)
-	if !l.WarningsOnly {
-		a.Trace = tracerOf(ctx, release)
-		a.FindIdle = idleFinder(ctx, files, loaded, l.Cluster)
+	if len(loaded.Custom.Values)+len(loaded.Choices.Removed()) == 0 {
+		return nil, nil
 	}
-	overrides := a.Overrides(ctx, l.detector)
-	for _, o := range overrides {
-		items = append(items, ListedOverride{
-			APIVersion: "kubectl-apl/v1", Kind: "Override", App: id.String(), State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
-		})
+	a.Source, a.Chart = l.loadChart(ctx, a.Application)
+	loaded.WarningsOnly = l.WarningsOnly
+	loaded.Flags = l.Flags
+	loaded.Chart = chartState(ctx, a, loaded)
+	loaded = withRenderedStates(ctx, loaded, a, nil)
+	if l.WarningsOnly {
+		return listStates(a, loaded.Overrides(ctx, a.Detector)), nil
 	}
-	if !l.WarningsOnly {
-		found, _ := secretvalues.Find(ctx, files, release, nil)
-		var keys []values.Path
-		for _, o := range overrides {
-			keys = append(keys, o.Path)
-		}
-		l.describe(ctx, a, overrides, items, slices.Concat(secretvalues.Texts(found), secrets.Words(ctx, files, release, keys)))
-	}
-	return items, nil
+	loaded = withSecretTrace(ctx, loaded, a)
+	return listInFull(ctx, a, loaded), nil
 }
 
-// load returns nil if the app has no overrides, or if its chart cannot be loaded.
-func (l *overrideLister) load(ctx context.Context, files inventory.App, a state.App) *chart.Chart {
-	if l.Charts == nil || files.Application == nil || len(a.Custom.Values)+len(a.Choices.Removed()) == 0 {
-		return nil
-	}
-	source, err := files.Application.ChartSource()
+// read returns an app without its chart.
+func (l *overrideLister) read(id app.ID) (App, error) {
+	parsed, err := l.Repo.App(id)
 	if err != nil {
-		return nil
+		return App{}, err
+	}
+	a, err := newPlatformApp(parsed, l.Repo, func() *filelog.Log { return l.History })
+	a.Cluster = l.Cluster
+	a.Rules = l.rules
+	return a, err
+}
+
+// loadChart returns the chart of an Application with its source. The chart is nil unless it can be loaded with all subcharts.
+func (l *overrideLister) loadChart(ctx context.Context, application *argocd.Application) (argocd.Source, *chart.Chart) {
+	if l.Charts == nil || application == nil {
+		return argocd.Source{}, nil
+	}
+	source, err := application.ChartSource()
+	if err != nil {
+		return source, nil
 	}
 	loaded, err := l.Charts.Chart(ctx, live.ChartSource(source))
 	if err != nil || loaded.Incomplete() != nil {
-		return nil
+		return source, nil
 	}
-	return loaded
+	return source, loaded
 }
 
-// chart returns what a chart tells about the overrides, or nil. The chart can be nil.
-func (l *overrideLister) chart(ctx context.Context, files inventory.App, a state.App, loaded *chart.Chart) *state.Chart {
-	if loaded == nil {
+// chartState returns what an app's chart tells about its overrides, or nil.
+func chartState(ctx context.Context, a App, loaded state.App) *state.Chart {
+	if a.Chart == nil {
 		return nil
 	}
-	without, _, err := loaded.Judged(a.Managed.Values)
+	withoutOverrides, _, err := a.Chart.Judged(loaded.Managed.Values)
 	if err != nil {
 		return nil
 	}
-	return &state.Chart{
-		Without: func() map[string]any { return without },
-		Unread:  unreadKeys(ctx, files, loaded, l.Cluster, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom)),
-	}
+	return &state.Chart{Without: func() map[string]any { return withoutOverrides }, Unread: unreadKeys(ctx, a, undefinedKeys(a))}
 }
 
-// describe adds the key, the value and the author to each of an app's overrides.
-func (l *overrideLister) describe(ctx context.Context, a state.App, overrides []state.Override, items []ListedOverride, hidden secret.Texts) {
-	masker := mask.New(l.detector, a.Managed.Values, a.Custom.Values, values.Merge(a.Managed.Values, a.Custom.Values))
-	masker.AddTexts(hidden)
-	past, _ := a.Past.(*state.History) // Load makes no other.
+// listStates returns an item with only the state for each override.
+func listStates(a App, overrides []state.Override) (items []ListedOverride) {
+	for _, o := range overrides {
+		items = append(items, ListedOverride{
+			APIVersion: "kubectl-apl/v1", Kind: "Override", App: a.Name, State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
+		})
+	}
+	return items
+}
+
+// listInFull returns the overrides of an app with their states, keys, values and last changes.
+func listInFull(ctx context.Context, a App, loaded state.App) []ListedOverride {
+	overrides := loaded.Overrides(ctx, a.Detector)
+	masker := maskerOf(ctx, a, loaded, overrides)
 	describer := history.NewDescriber(masker)
-	for i, leaf := range overrides {
-		shown := masker.Path(leaf.Path)
+	items := listStates(a, overrides)
+	for i, o := range overrides {
+		shown := masker.Path(o.Path)
 		items[i].Path = shown.String()
-		items[i].Removed = leaf.IsRemoval
-		if leaf.IsRemoval {
-			if commit := past.Removal(ctx, leaf.Path); commit != nil {
-				items[i].LastChange = describer.Describe(*commit, a.ID)
-			}
-			continue
+		items[i].Removed = o.IsRemoval
+		if !o.IsRemoval {
+			items[i].Value = masker.Tree(shown, o.Value)
 		}
-		items[i].Value = masker.Tree(shown, leaf.Value)
-		for commit := past.Origin(ctx, leaf.Path, leaf.Value).Commit; commit != nil; commit = past.Earlier(ctx, commit, leaf.Path) {
-			items[i].LastChange = describer.Describe(*commit, a.ID)
-			if items[i].LastChange.Cause != history.Platform {
-				break
-			}
+		items[i].LastChange = lastChange(ctx, loaded, o, describer)
+	}
+	return items
+}
+
+// maskerOf returns the masker for the keys and values of an app's overrides.
+func maskerOf(ctx context.Context, a App, loaded state.App, overrides []state.Override) *mask.Masker {
+	var keys []values.Path
+	for _, o := range overrides {
+		keys = append(keys, o.Path)
+	}
+	generated, _ := generatedSecrets(ctx, a, nil)
+	masker := mask.New(a.Detector, loaded.Managed.Values, loaded.Custom.Values, a.Supplied())
+	masker.AddTexts(slices.Concat(secretvalues.Texts(generated), secretWords(ctx, a, keys)))
+	return masker
+}
+
+// lastChange returns the last commit in which someone set an override, or nil. It passes over the commits that only
+// followed the platform, unless there is no other.
+func lastChange(ctx context.Context, loaded state.App, o state.Override, describer history.Describer) (last *history.Commit) {
+	past, _ := loaded.Past.(*state.History) // state.Load makes no other type.
+	if o.IsRemoval {
+		if commit := past.Removal(ctx, o.Path); commit != nil {
+			return describer.Describe(*commit, loaded.ID)
+		}
+		return nil
+	}
+	for commit := past.Origin(ctx, o.Path, o.Value).Commit; commit != nil; commit = past.Earlier(ctx, commit, o.Path) {
+		last = describer.Describe(*commit, loaded.ID)
+		if last.Cause != history.Platform {
+			break
 		}
 	}
+	return last
 }

@@ -2,60 +2,115 @@ package overrides
 
 import (
 	"context"
+	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// tracerOf returns nil if the release has no chart, or lacks a subchart that could have a Secret.
-func tracerOf(ctx context.Context, release helmtemplate.Input) secretvalues.Tracer {
-	if release.Chart == nil || release.Chart.Incomplete() != nil {
-		return nil
+// hider masks the secrets in what a report says about an app.
+type hider struct {
+	detector *secret.Detector
+	// texts holds the secrets that no scan of the parsed files finds, such as a value that only a render shows to reach a Secret.
+	texts secret.Texts
+}
+
+// with returns a hider that also masks some texts.
+func (h hider) with(texts ...secret.Texts) hider {
+	h.texts = slices.Concat(h.texts, slices.Concat(texts...))
+	return h
+}
+
+// text returns a text with a mask in place of each secret.
+func (h hider) text(text string) string { return h.texts.Hide(text) }
+
+// path returns a path as a report shows it.
+func (h hider) path(path merge.Path) string {
+	return h.text(itempath.String(itempath.Mask(path, h.detector.MaskPath)))
+}
+
+// findings masks the secrets of findings in place.
+func (h hider) findings(found []finding.Finding) {
+	for i := range found {
+		f := &found[i]
+		f.Path = h.text(f.Path)
+		f.Message = h.text(f.Message)
+		f.Next = h.text(f.Next)
 	}
-	return secretvalues.NewTracer(ctx, release)
 }
 
-// releaseForSecrets returns what the app is rendered with, apart from its values.
-func (s *AppValues) releaseForSecrets() helmtemplate.Input {
-	return secretvalues.ReleaseOf(s.App, s.chart, s.request.Cluster)
-}
-
-// hideWords masks the plain words at some keys that are entries of the app's Secrets.
-func (s *AppValues) hideWords(ctx context.Context, keys []values.Path) {
-	s.hidden = append(s.hidden, secrets.Words(ctx, s.App, s.releaseForSecrets(), keys)...)
-}
-
-// hideEdited masks the values of the edited app that reach a Secret. It returns the keys of those that are new: the
-// scan has not found them, so nothing else keeps them out of git.
-func (s *AppValues) hideEdited(ctx context.Context, paths []values.Path) (newKeys []string) {
-	s.hideWords(ctx, paths)
-	found, known := secretvalues.Find(ctx, s.App, s.releaseForSecrets(), paths)
-	if len(found) == 0 {
-		return nil
+// keyNames returns some keys as text, with a mask in place of each name that the scan takes for a secret.
+func keyNames(detector *secret.Detector, keys []values.Path) (names []string) {
+	for _, key := range keys {
+		names = append(names, detector.MaskPath(key).String())
 	}
-	scanned := s.detector.Texts(s.App.Custom.Values)
-	s.hidden = append(s.hidden, secretvalues.Texts(found)...)
-	for _, v := range found {
-		if known && !s.written[v.Text()] && !scanned.In(v.Text()) {
-			newKeys = append(newKeys, s.hidden.Hide(s.detector.MaskPath(v.Path).String()))
+	return names
+}
+
+// everyKey returns the path that all keys are below.
+func everyKey() []values.Path { return []values.Path{nil} }
+
+// generatedSecrets returns the values that look generated and reach a Secret: those of the editable layer, and those of
+// lower layers at some keys. If the app does not render, it returns all that may be secret, and isKnown is false.
+func generatedSecrets(ctx context.Context, a App, keys []values.Path) (found []marker.Value, isKnown bool) {
+	return secretvalues.Find(ctx, a.split(), a.Release().Input, keys)
+}
+
+// secretWords returns the plain words at some keys that are entries of the app's Secrets.
+func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
+	return secrets.Words(ctx, a.split(), a.Release().Input, keys)
+}
+
+// hideAll returns the hider for a report that can show any value of an app.
+func hideAll(ctx context.Context, a App) hider {
+	generated, _ := generatedSecrets(ctx, a, everyKey())
+	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()))
+}
+
+// hideBeforeEdit returns the hider for the values that an edit replaces. What the scan finds in the editable layer stays
+// hidden too, since the edit can change the key that marks a value as secret.
+func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
+	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
+	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()))
+	if parsed := a.editable().Document; parsed != nil {
+		return hidden.with(a.Detector.Texts(parsed.Values))
+	}
+	return hidden
+}
+
+// hideAfterEdit adds the values at the edited keys that reach a Secret. It also returns the keys of such values that are new
+// and pass the scan: nothing but a warning keeps them out of git.
+func hideAfterEdit(ctx context.Context, hidden hider, before, after App, edited []values.Path) (_ hider, newSecrets []string) {
+	words := secretWords(ctx, after, edited)
+	generated, isKnown := generatedSecrets(ctx, after, edited)
+	hidden = hidden.with(words, secretvalues.Texts(generated))
+	if len(generated) == 0 || !isKnown {
+		return hidden, nil
+	}
+	inGit := generatedTexts(before)
+	scanned := after.Detector.Texts(after.editable().Values)
+	for _, value := range generated {
+		if !inGit[value.Text()] && !scanned.In(value.Text()) {
+			newSecrets = append(newSecrets, hidden.text(after.Detector.MaskPath(value.Path).String()))
 		}
 	}
-	return newKeys
+	return hidden, newSecrets
 }
 
-// hideUnedited masks the values that reach a Secret before an edit, and notes the generated values that git has already.
-func (s *AppValues) hideUnedited(ctx context.Context, paths []values.Path) {
-	found, _ := secretvalues.Find(ctx, s.App, s.releaseForSecrets(), paths)
-	s.hidden = append(s.hidden, secretvalues.Texts(found)...)
-	s.written = map[string]bool{}
-	for _, doc := range []*values.Document{s.App.Managed, s.App.Custom} {
-		if doc == nil {
-			continue
-		}
-		for _, v := range secretvalues.Generated(doc.Values) {
-			s.written[v.Text()] = true
+// generatedTexts returns the set of the values in an app's layers that look generated.
+func generatedTexts(a App) map[string]bool {
+	texts := map[string]bool{}
+	for _, parsed := range documentsOf(a.Layers) {
+		for _, value := range secretvalues.Generated(parsed.Values) {
+			texts[value.Text()] = true
 		}
 	}
+	return texts
 }

@@ -23,17 +23,17 @@ import (
 // Nothing in the repo shows whether the last run has failed after its push, as a wait can.
 const unfinishedName = "kubectl-apl-unfinished.json"
 
-// unfinishedEdit is the content of that file. It has no values.
+// unfinishedEdit is the content of the file unfinishedName. It has no values.
 type unfinishedEdit struct {
 	// Command is the digest of EditRequest.Command.
 	Command string `json:"command"`
-	// Files has the digest of each file that an edit can change, as this one commits it.
+	// Files has the digest of each file that an edit can change, as the edit commits it.
 	Files map[string]string `json:"files"`
 }
 
 func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(charset.LF(text))) }
 
-// unfinishedFile returns the path of that file. In a linked work tree, .git is a file that names the git folder.
+// unfinishedFile returns the path of the file unfinishedName. In a linked work tree, .git is a file that names the git folder.
 func unfinishedFile(repo *gitrepo.Repo) string {
 	dir := filepath.Join(repo.Root(), ".git")
 	link, _ := os.ReadFile(dir) // In most clones, it is a folder.
@@ -49,16 +49,16 @@ func unfinishedFile(repo *gitrepo.Repo) string {
 // noteUnfinished describes the edit that is about to be committed.
 func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
 	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}}
-	for _, a := range r.Apps {
-		for file, texts := range a.byPath() {
-			note.Files[file] = digest(texts.After)
+	for _, edited := range r.edits {
+		for _, f := range edited.files.all() {
+			note.Files[f.path] = digest(f.after)
 		}
 	}
-	file := unfinishedFile(repo)
-	if err := os.WriteFile(file+".new", []byte(phrase.JSON(note)), 0o600); err != nil {
+	path := unfinishedFile(repo)
+	if err := os.WriteFile(path+".new", []byte(phrase.JSON(note)), 0o600); err != nil {
 		return err
 	}
-	return os.Rename(file+".new", file)
+	return os.Rename(path+".new", path)
 }
 
 // readUnfinished returns the note of a command, or an empty one if the last edit has succeeded or was another.
@@ -71,7 +71,7 @@ func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
 }
 
 // Unfinished returns the apps that an earlier run of a command has edited, if that run has failed after its commit, and
-// HEAD still has its files. The command is that of EditRequest.
+// HEAD still has its files. The command is EditRequest.Command.
 func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
 	if repo == nil {
 		return nil

@@ -1,17 +1,28 @@
 package overrides
 
 import (
+	"context"
+	"slices"
+
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// undefined returns a finding for each key of a custom file that the chart does not define. The file may be nil.
-func (s *AppValues) undefined(custom *values.Document) []finding.Finding {
-	if s.chart == nil || custom == nil {
+// undefinedKeys returns a finding for each key of the editable layer that neither the chart nor a lower layer defines.
+func undefinedKeys(a App) []finding.Finding {
+	if a.Chart == nil || a.editable().Document == nil {
 		return nil
 	}
-	return s.rules.Unknown(s.chart, s.App.ID, s.App.Managed, custom)
+	return a.Checks.Unknown(a.Chart, a.ID, a.split().Managed, a.editable().Document)
+}
+
+// unreadKeys takes the findings of undefinedKeys, and drops each whose key a template reads. It renders the app to find out.
+func unreadKeys(ctx context.Context, a App, undefined []finding.Finding) []finding.Finding {
+	if len(undefined) == 0 {
+		return nil
+	}
+	return a.Release().Dead(ctx, undefined)
 }
 
 // keysOf converts findings about unknown keys to the keys of a report.
@@ -24,4 +35,9 @@ func keysOf(unknown []finding.Finding) (keys []origin.Key) {
 		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
 	}
 	return keys
+}
+
+// isBelowAny reports whether a key is one of the keys of a report, or lies below one.
+func isBelowAny(key values.Path, reported []origin.Key) bool {
+	return slices.ContainsFunc(reported, func(other origin.Key) bool { return key.HasPrefix(other.At) })
 }

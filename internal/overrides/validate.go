@@ -1,6 +1,7 @@
 package overrides
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -8,64 +9,76 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// validateEdit puts into a change the warnings and errors that the edit adds, as far as they need no render. An error
-// refuses the edit.
-func (s *AppValues) validateEdit(ctx context.Context, set *customedit.Edit, managedBefore *values.Document, change *origin.Change) {
-	before, old := s.findings(ctx, change.File, s.custom, managedBefore)
-	if before != nil {
-		before = &values.Document{Values: before.Values} // The positions of a large file take much memory.
+// findingKey tells whether the file had a finding before an edit. It lacks the line, which the edit can move.
+type findingKey struct{ rule, path, message string }
+
+func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.Message} }
+
+// validate sets the warnings and errors that the edit adds to the values. An error refuses the edit.
+func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
+	e.after = e.after.withValues(nil) // The checks parse the text again, and a large file does not fit in memory twice.
+	_, earlier := checkText(ctx, e.before)
+	known := map[findingKey]bool{}
+	for _, f := range earlier {
+		known[keyOf(f)] = true
 	}
-	known := map[[3]string]bool{}
-	for _, f := range old {
-		known[[3]string{f.Rule, f.Path, f.Message}] = true
-	}
-	edited := s.App
-	var found []finding.Finding
-	edited.Custom, found = s.findings(ctx, change.File, set.Text, s.App.Managed)
+	after, found := checkText(ctx, e.after)
+	e.after = after
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
-		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
+		return known[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
 	})
-	unedited := s.App
-	unedited.Managed = managedBefore
-	unedited.Custom = before
-	found = append(found, s.newlyReverted(unedited, edited)...)
-	if edited.Custom != nil {
-		found = append(found, s.checkIntent(ctx, unedited, edited, set)...)
+	isParsed := after.editable().Document != nil
+	if isParsed {
+		found = slices.Concat(found, newlyReverted(e.before, after), checkIntent(ctx, e.before, after, applied))
 	}
-	change.Findings = withoutNotes(found)
-	change.Refused = finding.HasError(found)
-	if edited.Custom != nil && !change.Refused {
-		s.valid = &validEdit{app: edited, before: before, set: set.Set, findings: len(change.Findings)}
-	}
+	e.Change.Refused = finding.HasError(found)
+	e.Change.Findings = withoutNotes(found)
+	e.checkFindings = len(e.Change.Findings)
+	e.isValid = isParsed && !e.Change.Refused
 }
 
 func withoutNotes(found []finding.Finding) []finding.Finding {
 	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
 }
 
-// concerns reports whether a finding counts against the edit, although the old file had it too. An incomplete check
-// counts, because it has not validated the new values. So does a secret at an edited path that replaces another secret.
-func (s *AppValues) concerns(f finding.Finding, paths []values.Path) bool {
-	if f.Rule != check.RuleSecret {
+// countsAgain reports whether a finding counts against an edit, although the old file had it too. An incomplete check
+// counts, because it has not validated the new values. So does a secret at an edited key, which has replaced another secret.
+func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.Path) bool {
+	switch {
+	case f.Rule != check.RuleSecret:
 		return f.Rule == check.RuleSchemaUnusable
+	case strings.HasPrefix(f.Message, secret.RuleUnscanned):
+		return true
 	}
-	return strings.HasPrefix(f.Message, secret.RuleUnscanned) || slices.ContainsFunc(paths, func(p values.Path) bool {
-		rest, below := strings.CutPrefix(f.Path, s.detector.MaskPath(p).String())
-		return below && (rest == "" || strings.ContainsAny(rest[:1], ".[#"))
-	})
+	return slices.ContainsFunc(keyNames(detector, edited), func(key string) bool { return isAtOrBelow(f.Path, key) })
 }
 
-// findings parses a custom file, and checks it without rendering. The document is nil if Helm cannot parse it.
-func (s *AppValues) findings(ctx context.Context, file string, text []byte, managed *values.Document) (*values.Document, []finding.Finding) {
-	a := s.App
-	custom, out := s.rules.Text(a.ID, file, text)
-	if custom == nil {
-		return nil, out
+// isAtOrBelow reports whether the path of a finding is a key, or leads into it: a.b, a[0] and a#1 are all below a.
+func isAtOrBelow(path, key string) bool {
+	rest, hasPrefix := strings.CutPrefix(path, key)
+	if !hasPrefix {
+		return false
 	}
-	return custom, append(out, s.rules.Chart(ctx, a.Application, s.source, s.chart, a.ID, managed, custom)...)
+	return rest == "" || strings.ContainsAny(rest[:1], ".[#")
+}
+
+// checkText parses the text of the editable layer, and checks it without rendering. The returned app has the parsed
+// values, or none if Helm cannot parse the text.
+func checkText(ctx context.Context, a App) (App, []finding.Finding) {
+	parsed, found := a.Checks.Text(a.ID, a.editable().File, a.editable().Text)
+	a = a.withValues(parsed)
+	if parsed == nil {
+		return a, found
+	}
+	return a, append(found, checkSchema(ctx, a)...)
+}
+
+// checkSchema validates the values of an app against the schemas of its chart.
+func checkSchema(ctx context.Context, a App) []finding.Finding {
+	pair := a.split()
+	return a.Checks.Chart(ctx, a.Application, a.Source, a.Chart, a.ID, pair.Managed, cmp.Or(pair.Custom, &values.Document{}))
 }

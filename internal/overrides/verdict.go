@@ -15,149 +15,137 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const ruleRender = "values-render"
 
-// validEdit is an edit whose objects are still to be judged.
-type validEdit struct {
-	app    inventory.App
-	before *values.Document
-	// set holds the keys that the edit writes to the custom file.
-	set []values.Path
-	// findings counts the findings of the checks, which come first in a report. Those after them only describe the edit.
-	findings int
-}
-
-// judge refuses the edit if its effect is certain to fail a sync. An app is only rendered again to find the key behind a
-// problem, or if the effect does not cover it. With earlier commits in the effect, only that search can tell whether the
-// edit is the cause.
+// judge refuses the edit if its effect is certain to fail a sync. With earlier commits in the effect, a failure there does not
+// refuse it: only findProblems can tell whether the edit is the cause.
 func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable bool) {
-	for _, a := range e.Apps {
-		a.of.allowsImmutable = allowImmutable
-		entry := e.entryOf(a)
-		switch {
-		case a.of.valid == nil, !a.files.changeValues():
-		case a.isForUpgrade, entry == nil && e.Effect.Uncertain(), entry != nil && hasProblem(*entry):
-			a.search(ctx)
-		case entry != nil:
-			a.Change.Objects = entry.Judged.Report()
+	for _, edited := range e.Apps {
+		if edited.isValid && edited.files.changeValues() {
+			e.judgeObjects(ctx, edited, allowImmutable)
 		}
 	}
-	isForUpgrade := slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.isForUpgrade })
-	if !e.Refused() && !hasEarlierCommits && !isForUpgrade {
-		e.refuseFailures()
+	isEffectOfEdit := !hasEarlierCommits && e.firstForUpgrade() == nil
+	if isEffectOfEdit && !e.Refused() {
+		e.refuseFailures(allowImmutable)
 	}
 	if e.Refused() {
 		e.Effect = nil
 		return
 	}
-	for _, a := range e.Apps {
-		if a.of.valid != nil && !a.isForUpgrade && !e.Effect.Uncertain() {
-			entry := e.entryOf(a)
-			a.warnOfIdle(ctx, entry != nil && len(entry.Objects) > 0 && !hasEarlierCommits)
+	if e.Effect.Uncertain() {
+		return
+	}
+	for _, edited := range e.Apps {
+		entry := e.entryOf(edited)
+		changesObjects := entry != nil && len(entry.Objects) > 0
+		if edited.isValid && !edited.isForUpgrade {
+			edited.warnOfIdle(ctx, changesObjects && !hasEarlierCommits)
 		}
 	}
 }
 
-// warnOfIdle warns of each edited key that reaches no object. The only key of an edit that changes objects needs no trial.
-func (a *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
-	s := a.of
-	var keys []values.Path
-	for _, key := range s.valid.set {
-		isUnread := slices.ContainsFunc(a.Unknown, func(k origin.Key) bool { return key.HasPrefix(k.At) })
-		if value, isSet := values.Lookup(s.valid.app.Custom.Values, key); isSet && !isUnread {
-			for _, leaf := range values.Leaves(value, key) {
-				keys = append(keys, leaf.Path)
-			}
-		}
+// judgeObjects takes the verdict on an app's objects from the effect. The app is only rendered again to find the key behind
+// a problem, or if the effect does not cover it.
+func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmutable bool) {
+	entry := e.entryOf(edited)
+	mayBeLeftOut := entry == nil && e.Effect.Uncertain()
+	isTroubled := entry != nil && hasProblem(*entry)
+	switch {
+	case edited.isForUpgrade, mayBeLeftOut, isTroubled:
+		edited.findProblems(ctx, allowImmutable)
+	case entry != nil:
+		edited.Change.Objects = entry.Judged.Report()
 	}
-	if len(keys) == 0 || len(keys) == 1 && changesObjects {
+}
+
+// warnOfIdle warns of each written key that reaches no object. The only key of an edit that changes objects needs no trial.
+func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
+	var keys []values.Path
+	read := slices.DeleteFunc(slices.Clone(e.written), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
+	for _, leaf := range leavesAt(e.after, read) {
+		keys = append(keys, leaf.Path)
+	}
+	isKnownToReach := len(keys) == 1 && changesObjects
+	if len(keys) == 0 || isKnownToReach {
 		return
 	}
-	for _, idle := range s.release(s.valid.app).Idle(ctx, keys) {
-		why, next := idle.Explain(s.detector)
-		a.add([]finding.Finding{s.findingAt(idle.Key, state.RuleIdle, finding.Warning, why, next)})
+	for _, idle := range e.after.Release().Idle(ctx, keys) {
+		why, next := idle.Explain(e.after.Detector)
+		e.add([]finding.Finding{findingAt(e.after, idle.Key, state.RuleIdle, finding.Warning, why, next)})
 	}
 }
 
 // entryOf returns the effect on an edited app, or nil.
-func (e *Edits) entryOf(a *EditResult) *result.App {
-	i := slices.IndexFunc(e.Effect.Apps, func(entry result.App) bool { return entry.Name == a.App || entry.Application == a.files.App.Name() })
-	if i < 0 {
-		return nil
+func (e *Edits) entryOf(edited *EditResult) *result.App {
+	for i, entry := range e.Effect.Apps {
+		if entry.Name == edited.App || entry.Application == edited.before.applicationName() {
+			return &e.Effect.Apps[i]
+		}
 	}
-	return &e.Effect.Apps[i]
+	return nil
 }
 
 // hasProblem reports whether an app is not compared, or the API server has something against an object.
 func hasProblem(entry result.App) bool {
-	isAnswer := func(f finding.Finding) bool { return f.Rule == dryrun.RuleDropped || f.Rule == dryrun.RuleSuspect }
+	isObjection := func(f finding.Finding) bool { return f.Rule == dryrun.RuleDropped || f.Rule == dryrun.RuleSuspect }
 	alone := result.Report{Apps: []result.App{entry}}
-	return entry.Reason != "" || alone.MayFailSync() || slices.ContainsFunc(entry.Findings, isAnswer)
+	return entry.Reason != "" || alone.MayFailSync() || slices.ContainsFunc(entry.Findings, isObjection)
 }
 
-// search adds the problems that the edit gives to the app's objects, each at its key.
-func (a *EditResult) search(ctx context.Context) {
-	s := a.of
+// findProblems adds the problems that the edit gives to the app's objects, each at its key.
+func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 	var server dryrun.Server = &apicheck.Server{}
-	if s.allowsImmutable {
+	if allowImmutable {
 		server = recreatingServer{server}
 	}
-	checker := s.repo.Checker(s.request.Cluster.Server(server, true))
-	checker.OnlyChanged = true
-	found, objects := s.rules.Edit(ctx, gate.Gate(checker), s.chart, s.valid.app, s.valid.before)
-	a.Change.Objects = objects.Report()
-	a.add(withoutNotes(found))
+	checker := gate.Gate(newChecker(e.after, server))
+	found, objects := e.after.Checks.Edit(ctx, checker, e.after.Chart, e.after.split(), e.before.split().Custom)
+	e.Change.Objects = objects.Report()
+	e.add(withoutNotes(found))
 }
 
-// recreatingServer judges each object as one that is created again.
-type recreatingServer struct{ dryrun.Server }
-
-// DryRun implements dryrun.Server.
-func (s recreatingServer) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
-	request.Before = nil
-	return s.Server.DryRun(ctx, request)
-}
-
-// add adds findings about the objects. An error refuses the edit.
-func (a *EditResult) add(found []finding.Finding) {
-	s := a.of
-	s.hide(found)
-	a.Change.Findings = slices.Insert(a.Change.Findings, s.valid.findings, found...)
-	s.valid.findings += len(found)
+// add adds findings about the objects to those of the checks. An error refuses the edit, which drops the findings that only
+// describe it.
+func (e *EditResult) add(found []finding.Finding) {
+	e.hidden.findings(found)
+	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindings, found...)
+	e.checkFindings += len(found)
 	if finding.HasError(found) {
-		a.Change.Findings = a.Change.Findings[:s.valid.findings]
-		a.Change.Refused = true
-		a.Changes = false
-		a.NewSecrets = nil
+		e.Change.Findings = e.Change.Findings[:e.checkFindings]
+		e.Change.Refused = true
+		e.Changes = false
+		e.NewSecrets = nil
 	}
 }
 
 // refuseFailures refuses what only the effect shows, such as an object that another app applies too. A failure of an app
-// that is not edited counts against the first that is.
-func (e *Edits) refuseFailures() {
-	judged := slices.DeleteFunc(slices.Clone(e.Apps), func(a *EditResult) bool { return a.of.valid == nil })
-	if len(judged) == 0 {
+// that is not edited counts against the first app that is.
+func (e *Edits) refuseFailures(allowImmutable bool) {
+	valid := slices.DeleteFunc(slices.Clone(e.Apps), func(edited *EditResult) bool { return !edited.isValid })
+	if len(valid) == 0 {
 		return
 	}
 	for i, entry := range e.Effect.Apps {
-		own := slices.IndexFunc(judged, func(a *EditResult) bool { return e.entryOf(a) == &e.Effect.Apps[i] })
-		a := judged[max(own, 0)]
-		a.add(slices.Concat(a.of.failedRender(entry), a.of.refusals(entry)))
+		blamed := valid[0]
+		for _, edited := range valid {
+			if e.entryOf(edited) == &e.Effect.Apps[i] {
+				blamed = edited
+			}
+		}
+		blamed.add(slices.Concat(failedRender(blamed.after, entry), refusals(blamed.after, entry, allowImmutable)))
 	}
 }
 
-// failedRender returns the errors of an app that renders only without the edit. It returns none if the cause can be an API
-// that the cluster has, and the effect was rendered without.
-func (s *AppValues) failedRender(entry result.App) (found []finding.Finding) {
-	mayLackAPI := len(s.request.Cluster.APIVersions) == 0 && len(s.chart.APIVersions()) > 0
+// failedRender returns the errors of an entry that renders only without the edit of an app. It returns none if the cause can
+// be an API that the cluster has, and that the effect was rendered without.
+func failedRender(a App, entry result.App) (found []finding.Finding) {
+	mayLackAPI := len(a.Cluster.APIVersions) == 0 && len(a.Chart.APIVersions()) > 0
 	isNew := entry.Result == result.Failed && !entry.FailsInBase
-	if !isNew || mayLackAPI || s.isLowered(ruleRender) {
+	if !isNew || mayLackAPI || isLowered(a.Config, ruleRender) {
 		return nil
 	}
 	for _, f := range entry.Findings {
@@ -170,18 +158,19 @@ func (s *AppValues) failedRender(entry result.App) (found []finding.Finding) {
 	return found
 }
 
-// refusals returns an error for each refusal that is certain.
-func (s *AppValues) refusals(entry result.App) (found []finding.Finding) {
-	if s.isLowered(blame.RuleRefused) || s.isLowered(blame.RuleDropped) {
+// refusals returns an error for each risk of an entry that is certain to fail its sync. The errors name the edited app's file.
+func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Finding) {
+	if isLowered(a.Config, blame.RuleRefused) || isLowered(a.Config, blame.RuleDropped) {
 		return nil
 	}
 	add := func(subject string, risks []assess.Risk) {
 		for _, r := range risks {
-			if !r.FailsSync() || (r.Kind == assess.Immutable && s.allowsImmutable) {
+			isAllowed := r.Kind == assess.Immutable && allowImmutable
+			if !r.FailsSync() || isAllowed {
 				continue
 			}
 			found = append(found, finding.Finding{
-				Rule: blame.RuleRefused, Severity: finding.Error, App: entry.Name, File: layout.CustomFile(s.App.ID),
+				Rule: blame.RuleRefused, Severity: finding.Error, App: entry.Name, File: a.editable().File,
 				Message: phrase.Join(": ", "the sync fails on "+subject, r.Detail, r.Reason), Next: cmp.Or(r.Next, "correct the edit"),
 			})
 		}
@@ -194,27 +183,6 @@ func (s *AppValues) refusals(entry result.App) (found []finding.Finding) {
 }
 
 // isLowered reports whether .apl.yaml makes a rule less than an error. A push then asks in place of the refusal.
-func (s *AppValues) isLowered(rule string) bool {
-	return slices.ContainsFunc(s.config.Rules, func(r config.Rule) bool { return r.Rule == rule && r.Severity != finding.Error })
-}
-
-// hide masks the values that reach a Secret in findings.
-func (s *AppValues) hide(found []finding.Finding) {
-	for i := range found {
-		f := &found[i]
-		f.Path = s.hidden.Hide(f.Path)
-		f.Message = s.hidden.Hide(f.Message)
-		f.Next = s.hidden.Hide(f.Next)
-	}
-}
-
-// warnIfWaiting advises on a refused --unset, which the chart that the app waits for may take.
-func (a *EditResult) warnIfWaiting(request EditRequest) {
-	s := a.of
-	if !a.Change.Refused || a.isForUpgrade || len(request.Unset) == 0 {
-		return
-	}
-	if awaited := s.awaitedVersion(); awaited != "" {
-		s.deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", s.App.ID, awaited, s.source.TargetRevision)
-	}
+func isLowered(settings *config.Config, rule string) bool {
+	return slices.ContainsFunc(settings.Rules, func(r config.Rule) bool { return r.Rule == rule && r.Severity != finding.Error })
 }

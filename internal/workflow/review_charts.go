@@ -93,7 +93,7 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	}
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
-	definitions := &blame.Repo{Files: r.inventory(ctx), KubeVersion: r.known.KubeVersion, APIVersions: r.known.APIVersions}
+	definitions := &blame.Repo{Files: r.inventory(ctx), Cluster: r.known}
 	if r.submitted { // An update of the platform can change the CRDs of other apps too, and should not wait for all charts.
 		definitions.Charts = r
 	}

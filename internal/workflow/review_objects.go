@@ -102,7 +102,7 @@ func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Ch
 
 func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) blame.App {
 	a := inventory.App{ID: c.id, Application: files.application, Managed: files.managed, Custom: files.custom}
-	return blame.NewApp(a, loaded, r.known.KubeVersion, r.known.APIVersions)
+	return blame.NewApp(a, loaded, r.known)
 }
 
 // problems returns the findings for what a change brings.

@@ -21,10 +21,10 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 		return nil, gate.Counts{}
 	}
 	check := c.newCheck(a.ID, a.Application)
-	served := facts.Behind(g.Server).APIVersions
-	edited := blame.NewApp(a, loaded, g.KubeVersion, served)
+	cluster := facts.Cluster{KubeVersion: g.KubeVersion, APIVersions: facts.Behind(g.Server).APIVersions}
+	edited := blame.NewApp(a, loaded, cluster)
 	a.Custom = before
-	old := blame.NewApp(a, loaded, g.KubeVersion, served)
+	old := blame.NewApp(a, loaded, cluster)
 	result, err := blame.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {
 		if _, errBefore := old.Try(ctx); errBefore == nil || ctx.Err() != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -21,12 +22,16 @@ func (r *run) newChecker() blame.Checker {
 			repo.Files.Files = append(repo.Files.Files, file.Path)
 		}
 	}
-	if target := r.options.Render; target != nil {
+	if r.options.Render != nil {
 		repo.Charts = r.in.Charts
-		repo.KubeVersion = target.KubeVersion
-		repo.APIVersions = target.APIVersions
+		repo.Cluster = r.renderedFor()
 	}
 	return repo.Checker(r.in.Server)
+}
+
+// renderedFor returns the cluster that a run with Options.Render renders the apps for.
+func (r *run) renderedFor() facts.Cluster {
+	return facts.Cluster{KubeVersion: r.options.Render.KubeVersion, APIVersions: r.options.Render.APIVersions}
 }
 
 func (r *run) count(objects gate.Counts) {
@@ -38,7 +43,7 @@ func (r *run) count(objects gate.Counts) {
 // app returns the app as Argo CD renders it.
 func (c *valueCheck) app(managed, custom *values.Document) blame.App {
 	a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
-	return blame.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
+	return blame.NewApp(a, c.loaded, c.run.renderedFor())
 }
 
 // renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values

@@ -39,7 +39,7 @@ type Release struct {
 
 // Render is like that of the Input, for user-supplied values whose parameters are not converted yet.
 func (r *Release) Render(ctx context.Context, user map[string]any) ([]manifest.Text, error) {
-	return r.Input.Render(ctx, withIntegers(user, r.Layers))
+	return r.Input.Render(ctx, WithIntegers(user, r.Layers))
 }
 
 // Release parses the values and loads the chart, once. It returns nil for a source of another tool.
@@ -137,7 +137,7 @@ func (s *loading) newRelease(files Chart) (*Release, error) {
 	}
 	release.Defaults.Name = s.file("values.yaml")
 	release.Defaults.Text, _ = fs.ReadFile(files.Files, release.Defaults.Name) // A chart need not have it.
-	release.Rendering = s.rendering(withIntegers(release.Values, release.Layers))
+	release.Rendering = s.rendering(WithIntegers(release.Values, release.Layers))
 	if s.loader.Prepare == nil {
 		return release, nil
 	}

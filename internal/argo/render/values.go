@@ -140,9 +140,9 @@ func assignments(parameters []parameter, forceString bool) (list []values.Assign
 	return list
 }
 
-// withIntegers returns values in which the numbers that parameters set are int64, as Helm parses them. A number of a
+// WithIntegers returns values in which the numbers that parameters set are int64, as Helm parses them. A number of a
 // file is a float64 to a template, which prints a million as 1e+06.
-func withIntegers(user map[string]any, layers []Layer) map[string]any {
+func WithIntegers(user map[string]any, layers []Layer) map[string]any {
 	i := slices.IndexFunc(layers, func(l Layer) bool { return l.Field == FieldParameters })
 	if i < 0 {
 		return user

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -28,13 +29,13 @@ type App struct {
 
 // NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have
 // an Application. The chart's schema is skipped, because package check has better findings for it.
-func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
+func NewApp(a inventory.App, loaded *chart.Chart, cluster facts.Cluster) App {
 	out := App{Custom: a.Custom, Application: a.Application}
 	out.Chart = loaded
 	if a.Managed != nil {
 		out.Below = a.Managed.Values
 	}
-	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), kubeVersion, apiVersions)
+	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), cluster.KubeVersion, cluster.APIVersions)
 	out.SkipSchema = true
 	return out
 }
@@ -88,6 +89,7 @@ func remove(tree, below map[string]any, paths []values.Path) map[string]any {
 func (a App) removable(keys []values.Path) []values.Path {
 	return slices.DeleteFunc(slices.Clone(keys), func(key values.Path) bool {
 		_, has := values.Lookup(a.Values, key)
-		return !has || len(key) == 0 || slices.ContainsFunc(key, func(s values.Step) bool { return s.IsIndex })
+		leadsIntoList := slices.ContainsFunc(key, func(s values.Step) bool { return s.IsIndex })
+		return !has || len(key) == 0 || leadsIntoList
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
@@ -39,15 +40,14 @@ type Repo struct {
 	Files inventory.Repo
 	// Charts may be nil. Only the manifests count then.
 	Charts Charts
-	// KubeVersion and APIVersions describe the cluster, as far as it is known.
-	KubeVersion string
-	APIVersions []string
+	// Cluster is what is known of the cluster that the apps are rendered for.
+	Cluster facts.Cluster
 
 	once, manifestsOnce sync.Once
 	projects            map[string]project.Project
 	levels              map[string]podsecurity.Level
 	filtersInFiles      concurrent.Cache[struct{}, []resourcefilter.Filter]
-	manifests           []manifest.Text // those that may hold a CRD
+	manifests           []manifest.Text // the manifests that may hold a CRD
 	sources             []source
 	found               concurrent.Cache[[2]string, []*dryrun.Definition]
 	files               concurrent.Cache[*chart.Chart, []string]
@@ -70,7 +70,7 @@ type sharedRender struct {
 
 // Checker returns a checker that knows the repo's CRDs. It shares its renders with the Repo.
 func (r *Repo) Checker(server dryrun.Server) Checker {
-	return Checker{Server: server, Definitions: r, KubeVersion: r.KubeVersion}
+	return Checker{Server: server, Definitions: r, KubeVersion: r.Cluster.KubeVersion}
 }
 
 // Find implements dryrun.Definitions.
@@ -90,7 +90,7 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 			if err != nil || a.Application == nil {
 				continue
 			}
-			out, err := r.render(ctx, NewApp(a, s.chart, r.KubeVersion, r.APIVersions))
+			out, err := r.render(ctx, NewApp(a, s.chart, r.Cluster))
 			if err == nil {
 				texts = append(texts, out.side.Texts...)
 			}
@@ -207,7 +207,7 @@ func (r *Repo) definitionFiles(c *chart.Chart) []string {
 	return r.files.Get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
 }
 
-// groupFiles returns those that name an API group.
+// groupFiles returns the files of a chart that may hold a CRD of an API group.
 func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
 	return r.groups.Get(c, func() map[string][]string { return dryrun.ByGroup(r.definitionFiles(c)) })[group]
 }
@@ -235,8 +235,6 @@ func sameInput(a, b App) bool {
 	sameRelease := a.Chart == b.Chart && a.Release == b.Release && a.Namespace == b.Namespace
 	sameCluster := a.KubeVersion == b.KubeVersion && slices.Equal(a.APIVersions, b.APIVersions)
 	sameFlags := a.SkipCRDs == b.SkipCRDs && a.SkipSchema == b.SkipSchema
-	if !sameRelease || !sameCluster || !sameFlags {
-		return false
-	}
-	return values.Equal(a.Values, b.Values)
+	sameOptions := sameRelease && sameCluster && sameFlags
+	return sameOptions && values.Equal(a.Values, b.Values)
 }

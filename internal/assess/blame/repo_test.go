@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -100,7 +101,7 @@ func TestRepoRendersOnlyWhatMayDefineTheKindAndOnlyOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		result, err := g.Check(t.Context(), blame.NewApp(a, loaded[c.name], "", nil))
+		result, err := g.Check(t.Context(), blame.NewApp(a, loaded[c.name], facts.Cluster{}))
 		if got := causes(result.Problems); err != nil || !slices.Equal(got, c.want) {
 			t.Errorf("%s: the causes are %q, want %q: %v", c.name, got, c.want, err)
 		}

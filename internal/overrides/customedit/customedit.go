@@ -41,6 +41,8 @@ type Request struct {
 	Keep    []values.Path
 
 	Helm helm.Major
+	// File names the text in messages. If it is "", the text is the app's custom file.
+	File string
 	// Chart has the default lists, whose items an edit can change. It may be nil.
 	Chart *chart.Chart
 	// Choices and Past are those of the app before the edit. Only Rename, Follow, Items and followed keys need the past.
@@ -137,7 +139,7 @@ func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit, error) {
 	e := &editor{
 		Edit: &Edit{Override: origin.Override{App: a, Text: text}, Choices: r.Choices, Managed: r.Managed}, request: r,
-		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: layout.CustomFile(a.ID), detector: secret.New(),
+		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: cmp.Or(r.File, layout.CustomFile(a.ID)), detector: secret.New(),
 	}
 	e.App.Custom = nil
 	e.merged = map[string]state.Merged{}

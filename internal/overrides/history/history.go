@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -90,6 +91,15 @@ type Request struct {
 	// ApplicationFile is the app's present Application file. It is needed only if that was renamed.
 	ApplicationFile string
 	Helm            helm.Major
+}
+
+// RequestFor returns the request for an app. Its Application can be nil.
+func RequestFor(id app.ID, application *argocd.Application, major helm.Major) Request {
+	request := Request{App: id, Helm: major}
+	if application != nil {
+		request.ApplicationFile = application.File
+	}
+	return request
 }
 
 // History is the changes of one app up to HEAD. It is not safe for concurrent use.

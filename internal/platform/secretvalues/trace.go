@@ -4,28 +4,16 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Tracer renders a chart with a tree of values, and returns those of the candidates that reach a Secret. The candidates
 // must be from that tree. A nil Tracer stands for a chart that is not available.
 type Tracer func(tree map[string]any, candidates []marker.Value) []marker.Value
-
-// ReleaseOf returns what an app is rendered with for a cluster, apart from its values. The chart may be nil.
-func ReleaseOf(a inventory.App, loaded *chart.Chart, cluster facts.Cluster) helmtemplate.Input {
-	if loaded == nil {
-		return helmtemplate.Input{}
-	}
-	return helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, nil, cluster.KubeVersion, cluster.APIVersions)}
-}
 
 // NewTracer returns a Tracer for which a value is secret if any of the releases writes it to a Secret, or fails to render.
 func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {

@@ -1,0 +1,180 @@
+// Package overrides has the work of the commands values, set, edit, undo, why and get --overrides. It reads an App from a
+// Repo, lists its values, and checks, previews and writes an edit of them. It is apart from package workflow, so that
+// apl-controller does not link the preview.
+package overrides
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// App is one release of a chart on one cluster. Nothing modifies an App: an edit returns another one.
+type App struct {
+	// Name is what reports call the app.
+	Name string
+	// ID has the name and the namespace of the release.
+	ID app.ID
+	// Application can be nil if Chart is. Source is its source of the chart.
+	Application *argocd.Application
+	Source      argocd.Source
+	// Chart is nil if it was not loaded. The app then has only the values of its layers, and is never rendered.
+	Chart *chart.Chart
+	// Layers holds the user-supplied values, lowest precedence first.
+	Layers []Layer
+	// Editable is the index of the layer that takes an edit.
+	Editable int
+	// Cluster is what is known of the cluster that the app is rendered for.
+	Cluster facts.Cluster
+	Rules
+
+	// platform is nil unless App Platform computes the first layer.
+	platform *platformApp
+}
+
+// Layer is one source of an app's values: a file, or a field of its Application. Its Document is nil if the file is missing.
+type Layer struct {
+	render.Layer
+	// File is the path of the file that holds the layer.
+	File string
+	// Text is the YAML that an edit of the layer starts from.
+	Text []byte
+}
+
+// Rules holds what the values of an app are read and checked with.
+type Rules struct {
+	// Config is .apl.yaml, with the Helm version of the run.
+	Config   *config.Config
+	Detector *secret.Detector
+	Checks   *check.Custom
+	// Definitions finds the CRDs, projects and namespaces that the app's objects are judged by.
+	Definitions *blame.Repo
+}
+
+// NewRules returns the rules of a configuration. The schemas can be nil.
+func NewRules(settings *config.Config, schemas *schema.Cache, definitions *blame.Repo) Rules {
+	detector := secret.New()
+	return Rules{Config: settings, Detector: detector, Checks: check.NewCustom(settings, detector, schemas), Definitions: definitions}
+}
+
+// Release returns the app as Argo CD renders it on its cluster. Every render of this package starts from it. It is empty if
+// the app has no chart.
+func (a App) Release() blame.App {
+	if a.Chart == nil {
+		return blame.App{}
+	}
+	release := blame.NewApp(a.split(), a.Chart, a.Cluster)
+	release.Rendering = render.WithOptions(release.Rendering, a.Source.HelmOptions()) // An Application can have several charts.
+	release.Values = a.typedForHelm(a.Supplied())
+	release.SkipSchema = true // Checks has better findings for the schema.
+	return release
+}
+
+// Supplied returns the values of all layers, merged as by helm -f first -f next.
+func (a App) Supplied() map[string]any {
+	return values.Overlay(a.Name, documentsOf(a.Layers)...).Values
+}
+
+// Effective returns the values that the app's templates see.
+func (a App) Effective() (map[string]any, error) {
+	if a.Chart == nil {
+		return a.Supplied(), nil
+	}
+	return a.Chart.Effective(a.Supplied())
+}
+
+// typedForHelm gives user-supplied values the types that Helm parses them to: a number that a parameter sets is an integer.
+func (a App) typedForHelm(supplied map[string]any) map[string]any {
+	var layers []render.Layer
+	for _, layer := range a.Layers {
+		layers = append(layers, layer.Layer)
+	}
+	return render.WithIntegers(supplied, layers)
+}
+
+// applicationName returns the name of the app's Application. Without one, it returns the name that the platform gives it.
+func (a App) applicationName() string {
+	if a.Application == nil {
+		return a.ID.Name()
+	}
+	return a.Application.Name()
+}
+
+// applicationFile is like applicationName, for the path of the file.
+func (a App) applicationFile() string {
+	if a.Application == nil {
+		return layout.ApplicationFile(a.ID)
+	}
+	return a.Application.File
+}
+
+// hasWholeChart reports whether the chart is loaded with all its subcharts. Only then does a render show all objects.
+func (a App) hasWholeChart() bool { return a.Chart != nil && a.Chart.Incomplete() == nil }
+
+// editable returns the layer that takes an edit.
+func (a App) editable() Layer { return a.Layers[a.Editable] }
+
+// withLayer returns the app with another text and other values in one layer.
+func (a App) withLayer(index int, text []byte, parsed *values.Document) App {
+	a.Layers = slices.Clone(a.Layers)
+	a.Layers[index].Text = text
+	a.Layers[index].Document = parsed
+	return a
+}
+
+// withValues returns the app with other values in its editable layer. They can be nil.
+func (a App) withValues(parsed *values.Document) App {
+	return a.withLayer(a.Editable, a.editable().Text, parsed)
+}
+
+// withoutPositions returns the app without the lines and columns of its editable layer. They take up to 60 times the size of
+// the file, so an edit keeps them no longer than it needs them.
+func (a App) withoutPositions() App {
+	parsed := a.editable().Document
+	if parsed == nil {
+		return a
+	}
+	return a.withValues(&values.Document{Name: parsed.Name, Values: parsed.Values, MoreDocuments: parsed.MoreDocuments})
+}
+
+// split returns the app as the two documents that the checks take. Managed has the layers below the editable one. Custom is
+// the editable layer, with the values of the later layers merged over it.
+func (a App) split() inventory.App {
+	pair := inventory.App{ID: a.ID, Application: a.Application, Custom: a.editable().Document}
+	below := documentsOf(a.Layers[:a.Editable])
+	switch {
+	case len(below) == 1:
+		pair.Managed = below[0]
+	case len(below) > 1:
+		pair.Managed = values.Overlay(below[len(below)-1].Name, below...)
+	}
+	for _, later := range documentsOf(a.Layers[a.Editable+1:]) {
+		merged := *cmp.Or(pair.Custom, &values.Document{Name: a.editable().File})
+		merged.Values = values.Merge(merged.Values, later.Values)
+		pair.Custom = &merged
+	}
+	return pair
+}
+
+// documentsOf returns the values of each layer that exists.
+func documentsOf(layers []Layer) (documents []*values.Document) {
+	for _, layer := range layers {
+		if layer.Document != nil {
+			documents = append(documents, layer.Document)
+		}
+	}
+	return documents
+}

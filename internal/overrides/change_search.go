@@ -1,0 +1,147 @@
+package overrides
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// appChange is the result of the search in one app.
+type appChange struct {
+	*renderedApp
+	// reached holds the objects that get their wanted fields from the edits.
+	reached []wantedObject
+	edits   []customedit.ItemEdit
+	found   ObjectChange
+}
+
+// searchApps finds the edits for some wanted objects, app by app.
+func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error) {
+	var apps []*appChange
+	byApp := map[*renderedApp][]wantedObject{}
+	for _, w := range wanted {
+		if byApp[w.app] == nil {
+			apps = append(apps, &appChange{renderedApp: w.app})
+		}
+		byApp[w.app] = append(byApp[w.app], w)
+	}
+	failures := make([]error, len(apps))
+	err := concurrent.Each(ctx, apps, func(i int, a *appChange) { failures[i] = a.search(ctx, byApp[a.renderedApp]) })
+	if err != nil {
+		return nil, err
+	}
+	return apps, cmp.Or(failures...)
+}
+
+// search finds the edits of one app. An object that has its fields already is part of the search, so that no edit takes them away.
+func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
+	defer a.input.Engine.Parsed.Clear()
+	allowed, err := a.dropRefused(ctx, wanted)
+	if err != nil {
+		return err
+	}
+	var wants []keysearch.Want
+	var changing []wantedObject
+	for _, w := range allowed {
+		wants = append(wants, w.want)
+		if len(w.want.Fields()) == 0 {
+			a.found.Unchanged = append(a.found.Unchanged, w.objectName())
+		} else {
+			changing = append(changing, w)
+		}
+	}
+	if changing == nil {
+		return nil
+	}
+	searcher, err := a.searcher()
+	if err != nil {
+		return fmt.Errorf("%s: %w", a.Name, err)
+	}
+	result, err := searcher.Find(ctx, wants)
+	if err != nil {
+		return err
+	}
+	a.record(result, changing)
+	return nil
+}
+
+// dropRefused returns the objects that may be searched for, and records a miss for each other one.
+func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
+	for _, w := range wanted {
+		masked, err := w.maskedField(ctx)
+		switch {
+		case err != nil:
+			return nil, err
+		case w.refusal != "":
+			a.found.Missed = append(a.found.Missed, MissedField{ObjectName: w.objectName(), Reason: w.refusal})
+		case masked != nil:
+			const reason = "its value is a secret, or is random; refer to a Secret instead"
+			a.found.Missed = append(a.found.Missed, MissedField{ObjectName: w.objectName(), Field: a.shownPath(masked), Reason: reason})
+		default:
+			allowed = append(allowed, w)
+		}
+	}
+	return allowed, nil
+}
+
+// record keeps the result of the search for some objects.
+func (a *appChange) record(result keysearch.Result, searched []wantedObject) {
+	a.edits = result.Edits
+	for _, miss := range result.Misses {
+		a.found.Missed = append(a.found.Missed, a.describeMiss(miss))
+	}
+	a.found.Missed = slices.Compact(a.found.Missed) // An item can go, and another one take its index.
+	a.reached = slices.DeleteFunc(searched, func(w wantedObject) bool {
+		return slices.ContainsFunc(result.Misses, func(miss keysearch.Miss) bool { return miss.Object == w.Object.ID })
+	})
+	for _, id := range result.Others {
+		a.found.Others = append(a.found.Others, ObjectName{App: a.Name, Object: a.objectName(id)})
+	}
+}
+
+// giveUp drops the app's edits, and records a miss for each object that they had reached.
+func (a *appChange) giveUp(reason string) {
+	for _, w := range a.reached {
+		a.found.Missed = append(a.found.Missed, MissedField{ObjectName: w.objectName(), Reason: reason})
+	}
+	a.reached = nil
+	a.edits = nil
+	a.found.Others = nil
+}
+
+func (a *appChange) describeMiss(miss keysearch.Miss) MissedField {
+	missed := MissedField{ObjectName: ObjectName{App: a.Name, Object: a.objectName(miss.Object)}, Field: a.shownPath(miss.Field)}
+	switch {
+	case miss.Switch != nil:
+		missed.Reason, missed.Next = a.describeSwitch(miss)
+	case miss.Key != nil && miss.Err != nil:
+		missed.Reason = fmt.Sprintf("%s reaches it, but %v", a.shownPath(miss.Key), miss.Err)
+	case miss.Key != nil:
+		missed.Reason = a.shownPath(miss.Key) + " reaches it, but the chart does not give it this value"
+	case miss.Stopped:
+		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
+	default:
+		missed.Reason = "the chart has no key for it"
+	}
+	return missed
+}
+
+// describeSwitch explains a field that a switch keeps the keys from. The command flips the switch, or lists the keys beside
+// it if one of them does the job instead.
+func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string) {
+	key := a.Detector.MaskPath(miss.Switch)
+	reason = fmt.Sprintf("no key reaches it while %s is %t", key, miss.IsOn)
+	if miss.Instead == nil {
+		return reason, a.command("values", customedit.SetFlag(key.Name(), !miss.IsOn))
+	}
+	reason += "; set " + strings.Join(keyNames(a.Detector, miss.Instead), " or ") + " instead"
+	parent := key[:len(key)-1]
+	return reason, a.command("values", "--path "+phrase.ShellQuote(parent.String()))
+}

@@ -1,0 +1,77 @@
+package overrides
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+)
+
+// file is a file of an app before and after an edit. A text is nil if the file does not exist.
+type file struct {
+	path          string
+	before, after []byte
+}
+
+func (f file) differs() bool { return !bytes.Equal(f.before, f.after) }
+
+// has reports whether a text is that of the file, before or after the edit.
+func (f file) has(text []byte) bool {
+	return charset.SameText(text, f.before) || charset.SameText(text, f.after)
+}
+
+// appFiles holds the files that an edit of an app has read.
+type appFiles struct {
+	// owned holds the files that the user maintains: that of the editable layer, and overrides.yaml.
+	owned []file
+	// otherLayers holds the files of the other layers. The removal of a key changes the managed file among them.
+	otherLayers []file
+	// application is the path of the app's Application.
+	application string
+}
+
+func filesOf(before, after App) appFiles {
+	files := appFiles{application: before.applicationFile()}
+	for i, layer := range before.Layers {
+		edited := file{path: layer.File, before: layer.Text, after: after.Layers[i].Text}
+		if i == before.Editable {
+			files.owned = append(files.owned, edited)
+		} else {
+			files.otherLayers = append(files.otherLayers, edited)
+		}
+	}
+	if choices, exists := choicesFile(before, after); exists {
+		files.owned = append(files.owned, choices)
+	}
+	return files
+}
+
+// editable returns the file of the editable layer.
+func (f appFiles) editable() file { return f.owned[0] }
+
+// all returns each file that an edit can change.
+func (f appFiles) all() []file { return slices.Concat(f.owned, f.otherLayers) }
+
+// written returns the files that the commit is made of: the user's own, and each other one that changes.
+func (f appFiles) written() []file {
+	changed := slices.DeleteFunc(slices.Clone(f.otherLayers), func(layer file) bool { return !layer.differs() })
+	return slices.Concat(f.owned, changed)
+}
+
+// onlyRead returns the paths of the files that the edit is judged by, and does not write.
+func (f appFiles) onlyRead() []string {
+	unchanged := slices.DeleteFunc(slices.Clone(f.otherLayers), file.differs)
+	return append([]string{f.application}, pathsOf(unchanged)...)
+}
+
+// changeValues reports whether Argo CD gets other value files.
+func (f appFiles) changeValues() bool {
+	return f.editable().differs() || slices.ContainsFunc(f.otherLayers, file.differs)
+}
+
+func pathsOf(files []file) (paths []string) {
+	for _, f := range files {
+		paths = append(paths, f.path)
+	}
+	return paths
+}

@@ -1,0 +1,51 @@
+package overrides
+
+import (
+	"github.com/aymanbagabas/go-udiff"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+)
+
+// changedLines returns the lines that an edit removes from a file and adds to it, with secrets masked.
+func changedLines(edited file, hidden hider) []origin.Line {
+	lines := []origin.Line{}
+	before, after := string(edited.before), string(edited.after)
+	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), 0)
+	if err != nil {
+		return lines // It cannot happen, because the differences were computed from this text.
+	}
+	oldLine := maskedLines(edited.path, edited.before, hidden)
+	newLine := maskedLines(edited.path, edited.after, hidden)
+	for _, hunk := range unified.Hunks {
+		from, to := hunk.FromLine, hunk.ToLine
+		for _, line := range hunk.Lines {
+			switch line.Kind {
+			case udiff.Delete:
+				lines = append(lines, origin.Line{Number: from, Text: oldLine(from), Gone: true})
+				from++
+			case udiff.Insert:
+				lines = append(lines, origin.Line{Number: to, Text: newLine(to)})
+				to++
+			case udiff.Equal:
+				from++
+				to++
+			}
+		}
+	}
+	return lines
+}
+
+// maskedLines returns a function that gives a line of a file by its number, with secrets masked.
+func maskedLines(path string, text []byte, hidden hider) func(number int) string {
+	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return text, nil }, hidden.detector)
+	return func(number int) string {
+		line, canShow := excerpts.Line(finding.Finding{File: path, Line: number})
+		if !canShow {
+			return redact.Mask
+		}
+		return hidden.text(line)
+	}
+}

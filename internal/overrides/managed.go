@@ -1,0 +1,279 @@
+package overrides
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file has what only an app of the platform has: a first layer that the platform computes, and an overrides.yaml that
+// says which overrides follow that layer, and which keys are removed from it.
+
+// The layers of an app of the platform.
+const (
+	managedLayer = iota
+	customLayer
+)
+
+// platformApp holds what following and removals need beside the layers of an app.
+type platformApp struct {
+	files inventory.Repo
+	// history returns the history of the files, or nil.
+	history func() *filelog.Log
+	// choices is the text of overrides.yaml, or nil.
+	choices []byte
+}
+
+// newPlatformApp returns an app with its managed and custom file, and without a chart, a cluster or rules.
+func newPlatformApp(parsed inventory.App, files inventory.Repo, log func() *filelog.Log) (App, error) {
+	managed := Layer{Layer: render.Layer{Document: parsed.Managed}, File: layout.ManagedFile(parsed.ID)}
+	managed.Text, _ = files.Read(managed.File) // The file has been parsed, or is missing.
+	custom := Layer{Layer: render.Layer{Document: parsed.Custom}, File: layout.CustomFile(parsed.ID)}
+	var err error
+	custom.Text, err = files.Read(custom.File)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		custom.Text = valuefile.Custom(nil)
+	case err != nil:
+		return App{}, fmt.Errorf("%s: %w", custom.File, err)
+	}
+	choices, _ := files.Read(platform.OverridesFile(parsed.ID)) // The file is optional, and state.Load reports other errors.
+	return App{
+		Name: parsed.ID.String(), ID: parsed.ID, Application: parsed.Application, Layers: []Layer{managed, custom}, Editable: customLayer,
+		platform: &platformApp{files: files, history: log, choices: choices},
+	}, nil
+}
+
+// loadState returns an app of the platform with its choices and its history. After an error, it has no choices.
+func loadState(a App) (state.App, error) {
+	return state.Load(a.platform.files, a.split(), a.platform.history())
+}
+
+// withChoices adds to a request what the app follows and removes before the edit. Reading the history is slow, so the
+// request gets it only if the edit can need it.
+func withChoices(a App, request customedit.Request) (customedit.Request, error) {
+	if a.platform == nil {
+		return request, nil
+	}
+	var log *filelog.Log
+	mayFollow := len(request.Rename)+len(request.Follow)+len(request.Items) > 0
+	if mayFollow || len(a.platform.choices) > 0 {
+		log = a.platform.history()
+	}
+	loaded, err := state.Load(a.platform.files, a.split(), log)
+	if err != nil {
+		return request, fmt.Errorf("%w; %s", err, state.Unreadable(a.ID, err).Next)
+	}
+	request.Choices = loaded.Choices
+	request.Past = loaded.Past
+	request.Managed = a.Layers[managedLayer].Text
+	return request, nil
+}
+
+// withRemovals returns the app with the managed file and the overrides.yaml that an edit leaves.
+func withRemovals(a App, request customedit.Request, applied *customedit.Edit) (App, error) {
+	if a.platform == nil {
+		return a, nil
+	}
+	choices, err := applied.Choices.Update(request.Choices, a.platform.choices)
+	if err != nil {
+		return App{}, err
+	}
+	a.platform = &platformApp{files: a.platform.files, history: a.platform.history, choices: choices}
+	return a.withLayer(managedLayer, applied.Managed, applied.App.Managed), nil
+}
+
+// keyInConflict is a followed key whose edits do not fit its managed value.
+type keyInConflict struct {
+	state.Merged
+	key values.Path
+}
+
+// followAt returns the user-supplied values of an app, in which each followed key that overlaps a path has the platform's
+// latest changes. A key with a conflict keeps its value. It is returned too if the path covers all of it.
+func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]any, conflicts []keyInConflict, err error) {
+	supplied = a.Supplied()
+	if a.platform == nil {
+		return supplied, nil, nil
+	}
+	loaded, _ := loadState(a) // The edit reports a file that cannot be read.
+	pathKey := itempath.Key(path)
+	leadsIntoList := len(pathKey) < len(path)
+	for _, key := range loaded.Choices.For(loaded.Custom.Values).Followed() {
+		isCovered := key.HasPrefix(pathKey) && !leadsIntoList
+		if !isCovered && !pathKey.HasPrefix(key) {
+			continue
+		}
+		merged, err := loaded.Merge(ctx, key, state.Lookup(loaded.Managed.Values, key))
+		switch {
+		case err != nil:
+			return nil, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
+		case len(merged.Conflicts) == 0:
+			supplied = values.Merge(supplied, state.Nested(key, merged.Value))
+		case isCovered:
+			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(state.Lookup(supplied, key))})
+		}
+	}
+	return supplied, conflicts, nil
+}
+
+// choicesFile returns overrides.yaml before and after an edit, and reports whether the app can have one.
+func choicesFile(before, after App) (file, bool) {
+	if before.platform == nil {
+		return file{}, false
+	}
+	return file{path: platform.OverridesFile(before.ID), before: before.platform.choices, after: after.platform.choices}, true
+}
+
+// ChoicesChange describes an edited overrides.yaml.
+type ChoicesChange struct {
+	File string `json:"file"`
+	// Followed holds all keys that follow the platform after the edit.
+	Followed []string `json:"followed"`
+	// Removed holds all keys that the managed file leaves out after the edit.
+	Removed []string `json:"removed,omitempty"`
+}
+
+// describeChoices returns nil unless an edit changes overrides.yaml.
+func describeChoices(before, after App, choices state.Choices) *ChoicesChange {
+	edited, _ := choicesFile(before, after)
+	if !edited.differs() {
+		return nil
+	}
+	return &ChoicesChange{File: edited.path, Followed: keyNames(after.Detector, choices.Followed()), Removed: keyNames(after.Detector, choices.Removed())}
+}
+
+// removedLeaves reports the keys that the managed file leaves out. No render shows whether their values are secret, so each
+// value that looks generated is masked.
+func removedLeaves(a App, hidden secret.Texts) (leaves []origin.Leaf) {
+	if a.platform == nil {
+		return nil
+	}
+	managed := a.Layers[managedLayer].Document
+	if managed == nil || len(omitted.In(managed.Text())) == 0 {
+		return nil
+	}
+	computed := omitted.Computed(managed)
+	masker := mask.New(a.Detector, computed)
+	masker.AddTexts(slices.Concat(hidden, secretvalues.Texts(secretvalues.Suspects(computed))))
+	lines := omitted.Lines(managed.Text())
+	removedBy := origin.Origin{Layer: origin.Custom, File: platform.OverridesFile(a.ID)}
+	for i, leaf := range omitted.In(managed.Text()) {
+		shown := masker.Path(leaf.Path)
+		computedAt := origin.Origin{Layer: origin.Managed, File: managed.Name, Line: lines[i]}
+		overridden := origin.Overridden{Origin: computedAt, Value: masker.Tree(shown, leaf.Value)}
+		leaves = append(leaves, origin.Leaf{At: leaf.Path, Shown: shown, Path: shown.String(), Origin: removedBy, Overrides: []origin.Overridden{overridden}})
+	}
+	return leaves
+}
+
+// newlyReverted returns a finding for each override and removal that an edit adds, and that apl-operator would revert.
+func newlyReverted(before, after App) []finding.Finding {
+	old, now := before.split(), after.split()
+	if after.platform == nil || now.Custom == nil { // The parser reports a file that it cannot read.
+		return nil
+	}
+	edited := state.App{ID: after.ID, Managed: now.Managed, Custom: now.Custom}
+	return edited.NewlyReverted(state.App{Managed: old.Managed, Custom: old.Custom}, after.Config, after.Detector)
+}
+
+// withOverridesAt returns an app with its own managed values, and with the overrides and removals of a commit.
+func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit string) (App, error) {
+	parser := valuesinput.For(a.Config.Helm)
+	read := func(file string) ([]byte, error) {
+		text, _, err := repo.FileAt(ctx, commit, file)
+		return text, err
+	}
+	text, err := read(a.editable().File)
+	if err != nil {
+		return App{}, err
+	}
+	overrides, err := parser.Skim(a.editable().File, text)
+	if err != nil {
+		return App{}, err
+	}
+	a = a.withLayer(a.Editable, text, overrides)
+	if a.platform == nil {
+		return a, nil
+	}
+	choices, err := state.Read(a.ID, read)
+	if err != nil {
+		return App{}, err
+	}
+	body, err := choices.ManagedBody(a.Layers[managedLayer].Text)
+	if err != nil {
+		return App{}, err
+	}
+	managed, err := parser.Skim(a.Layers[managedLayer].File, body)
+	return a.withLayer(managedLayer, body, managed), err
+}
+
+// awaitedVersion returns the version of the platform that the settings name, if the app's chart has not got there yet.
+// Otherwise it returns "". The header of the managed file shows whether the chart has the platform's version at all.
+func (r Repo) awaitedVersion(a App) string {
+	text, _ := r.Tree.Read(layout.SettingsFile) // The file is optional.
+	settings, _ := values.DecodeObject(layout.SettingsFile, text)
+	wanted := kube.NestedString(settings, "spec", "version")
+	isChartFromGit := a.Chart != nil && a.Source.Path != ""
+	if wanted == "" || !isChartFromGit || argo.SameRevision(wanted, a.Source.TargetRevision) {
+		return ""
+	}
+	text, _ = r.Tree.Read(layout.ManagedFile(a.ID)) // A missing file has no header.
+	_, computedFor, _ := valuefile.ReadManaged(text)
+	hasOwnVersion := computedFor.Version != "" && !argo.SameRevision(computedFor.Version, a.Source.TargetRevision)
+	if hasOwnVersion {
+		return ""
+	}
+	return wanted
+}
+
+// withChartAt returns the app with its chart at the version that it waits for.
+func (r Repo) withChartAt(ctx context.Context, a App, version string) (App, error) {
+	source := live.ChartSource(a.Source)
+	source.Revision = version
+	loaded, err := r.Charts.Chart(ctx, source)
+	if err != nil {
+		return App{}, fmt.Errorf("%s waits for the chart at %s: %w: %s", a.Name, version, err, workflow.NextForChart(err))
+	}
+	r.Deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect is that on %s, until reconcile or apl-controller upgrades the app",
+		a.Name, version, a.Source.TargetRevision)
+	a.Chart = loaded
+	return a, nil
+}
+
+// warnIfWaiting advises on a refused --unset, which the chart that the app waits for may take.
+func (r Repo) warnIfWaiting(edit *EditResult, request EditRequest) {
+	isRefusedUnset := edit.Change.Refused && len(request.Unset) > 0
+	if !isRefusedUnset || edit.isForUpgrade {
+		return
+	}
+	if awaited := r.awaitedVersion(edit.before); awaited != "" {
+		r.Deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", edit.App, awaited, edit.before.Source.TargetRevision)
+	}
+}

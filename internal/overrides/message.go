@@ -1,0 +1,61 @@
+package overrides
+
+import (
+	"math"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+const (
+	// subjectWidth limits the subject of a commit, as far as its first key allows.
+	subjectWidth = 72
+	// maxSubjectKeys limits the keys for each verb in a subject that cannot name all.
+	maxSubjectKeys = 10
+)
+
+// overrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
+// if there is room for it. The body has what the subject lacks.
+func overrideMessage(apps []string, clauses []customedit.Clause, reason string) string {
+	target, appList := apps[0], ""
+	if len(apps) > 1 {
+		target = finding.Count(len(apps), "app")
+		appList = strings.Join(apps, "\n")
+	}
+	subject := summarize(clauses, target, math.MaxInt)
+	allKeys := ""
+	if short := shortSummary(clauses, target); len(subject) > subjectWidth && short != subject {
+		allKeys = subject
+		subject = short
+	}
+	reason = strings.TrimSpace(reason)
+	withReason := phrase.Join(": ", subject, reason)
+	if len(withReason) <= subjectWidth && !strings.Contains(reason, "\n") {
+		return phrase.Join("\n\n", withReason, allKeys, appList)
+	}
+	return phrase.Join("\n\n", subject, reason, allKeys, appList)
+}
+
+// shortSummary returns the summary with the most keys that fit a subject, and at least one for each verb.
+func shortSummary(clauses []customedit.Clause, target string) string {
+	most := 1
+	for most < maxSubjectKeys && len(summarize(clauses, target, most+1)) <= subjectWidth {
+		most++
+	}
+	return summarize(clauses, target, most)
+}
+
+// summarize says what an edit does, as in "Set a, b; unset c of docs/wiki". Each verb names at most the given number of keys.
+func summarize(clauses []customedit.Clause, target string, most int) string {
+	var parts []string
+	for _, clause := range clauses {
+		parts = append(parts, clause.Verb+" "+phrase.List(clause.Keys, most))
+	}
+	if len(parts) == 0 { // The edit only drops the choices for overrides that are gone.
+		parts = []string{"update overrides.yaml"}
+	}
+	text := strings.Join(parts, "; ") + " of " + target
+	return strings.ToUpper(text[:1]) + text[1:]
+}

@@ -1,0 +1,85 @@
+package overrides
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// AppsOf returns some names, with its app in place of each name of an object or a pod. The namespace can be "". It keeps
+// any other unknown name, which is mostly a typo that the caller reports.
+func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([]string, error) {
+	f, err := newFinder(ctx, repo, namespace)
+	if err != nil {
+		return nil, err
+	}
+	var apps []string
+	for _, name := range names {
+		found, err := f.appOf(ctx, name)
+		if err != nil {
+			return nil, err
+		}
+		apps = append(apps, found)
+	}
+	return apps, nil
+}
+
+// appOf is AppsOf for one name. It renders all apps only for a name that begins with a kind of Kubernetes.
+func (f *finder) appOf(ctx context.Context, name string) (string, error) {
+	if f.isApp(name) {
+		return name, nil
+	}
+	typed := workload.ParseName(name)
+	find := f.inLikelyApps
+	if typed.HasBuiltInKind() {
+		find = f.object
+	}
+	target, err := find(ctx, name)
+	if err == nil {
+		return target.app.Name, nil
+	}
+	looksLikePod := typed.Stem() != typed.Name && appname.Similar(name, f.files.Apps()) == ""
+	meansObject := typed.HasBuiltInKind() || looksLikePod
+	if errors.Is(err, errNoObject) && !meansObject {
+		return name, nil
+	}
+	return "", err
+}
+
+// CompleteObjects returns the names of the objects that begin with a typed KIND/. It renders apps until the context ends,
+// starting with the apps that are named like the object.
+func CompleteObjects(ctx context.Context, repo Repo, namespace, typed string) (names []string) {
+	f, err := newFinder(ctx, repo, namespace)
+	if err != nil {
+		return nil
+	}
+	name := workload.ParseName(typed)
+	var likely, others []app.ID
+	for _, id := range f.deployed() {
+		if strings.HasPrefix(name.Name, id.Release) || strings.HasPrefix(id.Release, name.Name) {
+			likely = append(likely, id)
+		} else {
+			others = append(others, id)
+		}
+	}
+	ids := slices.Concat(likely, others)
+	for pair := range slices.Chunk(ids, 2) {
+		if f.render(ctx, pair) != nil {
+			break
+		}
+	}
+	kind, _, _ := strings.Cut(typed, "/")
+	for _, t := range f.objects(ids, func(id manifest.ID) bool { return name.HasKind(id.Kind) }) {
+		if strings.HasPrefix(t.Object.ID.Name, name.Name) {
+			names = append(names, kind+"/"+t.Object.ID.Name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}

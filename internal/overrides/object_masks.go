@@ -1,0 +1,141 @@
+package overrides
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// masked returns a copy of an object with a mask in place of each secret of its own app, and of each random field.
+func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string]any, error) {
+	if tree := r.maskedObjects[o.ID]; tree != nil {
+		return tree, nil
+	}
+	release, err := r.markers()
+	if err != nil {
+		return nil, err
+	}
+	generated, _ := generatedSecrets(ctx, r.App, everyKey())
+	fields := release.Fields(ctx, generated)
+	fields[o.ID] = append(fields[o.ID], manifest.SecretFields(o.Tree)...)
+	noise, err := random.Fields(ctx, r.output.Render, r.output.Output)
+	if err != nil {
+		return nil, err
+	}
+	for _, field := range noise {
+		fields[field.Object] = append(fields[field.Object], field.Path)
+	}
+	concealed, isMap := fields.Conceal(o.ID, nil, o.Tree).(map[string]any)
+	if !isMap {
+		return nil, fmt.Errorf("a %s of %s depends on a secret or a random value as a whole; use kubectl apl values", o.ID.Kind, r.Name)
+	}
+	masker := mask.New(r.Detector, o.Tree)
+	masker.AddTexts(slices.Concat(secretvalues.Texts(generated), r.Detector.Texts(release.Supplied)))
+	r.maskedObjects[o.ID], _ = masker.Tree(nil, concealed).(map[string]any)
+	return r.maskedObjects[o.ID], ctx.Err()
+}
+
+// shown returns an object as why and edit show it. Beside the masks of masked, it has each mask that kubectl apl render
+// prints, which also knows the secrets of other apps.
+func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]any, error) {
+	masked, err := r.masked(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	exported, isExported := r.export(ctx, o.ID)
+	if !isExported { // To be safe, each word of the app's own Secrets is masked instead.
+		shown, _ := mask.NewContents(marker.Data(r.output.Texts)).Conceal(masked).(map[string]any)
+		return shown, ctx.Err()
+	}
+	shown, isMap := withMasksOf(masked, exported.Plain.Tree, exported.Masked).(map[string]any)
+	if !isMap {
+		return nil, fmt.Errorf("a %s of %s depends on a secret as a whole; use kubectl apl values", o.ID.Kind, r.Name)
+	}
+	return shown, nil
+}
+
+// export returns an object as kubectl apl render prints it, and reports whether that command has it.
+func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Document, bool) {
+	files := map[string][]byte{r.editable().File: r.editable().Text}
+	sides, err := source.OpenEdit(ctx, r.repo.previewOptions(), files, files)
+	if err != nil {
+		return export.Document{}, false
+	}
+	defer sides.Close()
+	request := preview.Request{
+		Apps: []string{r.applicationName()}, Cluster: r.Cluster, Helm: r.Config.Helm, Detector: r.Detector, Worker: r.repo.Deps.Worker,
+		MayDeclare: func(*argocd.Application) bool { return false },
+	}
+	apps, _ := preview.Render(ctx, sides, request, export.Options{Form: export.MaskedObjects, Object: id}) // After an error, there are none.
+	for _, a := range apps {
+		for _, document := range slices.Backward(a.Documents) { // Argo CD applies the last of two copies.
+			if document.Plain.ID == id {
+				return document, true
+			}
+		}
+	}
+	return export.Document{}, false
+}
+
+// withMasksOf copies masks into a value. They are the places where a plain and a masked version of the value differ. The masked
+// version keeps the types of its fields, so it can have 0 or a word in place of a secret.
+func withMasksOf(value, plain, masked any) any {
+	if values.Equal(plain, masked) {
+		return value
+	}
+	switch v := value.(type) {
+	case map[string]any:
+		return fieldsWithMasksOf(v, plain, masked)
+	case []any:
+		return itemsWithMasksOf(v, plain, masked)
+	case string:
+		maskedText, _ := masked.(string)
+		if v == plain && strings.Contains(maskedText, redact.Mask) { // A text can have a mask in only some of its lines.
+			return maskedText
+		}
+	}
+	return redact.Mask
+}
+
+func fieldsWithMasksOf(fields map[string]any, plain, masked any) map[string]any {
+	plainFields, _ := plain.(map[string]any)
+	maskedFields, _ := masked.(map[string]any)
+	out := map[string]any{}
+	for _, key := range values.Keys(fields, nil) {
+		_, isInPlain := plainFields[key]
+		_, isInMasked := maskedFields[key]
+		if isInPlain && !isInMasked { // The key itself is a secret.
+			out[redact.Mask] = redact.Mask
+			continue
+		}
+		out[key] = withMasksOf(fields[key], plainFields[key], maskedFields[key])
+	}
+	return out
+}
+
+// itemsWithMasksOf masks the whole list if the three versions differ in length, since their items cannot be paired then.
+func itemsWithMasksOf(items []any, plain, masked any) any {
+	plainItems, _ := plain.([]any)
+	maskedItems, _ := masked.([]any)
+	if len(plainItems) != len(items) || len(maskedItems) != len(items) {
+		return redact.Mask
+	}
+	out := make([]any, len(items))
+	for i := range items {
+		out[i] = withMasksOf(items[i], plainItems[i], maskedItems[i])
+	}
+	return out
+}

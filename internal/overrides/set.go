@@ -1,0 +1,160 @@
+package overrides
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// SetRequest is the input of Set. Its EditRequest has no edits.
+type SetRequest struct {
+	EditRequest
+	Subcommand workload.Subcommand
+	Change     workload.Change
+	// Targets names objects, pods and apps. If it is empty, the workloads of all apps are changed.
+	Targets []string
+	// Namespace limits the objects to one namespace, unless it is "".
+	Namespace string
+	// KeepGoing changes the other objects if some cannot be changed.
+	KeepGoing bool
+}
+
+// Set finds the edits that make a change in some workloads, and checks and previews them as EditApps does. Unless the result
+// is refused, a render of the edited files has shown every field of its changed objects.
+func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
+	targets, missed, err := findTargets(ctx, repo, request)
+	if err != nil {
+		return nil, err
+	}
+	wanted, err := wantedBy(request.Change, targets)
+	if err != nil && len(missed) > 0 { // The workloads can be in an app that does not render.
+		return nil, errors.New(missed[0].Reason)
+	}
+	if err != nil {
+		return nil, err
+	}
+	edits, err := repo.changeObjects(ctx, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
+	if err != nil {
+		return nil, err
+	}
+	edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
+	edits.Objects.PassedOver = passedOver(request.Change, targets, edits.Objects.Others)
+	return edits, nil
+}
+
+func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, []MissedField, error) {
+	f, err := newFinder(ctx, repo, request.Namespace)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(request.Targets) == 0 {
+		return f.allWorkloads(ctx)
+	}
+	targets, err := f.targets(ctx, request.Targets)
+	return targets, nil, err
+}
+
+// wantedBy returns what a change makes of some targets. If only its app was named, it passes over a workload that lacks the
+// field or the container, or that the change spares. If it passes over all, the error says why for the last.
+func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, err error) {
+	whyNone := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
+	for _, t := range targets {
+		one, err := t.changedBy(change)
+		switch {
+		case err == nil:
+			wanted = append(wanted, one)
+		case t.isOfApp:
+			whyNone = err
+		default:
+			return nil, err
+		}
+	}
+	if wanted == nil {
+		return nil, whyNone
+	}
+	return wanted, nil
+}
+
+// changedBy returns the object as a change leaves it. It returns an error if the change does not apply to the object.
+func (t Target) changedBy(change workload.Change) (wantedObject, error) {
+	if t.isSecret() {
+		return wantedObject{Target: t, refusal: ofSecret}, nil
+	}
+	if t.isSparedBy(change) {
+		return wantedObject{}, fmt.Errorf("%s belongs on every node, and nothing else has the field; to change it anyway, name it as the target", t.Name())
+	}
+	after, err := change.Wanted(t.Object)
+	if err != nil {
+		return wantedObject{}, fmt.Errorf("%s: %w", t.Name(), err)
+	}
+	wanted := wantedObject{Target: t, want: keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after}}
+	if name := secretAmong(t.app.Detector, change.Literals); name != "" {
+		wanted.refusal = name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY"
+	}
+	return wanted, nil
+}
+
+func (t Target) isSparedBy(change workload.Change) bool { return t.isOfApp && change.Spares(t.Object) }
+
+// passedOver returns the targets that a change spares. It leaves out a target that changes anyway, because it shares a key
+// with another workload.
+func passedOver(change workload.Change, targets []Target, changedAnyway []ObjectName) (names []ObjectName) {
+	for _, t := range targets {
+		if t.isSparedBy(change) && !slices.Contains(changedAnyway, t.objectName()) {
+			names = append(names, t.objectName())
+		}
+	}
+	return names
+}
+
+// platformSettings names the platform's own settings that do what a subcommand of set does to some objects.
+func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedObject) (settings []string) {
+	if subcommand.Setting != "" {
+		settings = append(settings, subcommand.Setting+" in "+layout.SettingsFile+", for all apps")
+	}
+	for _, w := range wanted {
+		for _, setting := range r.appSettings(w.app.ID, subcommand.AppSettings) {
+			if !slices.Contains(settings, setting) {
+				settings = append(settings, setting)
+			}
+		}
+	}
+	return settings
+}
+
+// appSettings returns "KEY in FILE" for each of some keys that the platform's settings of an app have.
+func (r Repo) appSettings(id app.ID, keys []string) (settings []string) {
+	for _, file := range rawvalues.Files(id) {
+		text, _ := r.Tree.Read(file) // Most of these files do not exist.
+		object, _ := values.DecodeObject(file, text)
+		for _, key := range keys {
+			if kube.NestedMap(object, "spec")[key] != nil {
+				settings = append(settings, key+" in "+file)
+			}
+		}
+	}
+	return settings
+}
+
+// secretAmong returns the name of a variable whose value the scan takes for a secret, or "".
+func secretAmong(detector *secret.Detector, variables map[string]string) string {
+	for _, name := range slices.Sorted(maps.Keys(variables)) {
+		hits := detector.Scan(map[string]any{"env": []any{map[string]any{"name": name, "value": variables[name]}}})
+		if slices.ContainsFunc(hits, func(hit secret.Hit) bool { return hit.Finding().Severity == finding.Error }) {
+			return detector.MaskPath(values.Path{}.Key(name))[0].Key
+		}
+	}
+	return ""
+}

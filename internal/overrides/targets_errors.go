@@ -1,0 +1,72 @@
+package overrides
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+)
+
+// maxChoices limits the objects that an error names.
+const maxChoices = 8
+
+// errNoObject is wrapped if no app renders an object of a name.
+var errNoObject = errors.New("no app renders")
+
+// ambiguous returns the error for a name that fits several objects.
+func ambiguous(text string, found []Target) error {
+	var choices []string
+	for _, t := range found {
+		choices = append(choices, fmt.Sprintf("%s -n %s (%s)", t.Name(), t.namespace(), t.app.Name))
+	}
+	return fmt.Errorf("%s names %d objects; use one of %s", text, len(found), phrase.List(choices, maxChoices))
+}
+
+// notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app.
+func (f *finder) notFound(text string, known []Target) error {
+	hint := cmp.Or(appname.Similar(text, f.files.Apps()), "; kubectl apl render APP prints the objects of an app")
+	if similar := similarObjects(workload.ParseName(text), known); similar != nil {
+		hint = "; did you mean " + phrase.List(similar, maxChoices) + "?"
+	}
+	if f.namespace != "" {
+		text += " in namespace " + f.namespace
+	}
+	if failures := f.failures(); failures != nil {
+		hint += fmt.Sprintf(" (%d of the apps could not be searched, as with %v)", len(failures), failures[0])
+	}
+	return fmt.Errorf("%w %s%s", errNoObject, text, hint)
+}
+
+// similarObjects returns the KIND/NAME of the objects that a name can be a typo of, and then of the objects whose names contain it.
+func similarObjects(name workload.Name, known []Target) (similar []string) {
+	var names []string
+	for _, t := range known {
+		names = append(names, t.Object.ID.Name)
+	}
+	nearest := []string{schema.Nearest(name.Name, names), schema.Nearest(name.Stem(), names)}
+	for _, t := range known {
+		switch {
+		case slices.Contains(nearest, t.Object.ID.Name):
+			similar = slices.Insert(similar, 0, t.Name())
+		case name.Name != "" && strings.Contains(t.Object.ID.Name, name.Stem()):
+			similar = append(similar, t.Name())
+		}
+	}
+	return slices.Compact(similar)
+}
+
+// failures returns the errors of the apps that could not be read or rendered so far.
+func (f *finder) failures() (failures []error) {
+	for _, id := range f.files.Apps() {
+		if c := f.apps[id]; c != nil && c.err != nil {
+			failures = append(failures, c.err)
+		}
+	}
+	return failures
+}

@@ -1,0 +1,88 @@
+package overrides
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+)
+
+// inLikelyApps is like object, but searches only the apps that a name points to, the likeliest first.
+func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) {
+	stem := workload.ParseName(text).Stem()
+	named := f.namedLike(stem)
+	inNamespace := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return id.Namespace != f.namespace })
+	namedInNamespace := slices.DeleteFunc(slices.Clone(inNamespace), func(id app.ID) bool { return !slices.Contains(named, id) })
+	for _, ids := range [][]app.ID{namedInNamespace, inNamespace, named} {
+		if target, err := f.among(ctx, ids, text); !errors.Is(err, errNoObject) {
+			return target, err
+		}
+	}
+	withWords := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return !f.hasWords(ctx, id, stem) })
+	return f.among(ctx, withWords, text)
+}
+
+// namedLike returns the apps whose objects are likely to have a name. Without a namespace, it adds the other apps of their
+// charts: they can have an object of the same name, which makes the name ambiguous.
+func (f *finder) namedLike(name string) []app.ID {
+	beginsName := func(prefix string) bool { return strings.HasPrefix(name+"-", prefix+"-") }
+	named := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return !slices.ContainsFunc(f.namePrefixes(id), beginsName) })
+	if len(named) == 0 || f.namespace != "" {
+		return named
+	}
+	return f.sharingCharts(named)
+}
+
+// nameOverride matches the keys that, by Helm's convention, replace the release in the names of objects.
+var nameOverride = regexp.MustCompile(`ameOverride: ["']?([a-z0-9.-]+)`)
+
+// namePrefixes returns what the names of an app's objects mostly begin with: its release, or a fullnameOverride of its value files.
+func (f *finder) namePrefixes(id app.ID) []string {
+	prefixes := []string{id.Release}
+	for _, file := range []string{layout.ManagedFile(id), layout.CustomFile(id)} {
+		text, _ := f.files.Read(file) // Reading the app reports this error.
+		for _, match := range nameOverride.FindAllSubmatch(text, -1) {
+			prefixes = append(prefixes, string(match[1]))
+		}
+	}
+	return prefixes
+}
+
+// sharingCharts returns all apps that use the chart of one of the given apps.
+func (f *finder) sharingCharts(ids []app.ID) []app.ID {
+	charts := map[app.ID]string{}
+	for _, id := range f.deployed() {
+		if application, _ := applist.Application(f.files, id); application != nil {
+			source, _ := application.ChartSource()
+			charts[id] = live.ChartSource(source).String()
+		}
+	}
+	return slices.DeleteFunc(f.deployed(), func(other app.ID) bool {
+		sharesChart := slices.ContainsFunc(ids, func(id app.ID) bool { return charts[id] == charts[other] })
+		return !sharesChart
+	})
+}
+
+// hasWords reports whether each word of an object's name stands in an app's own name, in its values or in its chart.
+func (f *finder) hasWords(ctx context.Context, id app.ID, name string) bool {
+	c := f.read(ctx, id)
+	if c.err != nil {
+		return false
+	}
+	effective, _ := c.app.Effective() // The render reports this error.
+	nameAndValues := id.Name() + c.app.Chart.Title() + phrase.JSON(effective)
+	for word := range strings.SplitSeq(name, "-") {
+		if !strings.Contains(nameAndValues, word) && c.app.Chart.FilesWith(word) == nil {
+			return false
+		}
+	}
+	return true
+}

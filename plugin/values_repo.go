@@ -1,0 +1,105 @@
+package plugin
+
+import (
+	"context"
+	"io"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+)
+
+// loadFacts reads the recording that the repo names, and the cluster with --wait. Only then is the current context known to
+// be the app's cluster. Call it before the first use of the Helm version.
+func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err error) {
+	var live facts.Cluster
+	if o.has("wait") {
+		live = o.deps().ClusterFacts(ctx, facts.Flags{})
+	}
+	o.known, err = o.readRepoFacts(ctx, live, nil, tree)
+	return err
+}
+
+// valuesRepo says how package overrides reads the apps of a tree.
+func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) {
+	schemas, err := schemaCache(o.schemaDir)
+	if err != nil {
+		return overrides.Repo{}, err
+	}
+	namesCharts := o.has("charts") || o.has("fetch")
+	repo := overrides.Repo{
+		Deps: workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable, ValuesFlags: o.valuesFlags()},
+		Tree: tree, Helm: o.helm, Schemas: schemas, Cluster: o.known, Writes: o.apply, Head: o.head(),
+		ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(),
+		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) }),
+		// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
+		ChartOptional: o.edits() && !o.sets() && !namesCharts,
+		// An edit parses the file several times, and each time takes up to 60 times its size.
+		BeforeLargeEdit: func() { tuneGC(o.env, 20, 360) },
+	}
+	if o.skipCharts {
+		return repo, nil
+	}
+	if o.loaded == nil {
+		o.loaded, err = o.charts.withOffer()
+		if err != nil {
+			return overrides.Repo{}, err
+		}
+	}
+	repo.Charts = o.loaded
+	repo.LocalCharts = o.loaded.cache
+	return repo, nil
+}
+
+// repoToRender is valuesRepo for a command that renders apps. That makes much garbage on a small heap.
+func (o *valuesOptions) repoToRender(tree *repotree.Tree) (overrides.Repo, error) {
+	tuneGCForSmallHeap(o.env)
+	return o.valuesRepo(tree)
+}
+
+// openForSearch opens the repo for a command that searches the keys of a field. The caller closes its Tree.
+func (o *valuesOptions) openForSearch(ctx context.Context) (repo overrides.Repo, err error) {
+	silenceHelm()
+	o.streams.busy(ctx, "finding the keys")
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return repo, err
+	}
+	err = o.loadFacts(ctx, tree)
+	if err == nil {
+		repo, err = o.repoToRender(tree)
+	}
+	if err != nil {
+		tree.Close()
+	}
+	return repo, err
+}
+
+// openForCompletion opens the repo so that reading it prints nothing, and fetches no chart. The caller closes its Tree.
+func (o *valuesOptions) openForCompletion() (overrides.Repo, error) {
+	silenceHelm()
+	if err := o.applyInputs(); err != nil {
+		return overrides.Repo{}, err
+	}
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return overrides.Repo{}, err
+	}
+	quiet := o.withoutWarnings()
+	quiet.charts.offline = true
+	repo, err := quiet.valuesRepo(tree)
+	if err != nil {
+		tree.Close()
+	}
+	return repo, err
+}
+
+// withoutWarnings returns a copy of the options that prints nothing to stderr.
+func (o *valuesOptions) withoutWarnings() *valuesOptions {
+	quiet := *o
+	quiet.streams.ErrOut = io.Discard
+	return &quiet
+}
