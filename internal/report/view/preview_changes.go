@@ -135,39 +135,51 @@ func (v View) nameGroup(g *report.Group, apps []result.App) {
 
 // changeGroup lists each distinct change once, with the places at which it occurs.
 func (v View) changeGroup(changes []change) (g report.Group) {
-	heading := ""
-	effectOf := func(c change) string { return strings.Join(c.effect, "\n") }
-	keyOf := func(c change) string {
-		if v.Wide || (v.Page && c.hasContext) {
-			return c.key + effectOf(c)
+	lastHeading := ""
+	for _, same := range report.GroupBy(changes, v.changeKey) {
+		c := v.asOneChange(same)
+		switch {
+		case c.cause != "":
+			g.Lines = append(g.Lines, phrase.Join("  ", c.place, c.cause))
+		case c.folded != nil:
+			g.Listings = append(g.Listings, report.Listing{Title: c.effect[0], Lines: c.folded})
+		default:
+			if c.place != "" && c.place != lastHeading {
+				g.Diff = append(g.Diff, "@@ "+c.place)
+			}
+			lastHeading = c.place
+			g.Diff = append(g.Diff, c.effect...)
 		}
-		return c.key
 	}
-	for _, same := range report.GroupBy(changes, keyOf) {
-		first, places := same[0], report.Distinct(same, func(c change) string { return c.place })
-		if len(report.Distinct(same, effectOf)) > 1 {
-			first.effect = first.inAnyItem
-		}
-		where := phrase.List(places, 1)
-		if v.ShowsWholeChanges() || len(places) == 2 {
-			where = v.list(places)
-		}
-		if first.cause != "" {
-			g.Lines = append(g.Lines, phrase.Join("  ", where, first.cause))
-			continue
-		}
-		if first.folded != nil {
-			g.Listings = append(g.Listings, report.Listing{Title: first.effect[0], Lines: first.folded})
-			continue
-		}
-		if where != heading && where != "" {
-			g.Diff = append(g.Diff, "@@ "+where)
-		}
-		heading, g.Diff = where, append(g.Diff, first.effect...)
-	}
-	g.Lines, g.Diff = v.first(g.Lines, maxValueLines), v.first(g.Diff, maxDiffLines)
+	g.Lines = v.first(g.Lines, maxValueLines)
+	g.Diff = v.first(g.Diff, maxDiffLines)
 	return g
 }
+
+// changeKey is equal for the changes that the view shows as one.
+func (v View) changeKey(c change) string {
+	showsEachEffect := v.Wide || (v.Page && c.hasContext)
+	if showsEachEffect {
+		return c.key + c.effectText()
+	}
+	return c.key
+}
+
+// asOneChange returns one change that stands for several with the same changeKey. Its place names the places of them all.
+func (v View) asOneChange(same []change) change {
+	summary := same[0]
+	if len(report.Distinct(same, change.effectText)) > 1 {
+		summary.effect = summary.inAnyItem
+	}
+	places := report.Distinct(same, func(c change) string { return c.place })
+	summary.place = phrase.List(places, 1)
+	if v.ShowsWholeChanges() || len(places) == 2 {
+		summary.place = v.list(places)
+	}
+	return summary
+}
+
+func (c change) effectText() string { return strings.Join(c.effect, "\n") }
 
 func asAdded(manifest []string) (lines []string) {
 	for _, line := range manifest {
