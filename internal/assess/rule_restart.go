@@ -42,17 +42,6 @@ func (c change) changes(field values.Path) bool {
 	isTouched := slices.ContainsFunc(c.differences, func(d manifest.Difference) bool {
 		return d.Path.HasPrefix(field) || field.HasPrefix(d.Path)
 	})
-	staysEmpty := isEmptyAt(c.before.Tree, field) && isEmptyAt(c.after.Tree, field)
+	staysEmpty := tree.IsEmpty(tree.At(c.before.Tree, field)) && tree.IsEmpty(tree.At(c.after.Tree, field))
 	return isTouched && !staysEmpty && tree.Differs(c.before.Tree, c.after.Tree, field)
-}
-
-func isEmptyAt(fields object, at values.Path) bool {
-	value, _ := values.Lookup(fields, at)
-	switch v := value.(type) {
-	case object:
-		return len(v) == 0
-	case []any:
-		return len(v) == 0
-	}
-	return value == nil
 }

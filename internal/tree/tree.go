@@ -1,9 +1,12 @@
-// Package tree edits and compares values and objects by path. It is the internal complement of package values.
+// Package tree reads, edits and compares values and objects by path. It is the internal complement of package values.
 package tree
 
 import (
+	"encoding/json"
 	"maps"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -64,4 +67,62 @@ func Without(tree map[string]any, key values.Path) map[string]any {
 		tree[key[0].Key] = Without(inner, key[1:])
 	}
 	return tree
+}
+
+// Nested returns a tree that has only the given value, at a path of keys.
+func Nested(key values.Path, value any) map[string]any {
+	root := map[string]any{}
+	values.Put(root, key, value)
+	return root
+}
+
+// With returns a tree with a value merged in at a path of keys, as a later values file would set it. The result shares
+// all other subtrees.
+func With(root map[string]any, key values.Path, value any) map[string]any {
+	return values.Merge(root, Nested(key, value))
+}
+
+// Reset returns a copy of a tree in which each path of keys has its value from a lower layer, or none if that layer lacks
+// it. A map that loses all its keys is reset too.
+func Reset(root, lower map[string]any, paths []values.Path) map[string]any {
+	root = maps.Clone(root)
+	resetKey := func(key string) {
+		delete(root, key)
+		if value, inLower := lower[key]; inLower {
+			root[key] = value
+		}
+	}
+	pathsBelow := map[string][]values.Path{} // Each map is copied once, however many of its keys go.
+	for _, path := range paths {
+		key := path[0].Key
+		if len(path) == 1 {
+			resetKey(key)
+		} else {
+			pathsBelow[key] = append(pathsBelow[key], path[1:])
+		}
+	}
+	for key, rest := range pathsBelow {
+		child, isMap := root[key].(map[string]any)
+		if !isMap {
+			continue
+		}
+		lowerChild, _ := lower[key].(map[string]any)
+		child = Reset(child, lowerChild, rest)
+		root[key] = child
+		if len(child) == 0 {
+			resetKey(key)
+		}
+	}
+	return root
+}
+
+// AsInFile returns a copy of a value in which each number is a json.Number, as it is in a parsed values file.
+func AsInFile[T any](value T) T {
+	return deepcopy.Converted(value, func(scalar any) any {
+		switch scalar.(type) {
+		case float64, int64, int:
+			return json.Number(phrase.JSON(scalar))
+		}
+		return scalar
+	})
 }

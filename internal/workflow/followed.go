@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -92,7 +93,7 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	}
 	isPushed := func(key values.Path) bool {
 		old, found := values.Lookup(pushed, key)
-		return found && values.Equal(old, state.Lookup(committed.Custom.Values, key))
+		return found && values.Equal(old, tree.At(committed.Custom.Values, key))
 	}
 	keys := slices.DeleteFunc(committed.Choices.Followed(), isPushed)
 	if len(keys) == 0 {

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -69,7 +70,7 @@ func keepsOldSetting(ctx context.Context, a state.App, o state.Override) bool {
 		return false
 	}
 	old := a.Past.Origin(ctx, o.Path, o.Value).Managed
-	managed := state.Lookup(a.Managed.Values, o.Path)
+	managed := tree.At(a.Managed.Values, o.Path)
 	isCopy := !merge.IsAbsent(old) && values.Equal(old, o.Value)
 	if isCopy || merge.IsAbsent(managed) {
 		return true
@@ -86,7 +87,7 @@ func wordsOf(value any) []string {
 
 // canFollow reports whether --follow brings in all changes of the platform. In a conflict, it would prefer the user's edit.
 func canFollow(ctx context.Context, a state.App, o state.Override) bool {
-	managed := state.Lookup(a.Managed.Values, o.Path)
+	managed := tree.At(a.Managed.Values, o.Path)
 	if o.State != state.Stale || !state.IsMergeable(o.Value) || !state.IsMergeable(managed) {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -52,7 +53,7 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	}
 	user := values.Merge(f.managed.Values, f.app.Custom.Values)
 	for _, key := range choices.Removed() {
-		isInCustom := !merge.IsAbsent(state.Lookup(f.app.Custom.Values, key))
+		isInCustom := !merge.IsAbsent(tree.At(f.app.Custom.Values, key))
 		if isInCustom || state.FormFor(key, user, after.Effective) != state.ByNull {
 			continue
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -42,7 +43,7 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 		field := beforeIndex(edit.Path)
 		isRemoved := merge.IsAbsent(merge.At(after, field))
 		hasNewValue := slices.ContainsFunc(fromBefore, func(d merge.Change) bool { return overlap(d.Path, field) })
-		if !isRemoved || isEmpty(merge.At(now, field)) || hasNewValue {
+		if !isRemoved || tree.IsEmpty(merge.At(now, field)) || hasNewValue {
 			continue
 		}
 		// A sync leaves a field alone that another manager has put back, so only its owner tells it from a default.
@@ -59,7 +60,7 @@ func (c comparison) drift(rendered map[string]any) (now map[string]any, changes 
 	if err != nil {
 		return nil, nil, err
 	}
-	isNoChange := func(d merge.Change) bool { return isEmpty(d.Before) && isEmpty(d.After) }
+	isNoChange := func(d merge.Change) bool { return tree.IsEmpty(d.Before) && tree.IsEmpty(d.After) }
 	return now, slices.DeleteFunc(merge.Changes(now, synced), isNoChange), nil
 }
 
@@ -79,11 +80,11 @@ func concerns(drift, edit merge.Change) bool {
 	if !overlap(drift.Path, edit.Path) {
 		return false
 	}
-	if !isEmpty(drift.After) {
+	if !tree.IsEmpty(drift.After) {
 		return true
 	}
 	isInOtherItem := len(beforeIndex(edit.Path)) < len(edit.Path) && len(drift.Path) > len(edit.Path)
-	return isEmpty(edit.After) && !isInOtherItem
+	return tree.IsEmpty(edit.After) && !isInOtherItem
 }
 
 // overlap reports whether one of two fields is in the other. An index says nothing, since the items of a list can move.
@@ -98,17 +99,6 @@ func beforeIndex(path merge.Path) merge.Path {
 		return path[:i]
 	}
 	return path
-}
-
-// isEmpty reports whether a value is absent, or one that the API server may drop.
-func isEmpty(value any) bool {
-	switch v := value.(type) {
-	case map[string]any:
-		return len(v) == 0
-	case []any:
-		return len(v) == 0
-	}
-	return value == nil || merge.IsAbsent(value)
 }
 
 // manager is an entry of metadata.managedFields.

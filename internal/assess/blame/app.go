@@ -1,12 +1,12 @@
 package blame
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -49,40 +49,8 @@ func (a App) custom() map[string]any {
 
 // Without returns the input of a render that lacks some keys.
 func (a App) Without(keys ...values.Path) helmtemplate.Input {
-	a.Values = remove(a.Values, a.Below, keys)
+	a.Values = tree.Reset(a.Values, a.Below, keys)
 	return a.Input
-}
-
-// remove returns a copy of tree in which each path has its value from below, or none. It drops the maps that this empties.
-func remove(tree, below map[string]any, paths []values.Path) map[string]any {
-	tree = maps.Clone(tree)
-	reset := func(key string) {
-		delete(tree, key)
-		if lower, inLower := below[key]; inLower {
-			tree[key] = lower
-		}
-	}
-	inside := map[string][]values.Path{} // Each map is copied once, however many of its keys go.
-	for _, path := range paths {
-		if key := path[0].Key; len(path) == 1 {
-			reset(key)
-		} else {
-			inside[key] = append(inside[key], path[1:])
-		}
-	}
-	for key, rest := range inside {
-		child, isMap := tree[key].(map[string]any)
-		if !isMap {
-			continue
-		}
-		lower, _ := below[key].(map[string]any)
-		child = remove(child, lower, rest)
-		tree[key] = child
-		if len(child) == 0 {
-			reset(key)
-		}
-	}
-	return tree
 }
 
 // removable returns the keys that the values have. It skips paths into lists, which Helm replaces whole.

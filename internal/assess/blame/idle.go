@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -109,7 +110,7 @@ func (a App) Cause(ctx context.Context, key values.Path) state.IdleKey {
 			other = ""
 		}
 		changed := a
-		changed.Values = values.Merge(a.Values, state.Nested(suspect.Cause, other))
+		changed.Values = tree.With(a.Values, suspect.Cause, other)
 		if changed.reads(ctx, key) {
 			return suspect
 		}

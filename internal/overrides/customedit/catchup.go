@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -40,8 +41,8 @@ func (r Request) editsFollowedInPart(key values.Path) bool {
 }
 
 func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Path) error {
-	old := state.Lookup(before.Custom.Values, key)
-	edited := state.Lookup(e.App.Custom.Values, key)
+	old := tree.At(before.Custom.Values, key)
+	edited := tree.At(e.App.Custom.Values, key)
 	if !state.IsMergeable(edited) {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -56,19 +57,19 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	if err != nil {
 		return err
 	}
-	tree := values.Merge(a.Managed.Values, a.Custom.Values)
+	edited := values.Merge(a.Managed.Values, a.Custom.Values)
 	if !merge.IsAbsent(start) {
-		tree = values.Merge(tree, state.Nested(key, start))
+		edited = tree.With(edited, key, start)
 	}
-	before := tree
+	before := edited
 	var done []ItemEdit
-	for _, edit := range joinOptions(tree, edits) {
-		if a.Choices.Follows(key) && edit.isRepeatedRemoval(a.Managed.Values, tree) {
+	for _, edit := range joinOptions(edited, edits) {
+		if a.Choices.Follows(key) && edit.isRepeatedRemoval(a.Managed.Values, edited) {
 			continue
 		}
 		edit.app = a.ID.String()
 		var changed values.Path
-		tree, changed, err = edit.apply(tree)
+		edited, changed, err = edit.apply(edited)
 		if err != nil {
 			return err
 		}
@@ -79,12 +80,12 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 			done = append(done, edit)
 		}
 	}
-	if err := e.requireAnswers(a, key, conflicts, edits, before, tree); err != nil {
+	if err := e.requireAnswers(a, key, conflicts, edits, before, edited); err != nil {
 		return err
 	}
 	if len(done) == 0 {
 		e.Shown = append(e.Shown, key)
-		isBehind := a.Choices.Follows(key) && !isSame(start, state.Lookup(a.Custom.Values, key))
+		isBehind := a.Choices.Follows(key) && !isSame(start, tree.At(a.Custom.Values, key))
 		if !isBehind {
 			return nil
 		}
@@ -93,12 +94,12 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	for _, edit := range done {
 		e.Clauses.Add(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))
 	}
-	return e.write(key, state.Lookup(tree, key))
+	return e.write(key, tree.At(edited, key))
 }
 
 // start returns the list that an edit of its items starts from: that which the app has, with the platform's changes.
 func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
-	override, managed := state.Lookup(a.Custom.Values, key), state.Lookup(a.Managed.Values, key)
+	override, managed := tree.At(a.Custom.Values, key), tree.At(a.Managed.Values, key)
 	switch {
 	case merge.IsAbsent(override) && merge.IsAbsent(managed):
 		return e.defaultList(key), nil, nil
@@ -112,7 +113,7 @@ func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, 
 
 // merge makes the edits in the override of a key on today's managed value.
 func (e *editor) merge(ctx context.Context, a state.App, key values.Path) (state.Merged, error) {
-	m, err := a.Merge(ctx, key, state.Lookup(a.Managed.Values, key))
+	m, err := a.Merge(ctx, key, tree.At(a.Managed.Values, key))
 	e.merged[key.String()] = m
 	return m, err
 }
@@ -123,7 +124,7 @@ func (e *editor) record(key values.Path, value any) {
 		e.Choices = e.Choices.Recording(key, m)
 		delete(e.merged, key.String())
 	}
-	e.Choices = e.Choices.Following(key, state.Lookup(e.managed.Values, key), value)
+	e.Choices = e.Choices.Following(key, tree.At(e.managed.Values, key), value)
 }
 
 // rebase returns the override of a key with the platform's changes, in which the user's edits win each conflict.
@@ -185,12 +186,12 @@ func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.
 }
 
 // valueAt returns the value at a path, or merge.Absent. The path with indexes is nil if an item is missing.
-func valueAt(tree map[string]any, path merge.Path) (values.Path, any) {
-	at, err := itempath.Resolve(tree, path)
+func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
+	at, err := itempath.Resolve(root, path)
 	if err != nil {
 		return nil, merge.Absent{}
 	}
-	return at, state.Lookup(tree, at)
+	return at, tree.At(root, at)
 }
 
 // decidesNewItems reports whether a list has items that its last good version lacks, and the edits name each of them.
@@ -217,30 +218,21 @@ func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 
 // defaultList returns the list that the chart has at a key that the platform does not set, or merge.Absent if that is empty.
 func (e *editor) defaultList(key values.Path) any {
-	if e.request.Chart == nil || !merge.IsAbsent(state.Lookup(e.managed.Values, key)) {
+	if e.request.Chart == nil || !merge.IsAbsent(tree.At(e.managed.Values, key)) {
 		return merge.Absent{}
 	}
 	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
 	user, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
 	others, _ := user.(map[string]any)
 	effective, _ := e.request.Chart.Effective(others) // The checks of the edit report this error.
-	value := state.Lookup(effective, key)
+	value := tree.At(effective, key)
 	items, isList := value.([]any)
 	isUnset := value == nil || merge.IsAbsent(value)
 	isEmpty := isList && len(items) == 0
 	if isUnset || isEmpty {
 		return merge.Absent{}
 	}
-	return asInFile(value)
-}
-
-// asInFile returns a value of a chart with the types of a parsed file.
-func asInFile(value any) any {
-	decoded, err := values.DecodeObject("", []byte(phrase.JSON(map[string]any{"value": value})))
-	if err != nil {
-		return value
-	}
-	return decoded["value"]
+	return tree.AsInFile(value)
 }
 
 // write sets an override, which follows the platform unless it is a copy of the chart's default.
@@ -279,7 +271,7 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 	}
 	for _, leaf := range leaves {
 		_, isText := leaf.Value.(string)
-		isUnmanaged := merge.IsAbsent(state.Lookup(e.managed.Values, leaf.Path))
+		isUnmanaged := merge.IsAbsent(tree.At(e.managed.Values, leaf.Path))
 		replacesDefault := isUnmanaged && (isText || !merge.IsAbsent(e.defaultList(leaf.Path)))
 		if replacesDefault && !e.Choices.Follows(leaf.Path) {
 			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
@@ -307,7 +299,7 @@ func (e *editor) keep(path values.Path) error {
 		return err
 	}
 	for _, leaf := range leaves {
-		e.Choices = e.Choices.Keeping(leaf.Path, state.Lookup(e.managed.Values, leaf.Path))
+		e.Choices = e.Choices.Keeping(leaf.Path, tree.At(e.managed.Values, leaf.Path))
 	}
 	e.Shown = append(e.Shown, path)
 	e.Clauses.Add("keep", e.name(path))
@@ -317,12 +309,12 @@ func (e *editor) keep(path values.Path) error {
 // afterSet records the edits of the followed keys that --set has replaced whole, and notes the lists that it has copied.
 func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
 	old := sync.OnceValue(func() map[string]any {
-		tree, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
-		return tree
+		custom, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
+		return custom
 	})
 	for _, key := range keys {
-		value, managed := state.Lookup(e.App.Custom.Values, key), state.Lookup(e.managed.Values, key)
-		isFirst := state.IsMergeable(value) && merge.IsAbsent(state.Lookup(old(), key))
+		value, managed := tree.At(e.App.Custom.Values, key), tree.At(e.managed.Values, key)
+		isFirst := state.IsMergeable(value) && merge.IsAbsent(tree.At(old(), key))
 		switch {
 		case !state.IsMergeable(value):
 		case e.request.editsFollowedInPart(key): // catchUp records it.

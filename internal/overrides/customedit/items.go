@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -46,9 +46,9 @@ type ItemEdit struct {
 
 // joinOptions joins each appended flag with the values that are appended after it. Such an option is added whole, although
 // the list may have its flag or its value already.
-func joinOptions(tree map[string]any, edits []ItemEdit) (joined []ItemEdit) {
+func joinOptions(root map[string]any, edits []ItemEdit) (joined []ItemEdit) {
 	for _, edit := range edits {
-		if last := len(joined) - 1; last >= 0 && joined[last].takesValue(tree, edit) {
+		if last := len(joined) - 1; last >= 0 && joined[last].takesValue(root, edit) {
 			joined[last].following = append(joined[last].following, edit)
 			continue
 		}
@@ -57,31 +57,31 @@ func joinOptions(tree map[string]any, edits []ItemEdit) (joined []ItemEdit) {
 	return joined
 }
 
-func (e ItemEdit) takesValue(tree map[string]any, next ItemEdit) bool {
-	list, _ := valueAt(tree, e.Path)
-	nextList, _ := valueAt(tree, next.Path)
+func (e ItemEdit) takesValue(root map[string]any, next ItemEdit) bool {
+	list, _ := valueAt(root, e.Path)
+	nextList, _ := valueAt(root, next.Path)
 	areAppends := e.Operation == Append && next.Operation == Append && slices.Equal(list, nextList)
 	return areAppends && merge.IsCommandLine([]any{e.Value, next.Value})
 }
 
 // Apply returns a copy of a tree of values with the edit.
-func (e ItemEdit) Apply(tree map[string]any) (map[string]any, error) {
-	edited, _, err := e.apply(tree)
+func (e ItemEdit) Apply(root map[string]any) (map[string]any, error) {
+	edited, _, err := e.apply(root)
 	return edited, err
 }
 
 // apply returns a tree with the edit, and the path of what has changed. That is nil if the tree has the result already.
-func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed values.Path, err error) {
+func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed values.Path, err error) {
 	key := itempath.Key(e.Path)
 	isInside := len(key) < len(e.Path) || e.Operation == Append || e.Operation == Remove
-	if text, isText := state.Lookup(tree, key).(string); isText && isInside {
-		return e.applyInText(tree, key, text)
+	if text, isText := tree.At(root, key).(string); isText && isInside {
+		return e.applyInText(root, key, text)
 	}
-	at, err := itempath.Resolve(tree, e.Path)
+	at, err := itempath.Resolve(root, e.Path)
 	if err != nil {
 		return nil, nil, missingError{err}
 	}
-	old, found := values.Lookup(tree, at)
+	old, found := values.Lookup(root, at)
 	items, isList := old.([]any)
 	isOfList := e.Operation == Append || e.Operation == Remove
 	if isOfList && !isList && old != nil {
@@ -112,12 +112,12 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 		}
 	}
 	if err != nil {
-		return tree, nil, err
+		return root, nil, err
 	}
 	if found && e.Operation != Delete && values.Equal(old, value) {
-		return tree, nil, nil
+		return root, nil, nil
 	}
-	result, err := with(tree, at, 0, value)
+	result, err := with(root, at, 0, value)
 	edited, _ = result.(map[string]any)
 	return edited, changed, err
 }
@@ -128,12 +128,12 @@ func (e ItemEdit) command(name string, key values.Path) string {
 }
 
 // isRepeatedRemoval reports whether the edit removes something of the platform that the tree lacks already.
-func (e ItemEdit) isRepeatedRemoval(managed, tree map[string]any) bool {
+func (e ItemEdit) isRepeatedRemoval(managed, root map[string]any) bool {
 	if e.Operation != Remove && e.Operation != Delete {
 		return false
 	}
 	_, _, errManaged := e.apply(managed)
-	_, _, errTree := e.apply(tree)
+	_, _, errTree := e.apply(root)
 	return errManaged == nil && errors.As(errTree, &missingError{})
 }
 

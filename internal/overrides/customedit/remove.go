@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -32,7 +33,7 @@ func (e *editor) remove(key values.Path) (err error) {
 		choices = choices.Restoring(key)
 		err = e.writeNull(key)
 	case state.ByOmission:
-		if !merge.IsAbsent(state.Lookup(omitted.Computed(e.managed), key)) {
+		if !merge.IsAbsent(tree.At(omitted.Computed(e.managed), key)) {
 			choices = choices.Removing(key)
 		}
 		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
@@ -62,14 +63,14 @@ func (e *editor) requireKey(key values.Path, user map[string]any) error {
 	if isSeen || isSet || slices.ContainsFunc(e.Choices.Removed(), key.HasPrefix) {
 		return nil
 	}
-	siblings, _ := state.Lookup(effective, key[:len(key)-1]).(map[string]any)
+	siblings, _ := tree.At(effective, key[:len(key)-1]).(map[string]any)
 	hint := phrase.Suggest(key[len(key)-1].Key, values.Keys(siblings, nil))
 	return fmt.Errorf("--remove %s: the app has no such key%s", e.name(key), cmp.Or(hint, "; find it with --search"))
 }
 
 // writeNull replaces what the custom file has at a key by a null.
 func (e *editor) writeNull(key values.Path) (err error) {
-	if _, isMap := state.Lookup(e.App.Custom.Values, key).(map[string]any); isMap {
+	if _, isMap := tree.At(e.App.Custom.Values, key).(map[string]any); isMap {
 		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
 		if err != nil {
 			return err

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -46,7 +47,7 @@ func (e *editor) rename(ctx context.Context, r Rename) error {
 
 // move returns the text with the overrides under their new key. If only the last key changes, its comments stay.
 func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
-	value := state.Lookup(doc.Values, r.From)
+	value := tree.At(doc.Values, r.From)
 	text, err := rawvalues.Remove(doc, e.Text, r.From)
 	if err != nil {
 		return nil, err
@@ -63,7 +64,7 @@ func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
 	if _, err := with(rest.Values, r.To, 0, value); err != nil {
 		return nil, err
 	}
-	want := values.Merge(rest.Values, state.Nested(r.To, value))
+	want := tree.With(rest.Values, r.To, value)
 	line, column := doc.Position(r.From)
 	lines := strings.SplitAfter(string(e.Text), "\n")
 	if line > 0 && line <= len(lines) && column <= len(lines[line-1]) {
@@ -82,8 +83,8 @@ func (e *editor) moveEdits(ctx context.Context, before state.App, from, to value
 	if !before.Choices.Follows(from) {
 		return nil
 	}
-	managed := state.Lookup(e.managed.Values, to)
-	isWaiting := merge.IsAbsent(managed) && !merge.IsAbsent(state.Lookup(e.managed.Values, from))
+	managed := tree.At(e.managed.Values, to)
+	isWaiting := merge.IsAbsent(managed) && !merge.IsAbsent(tree.At(e.managed.Values, from))
 	value, fits := before.Replay(ctx, from, managed)
 	if isWaiting || !fits {
 		e.note(finding.Warning, ruleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",

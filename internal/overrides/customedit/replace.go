@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -65,7 +66,7 @@ func (l Layers) Replacing(path merge.Path, value any) Request {
 
 // addChanges adds the edits of one key. The value is merge.Absent if the key is removed.
 func (l Layers) addChanges(r *Request, key values.Path, value any) {
-	old, below := state.Lookup(l.Effective, key), state.Lookup(l.Below, key)
+	old, below := tree.At(l.Effective, key), tree.At(l.Below, key)
 	oldFields, wasMap := old.(map[string]any)
 	fields, isMap := value.(map[string]any)
 	items, isList := value.([]any)
@@ -77,7 +78,7 @@ func (l Layers) addChanges(r *Request, key values.Path, value any) {
 		r.Unset = append(r.Unset, key)
 	case isMap && (wasMap || len(fields) > 0 && isSameType && old != nil):
 		for _, name := range values.Keys(oldFields, fields) {
-			l.addChanges(r, key.Key(name), state.Lookup(fields, values.Path{}.Key(name)))
+			l.addChanges(r, key.Key(name), tree.At(fields, values.Path{}.Key(name)))
 		}
 	case merge.IsAbsent(value):
 		r.Remove = append(r.Remove, key)
@@ -99,8 +100,8 @@ func isSame(a, b any) bool {
 // requireCurrent returns an error if an override that does not follow hides a change of the platform. A value that was edited from
 // that override lacks the change too, and following would record that its author has removed it.
 func (e *editor) requireCurrent(ctx context.Context, a state.App, key values.Path) error {
-	override := state.Lookup(a.Custom.Values, key)
-	if !state.IsMergeable(override) || merge.IsAbsent(state.Lookup(a.Managed.Values, key)) {
+	override := tree.At(a.Custom.Values, key)
+	if !state.IsMergeable(override) || merge.IsAbsent(tree.At(a.Managed.Values, key)) {
 		return nil
 	}
 	current, conflicts, err := e.rebase(ctx, a, key)

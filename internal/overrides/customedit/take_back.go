@@ -3,6 +3,7 @@ package customedit
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -10,7 +11,7 @@ import (
 // custom file current.
 func (e *editor) takeBack(r state.Restored) (err error) {
 	choices := r.In(e.Choices)
-	switch old := state.Lookup(e.App.Custom.Values, r.Key); {
+	switch old := tree.At(e.App.Custom.Values, r.Key); {
 	case isSame(old, r.Value):
 		e.Clauses.Add("restore the entry in overrides.yaml for", e.name(r.Key))
 	case merge.IsAbsent(r.Value):

@@ -5,28 +5,28 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // applyInText is like apply for a key whose text is a YAML list, such as a chart's extraEnv. It changes only the lines of the
 // edited item.
-func (e ItemEdit) applyInText(tree map[string]any, key values.Path, text string) (edited map[string]any, changed values.Path, err error) {
+func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string) (edited map[string]any, changed values.Path, err error) {
 	const holder = "items:\n" // A file is a map, so the list becomes the value of a key.
 	items, isList := listIn(holder + text)
 	isBlank := strings.TrimSpace(text) == ""
 	if !isList && !isBlank {
 		return nil, nil, e.errNotEditable(key, "is a text, and no YAML list")
 	}
-	withList := values.Merge(tree, state.Nested(key, items))
+	withList := tree.With(root, key, items)
 	withList, changed, err = e.apply(withList)
 	if err != nil || changed == nil {
-		return tree, nil, err
+		return root, nil, err
 	}
-	if left, _ := state.Lookup(withList, key).([]any); len(left) == 0 { // A template would print [] among its own items.
-		return values.Merge(tree, state.Nested(key, "")), key, nil
+	if left, _ := tree.At(withList, key).([]any); len(left) == 0 { // A template would print [] among its own items.
+		return tree.With(root, key, ""), key, nil
 	}
-	wanted := map[string]any{"items": state.Lookup(withList, key)}
+	wanted := map[string]any{"items": tree.At(withList, key)}
 	revised, err := values.Marshal(wanted)
 	if !isBlank {
 		revised, err = values.Revise("", []byte(holder+text), wanted)
@@ -35,7 +35,7 @@ func (e ItemEdit) applyInText(tree map[string]any, key values.Path, text string)
 	if err != nil || !keepsHolder {
 		return nil, nil, e.errNotEditable(key, "is a text whose lines cannot be changed for this edit alone")
 	}
-	return values.Merge(tree, state.Nested(key, lines)), key, nil
+	return tree.With(root, key, lines), key, nil
 }
 
 // listIn returns the list that is the only value of a YAML document. It returns an empty list if there is none.

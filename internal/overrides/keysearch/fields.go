@@ -1,7 +1,6 @@
 package keysearch
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -9,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -54,19 +53,10 @@ func changesBetween(before, after map[string]any) (changes []merge.Change) {
 	return changes
 }
 
-// asInFile returns a copy in which numbers have the type that they have in a parsed file.
-func asInFile(tree map[string]any) map[string]any {
-	return deepcopy.Converted(tree, func(scalar any) any {
-		switch scalar.(type) {
-		case float64, int64, int:
-			return json.Number(phrase.JSON(scalar))
-		}
-		return scalar
-	})
+// asObject is like tree.AsInFile, and drops the fields that are null, as the API server does.
+func asObject(object map[string]any) map[string]any {
+	return deepcopy.WithoutNulls(tree.AsInFile(object))
 }
-
-// asObject is like asInFile, and drops the fields that are null, as the API server does.
-func asObject(tree map[string]any) map[string]any { return deepcopy.WithoutNulls(asInFile(tree)) }
 
 // isMasked reports whether the editor has masked a field or an item that the object has, or a part of it.
 func (g *goal) isMasked(c merge.Change) bool {
@@ -82,16 +72,16 @@ func (g *goal) isMasked(c merge.Change) bool {
 }
 
 // holds reports whether a version of the object has the wanted field.
-func (g *goal) holds(tree map[string]any) bool {
-	if tree == nil {
+func (g *goal) holds(object map[string]any) bool {
+	if object == nil {
 		return false
 	}
 	if g.Path[len(g.Path)-1].IsIndex { // The chart decides on the place of an item.
-		items, _ := merge.At(tree, parentOf(g.Path)).([]any)
+		items, _ := merge.At(object, parentOf(g.Path)).([]any)
 		wanted, _ := merge.At(g.after, parentOf(g.Path)).([]any)
 		return count(items, g.Before) == count(wanted, g.Before) && count(items, g.After) == count(wanted, g.After)
 	}
-	found := valuesAt(tree, g.Path)
+	found := valuesAt(object, g.Path)
 	if merge.IsAbsent(g.After) {
 		return !slices.ContainsFunc(found, func(value any) bool { return isScalar(value) || !isEmpty(value) })
 	}
@@ -162,13 +152,5 @@ func isScalar(value any) bool {
 	return true
 }
 
-// isEmpty reports whether a value is absent or null, or is a string, map or list without content.
-func isEmpty(value any) bool {
-	switch v := value.(type) {
-	case map[string]any:
-		return len(v) == 0
-	case []any:
-		return len(v) == 0
-	}
-	return value == nil || value == "" || merge.IsAbsent(value)
-}
+// isEmpty is like tree.IsEmpty, but an empty string counts too.
+func isEmpty(value any) bool { return value == "" || tree.IsEmpty(value) }

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -84,7 +85,7 @@ type search struct {
 }
 
 func (r Release) newSearch(wants []Want) *search {
-	s := &search{Release: r, effective: withoutPrivate(asInFile(r.Effective)), named: map[string][]node{}, marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
+	s := &search{Release: r, effective: withoutPrivate(tree.AsInFile(r.Effective)), named: map[string][]node{}, marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
 	s.addNodes(s.effective, nil)
 	for _, want := range wants {
 		s.numbers.Avoid(want.Before)
@@ -116,9 +117,9 @@ func (r Release) Find(ctx context.Context, wants []Want) (Result, error) {
 
 // Lacks returns the first wanted field that some documents do not have, or nil.
 func (w Want) Lacks(documents []manifest.Text) merge.Path {
-	tree := (&search{parsed: map[string][]manifest.Object{}}).objectIn(documents, w.ID)
+	object := (&search{parsed: map[string][]manifest.Object{}}).objectIn(documents, w.ID)
 	for _, g := range goalsOf(w) {
-		if !g.holds(tree) {
+		if !g.holds(object) {
 			return g.Path
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -104,12 +104,12 @@ func (g *goal) isOfScalar() bool {
 }
 
 // markEdit returns the edit that puts a marker on a route.
-func (s *search) markEdit(tree map[string]any, g *goal, r route, mark any) (customedit.ItemEdit, bool) {
+func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (customedit.ItemEdit, bool) {
 	if r.shape == asLines {
-		text, _ := merge.At(tree, r.at).(string)
+		text, _ := merge.At(root, r.at).(string)
 		return newText(r.at, text, fmt.Sprintf("%s\n# %s\n", strings.TrimRight(text, "\n"), mark)), true
 	}
-	return s.edit(tree, g, r, g.sample(mark))
+	return s.edit(root, g, r, g.sample(mark))
 }
 
 // addProbes adds a probe for each route that can make the goal's change, and returns the new ones.
@@ -247,43 +247,43 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 }
 
 // hasPlaceIn reports whether a version of the object still has the items that lead to the field, such as its container.
-func (g *goal) hasPlaceIn(tree map[string]any) bool {
+func (g *goal) hasPlaceIn(object map[string]any) bool {
 	path := parentOf(g.Path)
 	path = path[:len(path)-len(lastKeys(path))]
-	return tree != nil && len(valuesAt(tree, path)) > 0
+	return object != nil && len(valuesAt(object, path)) > 0
 }
 
 // withMarks returns the supplied values with the markers of some probes. A list is copied whole, since Helm replaces it.
 func (s *search) withMarks(probes []*probe) map[string]any {
-	tree, marked := s.effective, map[string]any{}
+	effective, marked := s.effective, map[string]any{}
 	for _, p := range probes {
-		edit, ok := s.markEdit(tree, p.goal, p.route, p.Value)
+		edit, ok := s.markEdit(effective, p.goal, p.route, p.Value)
 		if !ok {
 			continue
 		}
-		edited, err := edit.Apply(tree)
+		edited, err := edit.Apply(effective)
 		if err != nil { // Another marker has renamed the item.
 			continue
 		}
-		tree = edited
+		effective = edited
 		key := itempath.Key(edit.Path)
-		values.Put(marked, key, state.Lookup(tree, key))
+		values.Put(marked, key, tree.At(effective, key))
 	}
 	return values.Merge(s.Supplied, marked)
 }
 
 // arrivesIn reports whether the marker is at the goal's field in a version of the object.
-func (p *probe) arrivesIn(tree map[string]any) bool {
+func (p *probe) arrivesIn(object map[string]any) bool {
 	sample := p.goal.sample(p.Value)
 	if p.goal.isOfScalar() {
-		return slices.ContainsFunc(valuesAt(tree, sample.Path), func(value any) bool {
+		return slices.ContainsFunc(valuesAt(object, sample.Path), func(value any) bool {
 			return isScalar(value) && p.Index(fmt.Sprint(value)) >= 0
 		})
 	}
 	if !isItem(sample.Path) {
-		return len(valuesAt(tree, sample.Path)) > 0
+		return len(valuesAt(object, sample.Path)) > 0
 	}
-	return slices.ContainsFunc(valuesAt(tree, parentOf(sample.Path)), func(list any) bool {
+	return slices.ContainsFunc(valuesAt(object, parentOf(sample.Path)), func(list any) bool {
 		items, _ := list.([]any)
 		return slices.ContainsFunc(items, func(item any) bool { return hasFields(item, sample.After) })
 	})

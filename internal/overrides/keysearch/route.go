@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -64,8 +65,8 @@ func otherShapes(present any, field string, rest merge.Path) (others []shape) {
 }
 
 // edit returns the edit of a tree of values that makes a change of a goal's object, and reports whether there is one.
-func (s *search) edit(tree map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
-	present := merge.At(tree, r.at)
+func (s *search) edit(root map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
+	present := merge.At(root, r.at)
 	inner := merge.Change{Path: s.withOwnIndexes(g, r, c), Before: c.Before, After: c.After}
 	switch r.shape {
 	case asLines:
@@ -79,7 +80,7 @@ func (s *search) edit(tree map[string]any, g *goal, r route, c merge.Change) (cu
 			return customedit.ItemEdit{}, false
 		}
 	}
-	return editInPlace(tree, r.at, inner)
+	return editInPlace(root, r.at, inner)
 }
 
 // withOwnIndexes returns the rest of a field's path. Each index is that of the same item in the key's list, if it has one.
@@ -99,15 +100,15 @@ func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
 }
 
 // editInPlace makes a change inside a key that has the form of the object's part.
-func editInPlace(tree map[string]any, at merge.Path, c merge.Change) (edit customedit.ItemEdit, ok bool) {
+func editInPlace(root map[string]any, at merge.Path, c merge.Change) (edit customedit.ItemEdit, ok bool) {
 	path := slices.Concat(at, c.Path)
-	present := merge.At(tree, path)
-	whole := merge.At(tree, at)
+	present := merge.At(root, path)
+	whole := merge.At(root, at)
 	_, isMap := whole.(map[string]any)
 	isOfOtherShape := isEmpty(whole) && !isMap && whole != nil && !merge.IsAbsent(whole)
 	switch {
 	case isItem(c.Path) && merge.IsAbsent(c.Before):
-		return appendItem(tree, parentOf(path), c.After)
+		return appendItem(root, parentOf(path), c.After)
 	case isItem(c.Path) && merge.IsAbsent(c.After) && path[len(path)-1].IsIndex:
 		return customedit.ItemEdit{Operation: customedit.Remove, Path: parentOf(path), Value: c.Before}, true
 	case merge.IsAbsent(c.After):
@@ -115,15 +116,15 @@ func editInPlace(tree map[string]any, at merge.Path, c merge.Change) (edit custo
 	case isScalar(c.After) && !isScalar(present) && present != nil && !merge.IsAbsent(present):
 		return edit, false
 	case isOfOtherShape && len(c.Path) > 0 && len(itempath.Key(c.Path)) == len(c.Path):
-		return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: state.Nested(itempath.Key(c.Path), c.After)}, true
+		return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true
 	case state.IsMergeable(present) && state.IsMergeable(c.After):
 		return customedit.ItemEdit{Operation: customedit.Replace, Path: path, Value: c.After}, true
 	}
 	return customedit.ItemEdit{Operation: customedit.Set, Path: path, Value: typedLike(present, c.After)}, true
 }
 
-func appendItem(tree map[string]any, list merge.Path, item any) (customedit.ItemEdit, bool) {
-	if entries, isMap := merge.At(tree, list).(map[string]any); isMap {
+func appendItem(root map[string]any, list merge.Path, item any) (customedit.ItemEdit, bool) {
+	if entries, isMap := merge.At(root, list).(map[string]any); isMap {
 		return customedit.ItemEdit{Operation: customedit.Set, Path: list, Value: []any{item}}, len(entries) == 0
 	}
 	return customedit.ItemEdit{Operation: customedit.Append, Path: list, Value: item}, true
@@ -169,9 +170,9 @@ func editYAML(at merge.Path, present any, c merge.Change) (edit customedit.ItemE
 	case len(keys) < len(c.Path), merge.IsAbsent(c.After):
 		return edit, false
 	case isBlank:
-		revised, err = values.Marshal(state.Nested(keys, c.After))
+		revised, err = values.Marshal(tree.Nested(keys, c.After))
 	default:
-		revised, err = reviseMap(text, state.Nested(keys, c.After))
+		revised, err = reviseMap(text, tree.Nested(keys, c.After))
 	}
 	return newText(at, text, string(revised)), err == nil
 }
@@ -187,9 +188,9 @@ func reviseMap(text string, entries map[string]any) ([]byte, error) {
 // editListInText edits the item where the string is a list. If template actions keep it from being one, an item can still
 // be added at its end.
 func editListInText(at merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
-	tree := state.Nested(itempath.Key(at), text)
-	edit, ok := editInPlace(tree, at, c)
-	if _, err := edit.Apply(tree); edit.Operation != customedit.Append || len(c.Path) > 1 || err == nil && text != "" {
+	root := tree.Nested(itempath.Key(at), text)
+	edit, ok := editInPlace(root, at, c)
+	if _, err := edit.Apply(root); edit.Operation != customedit.Append || len(c.Path) > 1 || err == nil && text != "" {
 		return edit, ok
 	}
 	lines, err := values.Marshal([]any{c.After})

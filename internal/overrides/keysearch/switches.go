@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -39,7 +39,7 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 				continue
 			}
 			tried[suspect.key.String()] = true
-			out, err := s.render(ctx, values.Merge(marked, state.Nested(suspect.key, suspect.value == false)))
+			out, err := s.render(ctx, tree.With(marked, suspect.key, suspect.value == false))
 			if err == nil {
 				s.blame(suspect, missed, out)
 			}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -36,7 +35,7 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 		for _, chart := range append([]values.Path{nil}, s.Subcharts...) {
 			key := slices.Concat(chart, tree.Path(names...))
 			// An empty map is mostly one that a template prints whole, so a marker in it would only disturb the others.
-			isInEmptyMap := isEmpty(state.Lookup(s.effective, key[:len(key)-1]))
+			isInEmptyMap := isEmpty(tree.At(s.effective, key[:len(key)-1]))
 			if s.lacksOnly(key) && !(isGuess && isInEmptyMap) {
 				keys = append(keys, key)
 			}

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -29,9 +30,9 @@ type Source struct {
 // complete. Its error is that of the context.
 func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.Path) (sources []Source, isComplete bool, err error) {
 	s := r.newSearch([]Want{{Before: object.Tree}})
-	tree := asObject(object.Tree)
-	newGoal := func(c merge.Change) *goal { return &goal{Change: c, object: object.ID, before: tree, after: tree} }
-	value := merge.At(tree, field)
+	fields := asObject(object.Tree)
+	newGoal := func(c merge.Change) *goal { return &goal{Change: c, object: object.ID, before: fields, after: fields} }
+	value := merge.At(fields, field)
 	if isEmpty(value) {
 		sources = s.traceEmpty(ctx, field, newGoal)
 		return sources, !s.isOver(), ctx.Err()
@@ -90,7 +91,7 @@ func (s *search) traceSwitch(ctx context.Context, g *goal) {
 		if len(key) < len(p.place) {
 			continue
 		}
-		out, err := s.render(ctx, values.Merge(s.Supplied, state.Nested(key, p.present == false)))
+		out, err := s.render(ctx, tree.With(s.Supplied, key, p.present == false))
 		if err == nil && g.hasPlaceIn(out.object(g.object)) && !g.holds(out.object(g.object)) {
 			g.sources = append(g.sources, p)
 			return

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -161,17 +162,17 @@ func (c Choices) add(name string, entry any) error {
 
 // Text returns the content of the file, or nil if no file is needed.
 func (c Choices) Text() ([]byte, error) {
-	tree := c.tree()
-	if len(tree) == 0 {
+	sections := c.tree()
+	if len(sections) == 0 {
 		return nil, nil
 	}
 	text := []byte(header + "version: 1\n")
 	if len(c.remove) > 0 {
 		text = []byte(header + removalsHeader)
 	}
-	for _, section := range values.Keys(tree, nil) {
+	for _, section := range values.Keys(sections, nil) {
 		text = append(text, section+":\n"...)
-		for _, one := range entriesOf(tree[section]) {
+		for _, one := range entriesOf(sections[section]) {
 			entry, err := values.Marshal(map[string]any{section: one})
 			if err != nil {
 				return nil, err
@@ -227,16 +228,16 @@ func (c Choices) tree() map[string]any {
 	for key, digest := range c.keep {
 		keep[key] = digest
 	}
-	tree := map[string]any{}
+	sections := map[string]any{}
 	for name, section := range map[string]map[string]any{"follow": follow, "keep": keep} {
 		if len(section) > 0 {
-			tree[name] = section
+			sections[name] = section
 		}
 	}
 	for _, key := range c.Removed() {
-		record(tree).add("remove", key.String())
+		record(sections).add("remove", key.String())
 	}
-	return tree
+	return sections
 }
 
 func keyOf(text string) values.Path {
@@ -262,7 +263,7 @@ func (c Choices) Follows(key values.Path) bool {
 
 // Answers reports whether a key follows the given managed values, or is kept for them.
 func (c Choices) Answers(key values.Path, managed map[string]any) bool {
-	return c.Follows(key) || c.keep[key.String()] == digestOf(Lookup(managed, key))
+	return c.Follows(key) || c.keep[key.String()] == digestOf(tree.At(managed, key))
 }
 
 // Following returns the choices with a key that follows: its edits are those that lead from the managed value to the
@@ -311,18 +312,18 @@ func (c Choices) Without(key values.Path) Choices {
 // A removal ends where the custom values set its key to a scalar. A map or a list there may be meant without the platform's.
 func (c Choices) For(custom map[string]any) Choices {
 	for _, key := range c.Removed() {
-		value := Lookup(custom, key)
+		value := tree.At(custom, key)
 		if _, isMap := value.(map[string]any); !merge.IsAbsent(value) && !isMap && !IsMergeable(value) {
 			c = c.Restoring(key)
 		}
 	}
 	for key := range c.follow {
-		if !IsMergeable(Lookup(custom, keyOf(key))) {
+		if !IsMergeable(tree.At(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))
 		}
 	}
 	for key := range c.keep {
-		if merge.IsAbsent(Lookup(custom, keyOf(key))) {
+		if merge.IsAbsent(tree.At(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))
 		}
 	}

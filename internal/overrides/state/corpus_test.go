@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -55,7 +56,7 @@ func TestRealChanges(t *testing.T) {
 			want, hasPlace := edit.make(platform)
 			outcome := "as by hand"
 			if got.State == state.Conflict {
-				merged, _ := s.app(t).Merge(t.Context(), key(), state.Lookup(s.managed, key()))
+				merged, _ := s.app(t).Merge(t.Context(), key(), tree.At(s.managed, key()))
 				outcome = "conflict: the platform " + string(merged.Conflicts[0].Cause)
 			}
 			counts[edit.kind+", "+outcome]++

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -76,7 +77,7 @@ func DescribeConflict(key values.Path, c merge.Conflict, maskPath func(values.Pa
 func (j *judge) masked(key values.Path, versions ...any) (hidden []any, masker *mask.Masker) {
 	var trees []map[string]any
 	for _, value := range slices.DeleteFunc(slices.Clone(versions), merge.IsAbsent) {
-		trees = append(trees, Nested(key, value))
+		trees = append(trees, tree.Nested(key, value))
 	}
 	masker = j.masker().For(trees...)
 	for _, value := range versions {

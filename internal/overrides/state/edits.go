@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -21,7 +22,7 @@ type foundEdits struct {
 // edits returns the edits in the override of a key: the recorded ones, and what someone has changed by hand since. This is
 // the only place that derives edits from an override. The error is ErrNoHistory.
 func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
-	managed := Lookup(a.Managed.Values, key)
+	managed := tree.At(a.Managed.Values, key)
 	l := a.lineageOf(key)
 	if l.gives(managed) {
 		return foundEdits{edits: l.recorded, base: managed}, nil
@@ -61,7 +62,7 @@ type lineage struct {
 }
 
 func (a App) lineageOf(key values.Path) *lineage {
-	l := &lineage{override: Lookup(a.Custom.Values, key), kept: a.Choices.keep[key.String()]}
+	l := &lineage{override: tree.At(a.Custom.Values, key), kept: a.Choices.keep[key.String()]}
 	l.recorded, l.isFollowed = a.Choices.follow[key.String()]
 	return l
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -62,7 +63,7 @@ type Merged struct {
 // Merge makes the edits in the override of a key on a managed value. After the error, which is ErrNoHistory, the result is
 // that of the recorded edits.
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
-	override := Lookup(a.Custom.Values, key)
+	override := tree.At(a.Custom.Values, key)
 	found, err := a.edits(ctx, key)
 	m := Merged{Managed: baseFor(managed, override), Base: baseFor(found.base, override), edits: found.edits}
 	m.Last, _ = merge.Apply(m.edits, m.Base)
@@ -127,12 +128,12 @@ func (m Merged) Settled(edited any) (value any, isAnswer bool) {
 func (a App) Follow(ctx context.Context, managed map[string]any) (updates []values.Leaf, choices Choices) {
 	choices = a.Choices.For(a.Custom.Values)
 	for _, key := range choices.Followed() {
-		m, err := a.Merge(ctx, key, Lookup(managed, key))
+		m, err := a.Merge(ctx, key, tree.At(managed, key))
 		if err != nil || len(m.Conflicts) > 0 { // The next run finds an edit by hand again.
 			continue
 		}
 		choices = choices.withEdits(key, m.edits)
-		if !same(m.Value, Lookup(a.Custom.Values, key)) {
+		if !same(m.Value, tree.At(a.Custom.Values, key)) {
 			updates = append(updates, values.Leaf{Path: key, Value: m.Value})
 		}
 	}
@@ -146,8 +147,8 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		with := func(value any) map[string]any { return values.Merge(doc.Values, Nested(update.Path, value)) }
-		if IsMergeable(Lookup(doc.Values, update.Path)) {
+		with := func(value any) map[string]any { return tree.With(doc.Values, update.Path, value) }
+		if IsMergeable(tree.At(doc.Values, update.Path)) {
 			text = withoutPlainValue(doc, text, with(""))
 		}
 		text, err = values.Revise(file, text, with(update.Value))
@@ -169,13 +170,6 @@ func withoutPlainValue(doc *values.Document, text []byte, blanked map[string]any
 		return text
 	}
 	return blank
-}
-
-// Nested returns a tree that has only the given value, at a path of keys.
-func Nested(key values.Path, value any) map[string]any {
-	tree := map[string]any{}
-	values.Put(tree, key, value)
-	return tree
 }
 
 // Replay returns the edits in the override of a key, made on another managed value, and reports whether they fit.

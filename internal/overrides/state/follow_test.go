@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -50,12 +51,12 @@ func follow(t fataler, managed, override any) *site {
 	return &site{
 		managed: at(managed), seen: at(managed),
 		custom:  must(state.Rewrite("custom", []byte(others), values.Leaf{Path: key(), Value: override}))(t),
-		choices: must(state.Choices{}.Following(key(), state.Lookup(at(managed), key()), override).Text())(t),
+		choices: must(state.Choices{}.Following(key(), tree.At(at(managed), key()), override).Text())(t),
 	}
 }
 
 func (s *site) Origin(_ context.Context, key values.Path, _ any) state.Origin {
-	return state.Origin{Managed: state.Lookup(s.seen, key), IsExact: true}
+	return state.Origin{Managed: tree.At(s.seen, key), IsExact: true}
 }
 
 func (s *site) app(t fataler) state.App {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -68,7 +69,7 @@ type keyState struct {
 }
 
 func (a App) key(key values.Path) keyState {
-	return keyState{app: a, key: key, override: Lookup(a.Custom.Values, key)}
+	return keyState{app: a, key: key, override: tree.At(a.Custom.Values, key)}
 }
 
 func (k keyState) follows() bool { return k.app.Choices.Follows(k.key) }
@@ -148,7 +149,7 @@ func Invert(before, after, today any) (value any, overwrites bool) {
 // value, so that they differ only in what people have changed.
 func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
 	key := today.key
-	managed := Lookup(omitted.Computed(v.Today.Managed), key)
+	managed := tree.At(omitted.Computed(v.Today.Managed), key)
 	managed = baseFor(baseFor(managed, before.override), after.override)
 	earlier, earlierFits := before.on(ctx, managed)
 	committed, committedFits := after.on(ctx, managed)

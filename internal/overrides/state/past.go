@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -46,14 +47,6 @@ type Version struct {
 	Written, Committed time.Time
 }
 
-// Lookup returns the value at a path, or merge.Absent.
-func Lookup(tree map[string]any, path values.Path) any {
-	if value, found := values.Lookup(tree, path); found {
-		return value
-	}
-	return merge.Absent{}
-}
-
 func same(a, b any) bool {
 	if merge.IsAbsent(a) || merge.IsAbsent(b) {
 		return merge.IsAbsent(a) && merge.IsAbsent(b)
@@ -71,7 +64,7 @@ type Change struct {
 
 // Origin implements Past.
 func (c Change) Origin(ctx context.Context, key values.Path, override any) Origin {
-	before := Version{Managed: Lookup(c.ManagedBefore, key), Override: Lookup(c.CustomBefore, key)}
+	before := Version{Managed: tree.At(c.ManagedBefore, key), Override: tree.At(c.CustomBefore, key)}
 	if same(before.Override, override) {
 		return Origin{Managed: before.Managed}
 	}
@@ -80,7 +73,7 @@ func (c Change) Origin(ctx context.Context, key values.Path, override any) Origi
 			return origin
 		}
 	}
-	return Origin{Managed: Lookup(c.Managed, key), IsExact: true, Older: slices.Values([]Version{before})}
+	return Origin{Managed: tree.At(c.Managed, key), IsExact: true, Older: slices.Values([]Version{before})}
 }
 
 // History is the past of one app in git. It is not safe for concurrent use.
@@ -100,7 +93,7 @@ func NewHistory(log *filelog.Log, id app.ID, major helm.Major, managed map[strin
 
 // Origin implements Past.
 func (h *History) Origin(ctx context.Context, key values.Path, override any) Origin {
-	today := Origin{Managed: Lookup(h.workTree, key)}
+	today := Origin{Managed: tree.At(h.workTree, key)}
 	if h.log == nil {
 		return today
 	}
@@ -254,7 +247,7 @@ func (h *History) valueAt(commit, file string, key values.Path) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	tree, known := h.parsed[version]
+	parsed, known := h.parsed[version]
 	if !known && version != "" {
 		text, err := h.log.Read(version)
 		if err != nil {
@@ -264,8 +257,8 @@ func (h *History) valueAt(commit, file string, key values.Path) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		tree = doc.Values
-		h.parsed[version] = tree
+		parsed = doc.Values
+		h.parsed[version] = parsed
 	}
-	return Lookup(tree, key), nil
+	return tree.At(parsed, key), nil
 }

@@ -33,17 +33,17 @@ const (
 // value files.
 func FormFor(key values.Path, user map[string]any, effective func(map[string]any) (map[string]any, error)) Form {
 	seen := func(user map[string]any) any {
-		tree, err := effective(user)
+		coalesced, err := effective(user)
 		if err != nil {
 			return err
 		}
-		return Lookup(tree, key)
+		return tree.At(coalesced, key)
 	}
 	withoutKey := seen(tree.Without(user, key))
 	switch {
 	case merge.IsAbsent(withoutKey):
 		return ByOmission
-	case merge.IsAbsent(seen(values.Merge(user, Nested(key, nil)))):
+	case merge.IsAbsent(seen(tree.With(user, key, nil))):
 		return ByNull
 	case withoutKey == nil: // The chart's own default is null.
 		return ByOmission
@@ -165,11 +165,11 @@ func (j *judge) removal(key values.Path) Override {
 	shown := j.shownKey(values.Leaf{Path: key})
 	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--remove", shown) + ", or --unset"}
 	switch {
-	case !merge.IsAbsent(Lookup(j.Managed.Values, key)):
+	case !merge.IsAbsent(tree.At(j.Managed.Values, key)):
 		o.Why = "the key is not removed, because the managed file still has it: reconcile has not run"
-	case j.Chart != nil && !isUnset(Lookup(j.Chart.Without(), key)):
+	case j.Chart != nil && !isUnset(tree.At(j.Chart.Without(), key)):
 		o.Why = "the key is not removed, because the chart now has a default for it"
-	case merge.IsAbsent(Lookup(omitted.Computed(j.Managed), key)):
+	case merge.IsAbsent(tree.At(omitted.Computed(j.Managed), key)):
 		return Override{State: Redundant, Why: "the platform does not set the removed key today", Next: j.command("--unset", shown)}
 	default:
 		return j.unlessChartIsMissing(Override{State: OK})

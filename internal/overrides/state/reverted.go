@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -64,7 +65,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 		findings = append(findings, j.finding(o))
 	}
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
-		check(Override{Leaf: leaf}, !same(Lookup(before.Custom.Values, leaf.Path), leaf.Value))
+		check(Override{Leaf: leaf}, !same(tree.At(before.Custom.Values, leaf.Path), leaf.Value))
 	}
 	for _, key := range omitted.Keys(a.Managed.Text()) {
 		check(Override{Leaf: values.Leaf{Path: key}, IsRemoval: true}, !before.omits(key))

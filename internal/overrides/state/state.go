@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -145,7 +146,7 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	if j.Choices.Follows(key) && IsMergeable(leaf.Value) {
 		return j.followed(ctx, leaf)
 	}
-	managed := Lookup(j.Managed.Values, key)
+	managed := tree.At(j.Managed.Values, key)
 	kept, isKept := j.Choices.keep[key.String()]
 	if kept == digestOf(managed) {
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it is kept whole"})
@@ -181,7 +182,7 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 // withoutHistory reports only a list or a text that replaces one of the platform, because only that could be a warning.
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
-	if IsMergeable(leaf.Value) && !merge.IsAbsent(Lookup(j.Managed.Values, leaf.Path)) {
+	if IsMergeable(leaf.Value) && !merge.IsAbsent(tree.At(j.Managed.Values, leaf.Path)) {
 		o.Severity = finding.Info
 	}
 	return o
@@ -205,9 +206,9 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	o := Override{State: Redundant, Why: "it repeats the managed value"}
-	below := Lookup(j.Managed.Values, leaf.Path)
+	below := tree.At(j.Managed.Values, leaf.Path)
 	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
-		below = Lookup(j.Chart.Without(), leaf.Path)
+		below = tree.At(j.Chart.Without(), leaf.Path)
 		o.Why = "it repeats the chart's default"
 		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
 	}
@@ -219,7 +220,7 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 }
 
 func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
-	m, err := j.Merge(ctx, leaf.Path, Lookup(j.Managed.Values, leaf.Path))
+	m, err := j.Merge(ctx, leaf.Path, tree.At(j.Managed.Values, leaf.Path))
 	shown := j.shownKey(leaf)
 	o := Override{State: Conflict, Severity: finding.Warning}
 	switch {
@@ -290,9 +291,9 @@ func (j *judge) finding(o Override) finding.Finding {
 func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detector) (findings []finding.Finding) {
 	j := a.newJudge(detector)
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
-		old, now := Lookup(before, leaf.Path), Lookup(after, leaf.Path)
+		old, now := tree.At(before, leaf.Path), tree.At(after, leaf.Path)
 		_, isMap := leaf.Value.(map[string]any)
-		isHidden := !isMap && merge.IsAbsent(Lookup(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
+		isHidden := !isMap && merge.IsAbsent(tree.At(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
 		defaultChanges := !merge.IsAbsent(old) && !merge.IsAbsent(now) && !same(old, now)
 		if !isHidden || !defaultChanges {
 			continue

@@ -8,18 +8,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Tracer renders a chart with a tree of values, and returns those of the candidates that reach a Secret. The candidates
 // must be from that tree. A nil Tracer stands for a chart that is not available.
-type Tracer func(tree map[string]any, candidates []marker.Value) []marker.Value
+type Tracer func(supplied map[string]any, candidates []marker.Value) []marker.Value
 
 // NewTracer returns a Tracer for which a value is secret if any of the releases writes it to a Secret, or fails to render.
 func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
-	return func(tree map[string]any, candidates []marker.Value) (found []marker.Value) {
+	return func(supplied map[string]any, candidates []marker.Value) (found []marker.Value) {
 		for _, release := range releases {
-			secrets, _ := among(ctx, release, tree, candidates)
+			secrets, _ := among(ctx, release, supplied, candidates)
 			found = append(found, secrets...)
 		}
 		return found
@@ -28,11 +29,11 @@ func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
 
 // among returns the candidates that reach a Secret. If the tree does not render, it returns them all, and known is false.
 // If the cluster's APIs are not known, a Secret also counts that the chart makes only for some API.
-func among(ctx context.Context, release helmtemplate.Input, tree map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
+func among(ctx context.Context, release helmtemplate.Input, supplied map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true
 	}
-	release.Values = tree
+	release.Values = supplied
 	release.SkipSchema = true
 	release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
 	secrets, err := secretsOf(ctx, release, candidates)
@@ -72,7 +73,7 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 			continue
 		}
 		value, _ := values.Lookup(below, key)
-		user = with(user, key, value)
+		user = tree.With(user, key, value)
 		last = key
 	}
 	if values.Equal(user, below) {
@@ -88,7 +89,7 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 // In returns what a message must not quote of a value that a key has, had or would have without its override. Both trees
 // may be nil. With a chart, that is all that reaches a Secret. Without one, it is all that looks generated.
 func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) mask.Contents {
-	alone := with(nil, key, value)
+	alone := tree.Nested(key, value)
 	if t == nil {
 		var tokens []string
 		for _, v := range Suspects(alone) {
@@ -97,7 +98,7 @@ func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) m
 		return mask.NewContents(tokens)
 	}
 	candidates := marker.Values(values.Plain(alone))
-	found := t.overridden(with(managed, key, value), values.Merge(managed, custom), candidates)
+	found := t.overridden(tree.With(managed, key, value), values.Merge(managed, custom), candidates)
 	return mask.NewContents(marker.Texts(found))
 }
 
@@ -109,10 +110,3 @@ func (t Tracer) Keys(managed, custom map[string]any) mask.Contents {
 
 // Untested is a Tracer that renders nothing, and takes each candidate for a secret.
 func Untested(_ map[string]any, candidates []marker.Value) []marker.Value { return candidates }
-
-// with returns a copy of a tree that has a value at a path of keys.
-func with(tree map[string]any, key values.Path, value any) map[string]any {
-	branch := map[string]any{}
-	values.Put(branch, key, value)
-	return values.Merge(tree, branch)
-}

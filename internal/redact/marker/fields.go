@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -37,7 +38,7 @@ func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 		case path.HasPrefix(field):
 			return redact.Mask
 		case field.HasPrefix(path):
-			if _, exists := lookup(value, field[len(path):]); exists {
+			if _, exists := tree.Lookup(value, field[len(path):]); exists {
 				masks = append(masks, marked{Value: Value{Path: field}, marker: redact.Mask})
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -30,8 +31,8 @@ const smallestSecret = 1000
 
 // Values lists what can be a secret in a tree from values.Plain. It leaves out booleans, small numbers, keys without a
 // token (they name settings), and a plain word that Helm's convention makes a part of each name.
-func Values(tree map[string]any) []Value {
-	return appendValues(nil, tree, nil)
+func Values(root map[string]any) []Value {
+	return appendValues(nil, root, nil)
 }
 
 func appendValues(out []Value, content any, path values.Path) []Value {
@@ -149,23 +150,23 @@ func put(supplied, effective any, depth int, markers []marked) any {
 		return putInList(supplied, effective, depth, markers)
 	}
 	original, _ := supplied.(map[string]any)
-	tree := make(map[string]any, len(original)+1)
-	maps.Copy(tree, original)
+	out := make(map[string]any, len(original)+1)
+	maps.Copy(out, original)
 	inner := map[string][]marked{} // Each map is copied once, however many markers it gets.
 	for _, m := range markers {
 		key := m.Path[depth].Key
 		if added, isText := m.marker.(string); isText && m.IsKey && len(m.Path) == depth+1 {
 			// A marked key is added beside the original, since removing a default would take a null, which templates can see.
-			tree[added], _ = lookup(effective, m.Path[depth:])
+			out[added], _ = tree.Lookup(effective, m.Path[depth:])
 		} else {
 			inner[key] = append(inner[key], m)
 		}
 	}
 	for key, group := range inner {
-		below, _ := lookup(effective, values.Path{{Key: key}})
-		tree[key] = put(original[key], below, depth+1, group)
+		below, _ := tree.Lookup(effective, values.Path{{Key: key}})
+		out[key] = put(original[key], below, depth+1, group)
 	}
-	return tree
+	return out
 }
 
 // putInList is put for markers in the items of a list.
@@ -181,13 +182,8 @@ func putInList(supplied, effective any, depth int, markers []marked) []any {
 	}
 	list = slices.Clone(list)
 	for index, group := range inner {
-		below, _ := lookup(effective, values.Path{}.Index(index))
+		below, _ := tree.Lookup(effective, values.Path{}.Index(index))
 		list[index] = put(list[index], below, depth+1, group)
 	}
 	return list
-}
-
-// lookup is like values.Lookup, but the root may also be a list.
-func lookup(root any, path values.Path) (any, bool) {
-	return values.Lookup(map[string]any{"": root}, slices.Concat(values.Path{{}}, path))
 }
