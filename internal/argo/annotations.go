@@ -16,3 +16,6 @@ const (
 	// moment that an app is enabled again until git has the operator's values.
 	AwaitsOperator = "apl.io/awaits-operator"
 )
+
+// SkipMarker makes Argo CD skip any file of a folder that contains it (Argo CD 3.2, reposerver/repository).
+const SkipMarker = "+argocd:skip-file-rendering"

@@ -25,7 +25,6 @@ const VSCodeSettings = ".vscode/settings.json"
 
 const (
 	schemasSetting = "yaml.schemas"
-	byteOrderMark  = "\ufeff"
 	maxSettings    = 1 << 20 // in bytes
 )
 
@@ -76,7 +75,7 @@ func (s *settings) parse() (err error) {
 	case bytes.Count(s.text, []byte("\r")) > bytes.Count(s.text, []byte("\r\n")): // The parser would read on in a comment.
 		return errors.New("a line ends in CR alone, instead of LF or CRLF")
 	}
-	text := strings.TrimPrefix(string(s.text), byteOrderMark)
+	text := strings.TrimPrefix(string(s.text), charset.ByteOrderMark)
 	s.newline = "\n"
 	if strings.Contains(text, "\r\n") {
 		s.newline = "\r\n"
@@ -180,8 +179,8 @@ func writeSettings(tree *repotree.Tree, schemas map[string]string) error {
 		s.associate(name, schemas[name])
 	}
 	text := s.root.Pack()
-	if bytes.HasPrefix(s.text, []byte(byteOrderMark)) {
-		text = append([]byte(byteOrderMark), text...)
+	if bytes.HasPrefix(s.text, []byte(charset.ByteOrderMark)) {
+		text = append([]byte(charset.ByteOrderMark), text...)
 	}
 	if bytes.Equal(text, s.text) {
 		return nil

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -122,17 +123,7 @@ func (r *Report) Steps() (steps []Step) {
 }
 
 // GroupBy splits a list by a key, keeping the order in which keys and items first appear.
-func GroupBy[T any](list []T, key func(T) string) (groups [][]T) {
-	index := map[string]int{}
-	for _, item := range list {
-		k := key(item)
-		if _, seen := index[k]; !seen {
-			index[k], groups = len(groups), append(groups, nil)
-		}
-		groups[index[k]] = append(groups[index[k]], item)
-	}
-	return groups
-}
+func GroupBy[T any](list []T, key func(T) string) [][]T { return group.By(list, key) }
 
 // Distinct calls field(item) for each item of the list, and returns the distinct non-empty results.
 func Distinct[T any](list []T, field func(T) string) (values []string) {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -150,9 +151,9 @@ func (a *applicationFile) textFindings() []finding.Finding {
 	if len(a.more) > 0 {
 		add(finding.Error, a.more[0], 1, "extra YAML document: validate, reconcile and remove expect one Application", "use one file per object")
 	}
-	if i := bytes.Index(a.text, []byte(skipMarker)); i >= 0 {
+	if i := bytes.Index(a.text, []byte(argo.SkipMarker)); i >= 0 {
 		at := positionAt(a.text, i)
-		add(finding.Error, at.line, at.column, skipMarker+" makes Argo CD skip this file", "remove the marker")
+		add(finding.Error, at.line, at.column, argo.SkipMarker+" makes Argo CD skip this file", "remove the marker")
 	}
 	if a.doc != nil {
 		for _, w := range a.doc.Warnings {

@@ -8,6 +8,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -101,15 +102,12 @@ func (m *manifestReader) parameters() bool {
 	return true
 }
 
-// skipMarker makes Argo CD skip any file that contains it (Argo CD 3.2, reposerver/repository).
-const skipMarker = "+argocd:skip-file-rendering"
-
-// skipped reports whether the file contains skipMarker, and adds a finding if so.
+// skipped reports whether the file contains argo.SkipMarker, and adds a finding if so.
 func (m *manifestReader) skipped() bool {
-	if !bytes.Contains(m.text, []byte(skipMarker)) {
+	if !bytes.Contains(m.text, []byte(argo.SkipMarker)) {
 		return false
 	}
-	m.fault(RuleStray, finding.Info, position{}, skipMarker+" makes Argo CD skip this file", "")
+	m.fault(RuleStray, finding.Info, position{}, argo.SkipMarker+" makes Argo CD skip this file", "")
 	m.applied, m.silent = false, true
 	return true
 }

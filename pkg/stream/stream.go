@@ -11,6 +11,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -143,7 +144,7 @@ func (s *Reader) skip() error {
 // precede the content. %YAML is ignored. Any other directive is an error, because it would change the meaning.
 func (s *Reader) clean(from int) []byte {
 	line := s.buf[from:]
-	if rest := bytes.TrimLeft(line, byteOrderMark); len(rest) < len(line) && (s.scan.state == scanStart || indicator(rest)) {
+	if rest := bytes.TrimLeft(line, charset.ByteOrderMark); len(rest) < len(line) && (s.scan.state == scanStart || indicator(rest)) {
 		// Concatenated files can each have a byte order mark.
 		s.buf = append(s.buf[:from], rest...)
 		line = s.buf[from:]
@@ -213,8 +214,6 @@ func (s *Reader) jsonEnd(from int) (Document, bool) {
 	s.rest = bytes.TrimLeft(s.buf[end:], " \t\r\n")
 	return d, true
 }
-
-const byteOrderMark = "\ufeff"
 
 // indicator reports whether a line is a document marker: --- or ..., followed by whitespace or nothing. Like kubectl,
 // it also accepts "---#". YAML would read that as a key or a string, and join two objects.

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -27,8 +28,6 @@ import (
 
 // maxManifests is the most bytes that Argo CD reads from the manifests of one source, by default.
 const maxManifests = 10_000_000
-
-const skipMarker = "+argocd:skip-file-rendering"
 
 var manifestName = regexp.MustCompile(`\.(yaml|yml|json|jsonnet)$`)
 
@@ -105,7 +104,7 @@ func (s *loading) readManifest(name string) []File {
 		return nil
 	}
 	text = AsUTF8(text)
-	if bytes.Contains(text, []byte(skipMarker)) {
+	if bytes.Contains(text, []byte(argo.SkipMarker)) {
 		return nil
 	}
 	return []File{{name, text}}

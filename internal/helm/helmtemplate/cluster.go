@@ -31,19 +31,18 @@ func (in Input) Try(ctx context.Context) (Input, error) {
 
 // TryPinned is like Try, but pins the random functions, and also returns the output.
 func (in Input) TryPinned(ctx context.Context) (Input, random.Side, error) {
-	var output random.Side
-	in, err := in.try(func(in Input) (_ []chart.Document, err error) {
-		output, err = in.Pinned(ctx)
-		return AsKnown(output.Texts), err
-	})
-	return in, output, err
+	return in.tryWithOutput(ctx, Input.Pinned)
 }
 
-// TryApplied is like TryPinned, but returns only what Render does.
+// TryApplied is like TryPinned, but skips the schema, and its output has only the documents that Argo CD applies.
 func (in Input) TryApplied(ctx context.Context) (Input, random.Side, error) {
+	return in.tryWithOutput(ctx, Input.applied)
+}
+
+func (in Input) tryWithOutput(ctx context.Context, render func(Input, context.Context) (random.Side, error)) (Input, random.Side, error) {
 	var output random.Side
 	in, err := in.try(func(in Input) (_ []chart.Document, err error) {
-		output, err = in.applied(ctx)
+		output, err = render(in, ctx)
 		return AsKnown(output.Texts), err
 	})
 	return in, output, err

@@ -113,7 +113,7 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 // it does not follow its app to a pool.
 func (c Change) Spares(o manifest.Object) bool { return c.field == nodeSelector && RunsOnEveryNode(o) }
 
-// Wanted returns a copy of an object with the change. The error wraps ErrLacks.
+// Wanted returns a copy of an object with the change. It fails if the object has no such field or container.
 func (c Change) Wanted(rendered manifest.Object) (map[string]any, error) {
 	o := object{Object: rendered, container: c.container}
 	o.Tree = deepcopy.Of(rendered.Tree)

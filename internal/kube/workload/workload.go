@@ -28,9 +28,6 @@ const (
 	annotations  field = "annotations"
 )
 
-// ErrLacks is wrapped if an object has no such field or container. Of an app's workloads, such a one is passed over.
-var ErrLacks = errors.New("it has no")
-
 // object is a copy of a rendered object, which a change edits in place.
 type object struct {
 	manifest.Object
@@ -83,7 +80,7 @@ func (o object) places(f field) ([]place, error) {
 	case !isKnown:
 		return o.placesInUnknown(f)
 	case f == replicas && k.replicas == "":
-		return nil, fmt.Errorf("%w replicas", ErrLacks)
+		return nil, errors.New("it has no replicas")
 	case f == replicas:
 		return []place{{o.Tree, inSpec(k.replicas)}}, nil
 	case k.template == nil:
@@ -135,7 +132,7 @@ func (o object) placesInContainers(pod map[string]any, f field) (found []place, 
 		}
 	}
 	if found == nil {
-		return nil, fmt.Errorf("%w container %s, but %s", ErrLacks, o.container, phrase.List(names, len(names)))
+		return nil, fmt.Errorf("it has no container %s, but %s", o.container, phrase.List(names, len(names)))
 	}
 	return found, nil
 }
@@ -146,9 +143,9 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 	below := cmp.Or(op.pod[f.inPod()], own.fields[string(f)])
 	switch {
 	case below == "":
-		return nil, fmt.Errorf("%w field for %s", ErrLacks, f)
+		return nil, fmt.Errorf("it has no field for %s", f)
 	case !slices.Contains([]string{"", "*", own.name}, o.container):
-		return nil, fmt.Errorf("%w container %s, but %s", ErrLacks, o.container, own.name)
+		return nil, fmt.Errorf("it has no container %s, but %s", o.container, own.name)
 	}
 	return []place{{o.Tree, inSpec(below)}}, nil
 }
@@ -156,7 +153,7 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 // placesInUnknown is places for a kind that the table lacks. The object must have the field already, directly below spec.
 func (o object) placesInUnknown(f field) ([]place, error) {
 	if f == annotations || kube.NestedMap(o.Tree, "spec")[string(f)] == nil {
-		return nil, fmt.Errorf("%w field for %s", ErrLacks, f)
+		return nil, fmt.Errorf("it has no field for %s", f)
 	}
 	return []place{{o.Tree, inSpec(string(f))}}, nil
 }

@@ -240,5 +240,5 @@ func (s *search) lastResorts(g *goal) []*probe {
 
 func (g *goal) isImage() bool { return isScalar(g.Before) && g.Path[len(g.Path)-1].Key == "image" }
 
-// hasMask reports whether a value has the placeholder of a secret.
-func hasMask(value any) bool { return secret.Texts{redact.Mask}.In(value) }
+// HasMask reports whether a value, or a part of it, has the placeholder that an editor shows for a secret.
+func HasMask(value any) bool { return secret.Texts{redact.Mask}.In(value) }

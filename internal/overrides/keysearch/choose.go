@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -71,7 +72,7 @@ func (g *goal) addUntested() {
 	}
 	slices.SortStableFunc(g.options, func(a, b option) int { return slices.Compare(rank(a), rank(b)) })
 	var distinct []option
-	for _, same := range groupBy(g.options, option.id) {
+	for _, same := range group.By(g.options, option.id) {
 		distinct = append(distinct, same[0])
 	}
 	g.options = distinct[:min(len(distinct), maxOptions)]
@@ -102,7 +103,7 @@ type plan struct {
 // choose returns the plan for the objects that can get all their fields, and gives the other goals their misses.
 func (s *search) choose(ctx context.Context) plan {
 	var objects [][]*goal
-	for _, goals := range groupBy(s.goals, func(g *goal) string { return g.object.String() }) {
+	for _, goals := range group.By(s.goals, func(g *goal) string { return g.object.String() }) {
 		for _, g := range goals {
 			if lacksOption(g) {
 				g.miss = &Miss{Object: g.object, Field: g.Path}
@@ -246,17 +247,4 @@ func (s *search) prove(ctx context.Context, p plan) (plan, error) {
 		return p, errNotAsWanted
 	}
 	return p, nil
-}
-
-// groupBy splits a list by a key, and keeps its order.
-func groupBy[T any](list []T, key func(T) string) (groups [][]T) {
-	for _, item := range list {
-		i := slices.IndexFunc(groups, func(group []T) bool { return key(group[0]) == key(item) })
-		if i < 0 {
-			groups = append(groups, []T{item})
-			continue
-		}
-		groups[i] = append(groups[i], item)
-	}
-	return groups
 }

@@ -68,7 +68,7 @@ func (g *goal) isMasked(c merge.Change) bool {
 		return count(items, c.After) == 0
 	}
 	shown := merge.At(g.shown, c.Path)
-	return merge.IsAbsent(shown) || hasMask(shown)
+	return merge.IsAbsent(shown) || HasMask(shown)
 }
 
 // holds reports whether a version of the object has the wanted field.

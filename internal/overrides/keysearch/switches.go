@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
@@ -69,8 +70,8 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 // guardsOf returns the switches that a template names just before the field of some probes, likeliest first.
 func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 	var before strings.Builder
-	for _, group := range groupBy(probes, func(p *probe) string { return g.Path[p.depth-1].Key }) {
-		field := " " + g.Path[group[0].depth-1].Key + ":"
+	for _, same := range group.By(probes, func(p *probe) string { return g.Path[p.depth-1].Key }) {
+		field := " " + g.Path[same[0].depth-1].Key + ":"
 		for _, text := range s.Templates(field) {
 			parts := strings.Split(text, field)
 			for _, part := range parts[:len(parts)-1] {

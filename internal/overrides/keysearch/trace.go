@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -45,7 +46,7 @@ func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.
 	}
 	s.traceScalars(ctx)
 	for _, g := range s.goals {
-		for _, same := range groupBy(g.sources, func(p *probe) string { return itempath.String(p.place) }) {
+		for _, same := range group.By(g.sources, func(p *probe) string { return itempath.String(p.place) }) {
 			source := Source{Field: g.Path, Key: same[0].place, IsSet: same[0].isSet, Takes: g.Before}
 			if state.IsMergeable(merge.At(s.effective, source.Key)) {
 				source.Takes = nil

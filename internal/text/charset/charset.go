@@ -10,6 +10,9 @@ import (
 // UTF16Message is the error message, with the next step, for UTF-16 text.
 const UTF16Message = "the text is UTF-16, as a Windows shell writes it; save it as UTF-8"
 
+// ByteOrderMark is what some Windows programs write at the start of a UTF-8 file.
+const ByteOrderMark = "\ufeff"
+
 // IsUTF16 recognises UTF-16 by its byte order mark, or by the zero bytes of its first two characters.
 func IsUTF16(text []byte) bool {
 	if len(text) < 4 {
