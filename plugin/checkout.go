@@ -5,7 +5,6 @@ import (
 	"context"
 	"os"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/checkout"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -19,10 +18,10 @@ func (c *command) flagValue(name string) string {
 	return ""
 }
 
-// checkout returns the Checkout for a folder. It is cached, so that its warnings are not repeated.
-func (c *command) checkout(dir string) *checkout.Checkout {
+// checkout returns the checkout in a folder. It is cached, so that its warnings are not repeated.
+func (c *command) checkout(dir string) *chartCheckout {
 	if c.checkouts[dir] == nil {
-		c.checkouts[dir] = checkout.New(dir, c.configDir(), c.warn)
+		c.checkouts[dir] = newChartCheckout(dir, c.configDir(), c.warn)
 	}
 	return c.checkouts[dir]
 }
@@ -33,7 +32,7 @@ func (c *command) checkoutAt(dir string) func(ctx context.Context, revision stri
 	// This store fetches only from the checkout, so --offline does not apply. Only a charts folder could cause an error,
 	// and none is set.
 	store, _ := (&chartFlags{cache: c.flagValue("charts-cache"), fetch: true}).store()
-	return func(ctx context.Context, revision string) string { return own.At(ctx, revision, store) }
+	return func(ctx context.Context, revision string) string { return own.at(ctx, revision, store) }
 }
 
 // platformVersion returns --revision, or the version in the settings, or "".
@@ -57,7 +56,7 @@ func (c *command) warnIfManagedIsStale(ctx context.Context) {
 	if dir == "" || version == "" || !c.has("managed") {
 		return
 	}
-	if problem, _ := c.checkout(dir).Compare(ctx, version); problem != "" {
+	if problem, _ := c.checkout(dir).compare(ctx, version); problem != "" {
 		c.warn("%s; if --managed was written there, write it again at %s", problem, version)
 	}
 }

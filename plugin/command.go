@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/checkout"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -34,12 +33,12 @@ type command struct {
 	// retry is the command that goes on after a failed push or wait, if that is not the same command.
 	retry string
 
-	stagedDir string                        // the folder with a copy of the git index, if --staged is set
-	checkouts map[string]*checkout.Checkout // by folder
+	stagedDir string                    // the folder with a copy of the git index, if --staged is set
+	checkouts map[string]*chartCheckout // by folder
 }
 
 func newCommand(streams Streams, env Env, connection *connection) command {
-	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*checkout.Checkout{}}
+	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*chartCheckout{}}
 }
 
 // define sets up cmd to fill in unset flags from .apl.yaml and then call run(ctx, args). It returns cmd's flags.

@@ -150,6 +150,6 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 }
 
 func (o *reconcileOptions) inCheckout(ctx context.Context, revision string) bool {
-	problem, commit := o.checkout(o.charts.dir).Compare(ctx, revision)
+	problem, commit := o.checkout(o.charts.dir).compare(ctx, revision)
 	return problem == "" || commit != ""
 }

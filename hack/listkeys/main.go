@@ -1,8 +1,8 @@
-// Command listkeys generates the table of package listkeys from client-go's schema for server-side apply.
+// Command listkeys generates the table apicheck.ListKeys from client-go's schema for server-side apply.
 // Usage: go run ./hack/listkeys FILE
 package main
 
-//go:generate go run . ../../internal/kube/listkeys/table.json
+//go:generate go run . ../../internal/kube/apicheck/listkeys.json
 
 import (
 	"encoding/json"
@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/structured-merge-diff/v6/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/listkeys"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 )
 
 func main() {
@@ -31,8 +31,8 @@ func main() {
 	}
 }
 
-func newTable() listkeys.Table {
-	table := listkeys.Table{Kinds: map[string]string{}, Types: map[string]map[string]listkeys.Field{}}
+func newTable() apicheck.ListKeys {
+	table := apicheck.ListKeys{Kinds: map[string]string{}, Types: map[string]map[string]apicheck.ListField{}}
 	converter := applyconfigurations.NewTypeConverter(scheme.Scheme)
 	for kind := range scheme.Scheme.AllKnownTypes() {
 		empty := &unstructured.Unstructured{}
@@ -49,12 +49,12 @@ func newTable() listkeys.Table {
 }
 
 // addType returns the name of a type in the table, or "" if it has no list with keys. No built-in type has itself as a field.
-func addType(table listkeys.Table, all *schema.Schema, ref schema.TypeRef) string {
+func addType(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) string {
 	atom, _ := all.Resolve(ref)
 	if atom.Map == nil || ref.NamedType == nil {
 		return ""
 	}
-	fields := map[string]listkeys.Field{}
+	fields := map[string]apicheck.ListField{}
 	for _, declared := range atom.Map.Fields {
 		if field := fieldOf(table, all, declared.Type); field.Type != "" || field.IsUnique {
 			fields[declared.Name] = field
@@ -68,13 +68,13 @@ func addType(table listkeys.Table, all *schema.Schema, ref schema.TypeRef) strin
 	return name
 }
 
-func fieldOf(table listkeys.Table, all *schema.Schema, ref schema.TypeRef) listkeys.Field {
+func fieldOf(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) apicheck.ListField {
 	atom, _ := all.Resolve(ref)
 	list := atom.List
 	if list == nil {
-		return listkeys.Field{Type: addType(table, all, ref)}
+		return apicheck.ListField{Type: addType(table, all, ref)}
 	}
-	field := listkeys.Field{
+	field := apicheck.ListField{
 		Type: addType(table, all, list.ElementType), IsList: true, IsUnique: list.ElementRelationship == schema.Associative,
 		Defaults: map[string]any{},
 	}
@@ -92,7 +92,7 @@ func fieldOf(table listkeys.Table, all *schema.Schema, ref schema.TypeRef) listk
 }
 
 // write gives each kind and each type a line, so that an upgrade of client-go has a diff that can be read.
-func write(file string, table listkeys.Table) error {
+func write(file string, table apicheck.ListKeys) error {
 	kinds, err := lines(table.Kinds)
 	if err != nil {
 		return err

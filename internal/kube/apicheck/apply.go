@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/listkeys"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -91,26 +90,26 @@ func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[st
 // duplicateKeys returns the list items that server-side apply refuses, because they lack a key or repeat one. The
 // errors of structured-merge-diff quote the values of items, so this does not ask that library.
 func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryrun.Problem {
-	return duplicatesIn(manifest, listkeys.OfKind(gvk.ToAPIVersionAndKind()), nil)
+	return duplicatesIn(manifest, listFieldsOf(gvk.ToAPIVersionAndKind()), nil)
 }
 
-func duplicatesIn(value any, fields map[string]listkeys.Field, at values.Path) (problems []dryrun.Problem) {
+func duplicatesIn(value any, fields map[string]ListField, at values.Path) (problems []dryrun.Problem) {
 	for name, field := range fields {
 		switch child := kube.Nested[any](value, name); {
 		case child == nil:
 		case field.IsList:
 			problems = append(problems, duplicateItems(kube.Nested[[]any](child), field, at.Key(name))...)
 		default:
-			problems = append(problems, duplicatesIn(child, field.Fields(), at.Key(name))...)
+			problems = append(problems, duplicatesIn(child, field.fields(), at.Key(name))...)
 		}
 	}
 	return problems
 }
 
-func duplicateItems(items []any, list listkeys.Field, at values.Path) (problems []dryrun.Problem) {
+func duplicateItems(items []any, list ListField, at values.Path) (problems []dryrun.Problem) {
 	seen := map[string]bool{}
 	for i, item := range items {
-		problems = append(problems, duplicatesIn(item, list.Fields(), at.Index(i))...)
+		problems = append(problems, duplicatesIn(item, list.fields(), at.Index(i))...)
 		if !list.IsUnique {
 			continue
 		}
@@ -127,7 +126,7 @@ func duplicateItems(items []any, list listkeys.Field, at values.Path) (problems 
 
 // itemKey returns what identifies a list item. A key field that is missing has its default. It is empty if the
 // item has no key at all.
-func itemKey(item any, list listkeys.Field) string {
+func itemKey(item any, list ListField) string {
 	if len(list.Keys) == 0 {
 		return fmt.Sprintf("%q", fmt.Sprint(item))
 	}

@@ -1,5 +1,4 @@
-// Package checkout compares a local checkout of charts with a revision, and reads other revisions from its history.
-package checkout
+package plugin
 
 import (
 	"cmp"
@@ -19,10 +18,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
+// commitRevision matches a revision that can be the ID of a commit.
+var commitRevision = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
-// Checkout is a local folder of charts. It is safe for concurrent use, and warns once for each revision.
-type Checkout struct {
+// chartCheckout is a local folder of charts, which can also give other revisions from its history. It is safe for
+// concurrent use, and warns once for each revision.
+type chartCheckout struct {
 	dir, root string // root is the top of the git clone; "" if dir is not a clone or its charts folder
 	isValues  bool   // the clone is the values repo, so the next push deploys its files
 	git       gitcmd.Git
@@ -32,35 +33,35 @@ type Checkout struct {
 	found map[string]string // folders by revision
 }
 
-// New returns the checkout in dir.
-func New(dir, valuesRepo string, warn func(format string, args ...any)) *Checkout {
-	c := &Checkout{dir: dir, warn: warn, found: map[string]string{}}
+// newChartCheckout returns the checkout in dir.
+func newChartCheckout(dir, valuesRepo string, warn func(format string, args ...any)) *chartCheckout {
+	c := &chartCheckout{dir: dir, warn: warn, found: map[string]string{}}
 	if _, err := os.Stat(filepath.Join(c.top(), ".git")); err == nil {
 		c.root = c.top()
 	}
-	c.isValues = c.root == absolute(valuesRepo)
+	c.isValues = c.root == realPath(valuesRepo)
 	c.git = gitcmd.Find(os.Getenv("PATH"), os.Environ(), c.root).WithConfig("core.fsmonitor=false").WithEnv("GIT_OPTIONAL_LOCKS=0")
 	return c
 }
 
-func absolute(dir string) string {
+func realPath(dir string) string {
 	dir, _ = filepath.Abs(dir) // on an error, dir is not treated as a clone
 	target, _ := filepath.EvalSymlinks(dir)
 	return cmp.Or(target, dir)
 }
 
 // top returns the folder that source.path is relative to.
-func (c *Checkout) top() string {
-	dir := absolute(c.dir)
+func (c *chartCheckout) top() string {
+	dir := realPath(c.dir)
 	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil && filepath.Base(dir) == "charts" {
 		return filepath.Dir(dir)
 	}
 	return dir
 }
 
-// At returns a folder with the files of a revision: the checkout itself, or an export of that commit in the store's
+// at returns a folder with the files of a revision: the checkout itself, or an export of that commit in the store's
 // cache. It warns if the checkout is not at that revision. A plain folder without a version causes no warning.
-func (c *Checkout) At(ctx context.Context, revision string, store *chart.Store) string {
+func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.Store) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if _, ok := c.found[revision]; !ok {
@@ -69,8 +70,8 @@ func (c *Checkout) At(ctx context.Context, revision string, store *chart.Store) 
 	return c.found[revision]
 }
 
-func (c *Checkout) read(ctx context.Context, revision string, store *chart.Store) string {
-	problem, commit := c.Compare(ctx, revision)
+func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.Store) string {
+	problem, commit := c.compare(ctx, revision)
 	if commit != "" {
 		clone := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(c.root), "/")}
 		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: commit})
@@ -86,9 +87,9 @@ func (c *Checkout) read(ctx context.Context, revision string, store *chart.Store
 	return c.dir
 }
 
-// Compare describes how the checkout differs from a revision, or returns "". If the revision is in the clone but is not
-// checked out, Compare also returns its commit.
-func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commit string) {
+// compare describes how the checkout differs from a revision, or returns "". If the revision is in the clone but is not
+// checked out, compare also returns its commit.
+func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, commit string) {
 	name, subject := argo.ShortRevision(revision), "the checkout "+c.dir
 	if c.root == "" {
 		return c.comparePackage(name), ""
@@ -112,13 +113,13 @@ func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commi
 }
 
 // resolve returns the commit of a revision, or "". It prefers a remote branch to a local one, to match Argo CD.
-func (c *Checkout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
+func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
 	name := argo.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
 	switch {
 	case strings.HasPrefix(revision, "refs/heads/"):
 		refs = refs[1:]
-	case name == "HEAD", commitID.MatchString(name), strings.HasPrefix(name, "refs/"):
+	case name == "HEAD", commitRevision.MatchString(name), strings.HasPrefix(name, "refs/"):
 		refs = append(refs, name)
 	}
 	for _, ref := range refs {
@@ -130,7 +131,7 @@ func (c *Checkout) resolve(ctx context.Context, revision string) (commit string,
 }
 
 // changes describes the tracked files that differ from HEAD. Untracked files, such as helmfile's output, are ignored.
-func (c *Checkout) changes(ctx context.Context) string {
+func (c *chartCheckout) changes(ctx context.Context) string {
 	files, err := c.git.Records(ctx, nil, "status", "--porcelain", "-z", "--no-renames", "--untracked-files=no")
 	if err != nil {
 		return fmt.Sprintf("cannot tell whether the checkout %s has uncommitted changes (%v)", c.dir, err)
@@ -144,9 +145,9 @@ func (c *Checkout) changes(ctx context.Context) string {
 	return fmt.Sprintf("the checkout %s has uncommitted changes in %s", c.dir, phrase.List(files, 2))
 }
 
-// comparePackage implements Compare for an unpacked apl-core archive, using the version in package.json. That version
+// comparePackage implements compare for an unpacked apl-core archive, using the version in package.json. That version
 // is 0.0.0 if the archive is not a release.
-func (c *Checkout) comparePackage(revision string) string {
+func (c *chartCheckout) comparePackage(revision string) string {
 	var manifest struct{ Version string }
 	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has no package.json
 	_ = json.Unmarshal(data, &manifest)                            // on an error, the version is empty
