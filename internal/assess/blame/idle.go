@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/guard"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
@@ -140,24 +141,22 @@ func (a App) suspects(key values.Path) []state.IdleKey {
 	if err != nil {
 		return nil
 	}
-	around := a.textsAround(key)
+	excerpts := a.textsAround(key)
 	var own, near []state.IdleKey
 	for _, leaf := range values.Leaves(effective, nil) {
 		isOn, isSwitch := leaf.Value.(bool)
 		text, _ := leaf.Value.(string)
-		suspect := state.IdleKey{Key: key, Cause: leaf.Path, IsOn: isOn, IsGlobal: text != "" && leaf.Path[0].Key == "global"}
-		if !isSwitch && !suspect.IsGlobal || leaf.Path.HasPrefix(key) {
+		isGlobal := text != "" && leaf.Path[0].Key == "global"
+		canBeCause := isSwitch || isGlobal
+		if !canBeCause || leaf.Path.HasPrefix(key) {
 			continue
 		}
-		parent, name := leaf.Path[:len(leaf.Path)-1], leaf.Path[len(leaf.Path)-1].Key
-		isOfOwnMap := isSwitch && !isOn && key.HasPrefix(parent) && slices.Contains([]string{"enabled", "enable", "create"}, name)
-		isRelated := suspect.IsGlobal || key.HasPrefix(leaf.Path[:max(len(leaf.Path)-2, 0)])
+		suspect := state.IdleKey{Key: key, Cause: leaf.Path, IsOn: isOn, IsGlobal: isGlobal}
+		isOff := isSwitch && !isOn
 		switch {
-		case isOfOwnMap:
+		case isOff && enablesMapAround(leaf.Path, key):
 			own = append(own, suspect)
-		case isRelated && strings.Contains(around, leaf.Path[max(len(leaf.Path)-2, 0):].String()):
-			near = append(near, suspect)
-		case suspect.IsGlobal && strings.Contains(strings.ToLower(name), strings.ToLower(key[len(key)-1].Key)):
+		case isNear(suspect, excerpts):
 			near = append(near, suspect)
 		}
 	}
@@ -165,6 +164,25 @@ func (a App) suspects(key values.Path) []state.IdleKey {
 	all := slices.Concat(own, near)
 	return all[:min(len(all), maxCauses)]
 }
+
+// enablesMapAround reports whether a switch turns on a map that holds the key, as ingress.enabled does for ingress.host.
+func enablesMapAround(switchKey, key values.Path) bool {
+	parent := switchKey[:len(switchKey)-1]
+	return key.HasPrefix(parent) && slices.Contains([]string{"enabled", "enable", "create"}, lastName(switchKey))
+}
+
+// isNear reports whether the templates name the suspected cause in the excerpts around its key. A global also counts if
+// its name has the key's name in it, as global.imageRegistry has for image.registry.
+func isNear(suspect state.IdleKey, excerpts string) bool {
+	scope, name := guard.Split(suspect.Cause)
+	isMentioned := strings.Contains(excerpts, name)
+	if !suspect.IsGlobal {
+		return isMentioned && suspect.Key.HasPrefix(scope)
+	}
+	return isMentioned || strings.Contains(strings.ToLower(lastName(suspect.Cause)), strings.ToLower(lastName(suspect.Key)))
+}
+
+func lastName(key values.Path) string { return key[len(key)-1].Key }
 
 func sharedSteps(a, b values.Path) (count int) {
 	for count < min(len(a), len(b)) && a[count] == b[count] {
@@ -175,15 +193,12 @@ func sharedSteps(a, b values.Path) (count int) {
 
 // textsAround returns the parts of the chart's templates that mention a key: by its last two names, or else by its last one.
 func (a App) textsAround(key values.Path) string {
-	var around strings.Builder
-	for count := min(len(key), 2); count > 0 && around.Len() == 0; count-- {
+	window := guard.Window{Before: nearby, After: nearby, Total: 100 * nearby}
+	for count := min(len(key), 2); count > 0; count-- {
 		word := "." + key[len(key)-count:].String()
-		for _, text := range a.Chart.FilesWith(word) {
-			for at := strings.Index(text, word); at >= 0 && around.Len() < 100*nearby; at = strings.Index(text, word) {
-				around.WriteString(text[max(at-nearby, 0):min(at+nearby, len(text))])
-				text = text[at+len(word):]
-			}
+		if excerpts := window.Excerpts(a.Chart.FilesWith(word), word); excerpts != "" {
+			return excerpts
 		}
 	}
-	return around.String()
+	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/guard"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
@@ -69,23 +70,14 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 
 // guardsOf returns the switches that a template names just before the field of some probes, likeliest first.
 func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
-	var before strings.Builder
-	for _, same := range group.By(probes, func(p *probe) string { return g.Path[p.depth-1].Key }) {
-		field := " " + g.Path[same[0].depth-1].Key + ":"
-		for _, text := range s.Templates(field) {
-			parts := strings.Split(text, field)
-			for _, part := range parts[:len(parts)-1] {
-				before.WriteString(part[max(len(part)-guardDistance, 0):])
-			}
-		}
-	}
+	excerpts := s.textBeforeFields(g, probes)
 	for _, n := range s.nodes {
 		if _, isSwitch := n.value.(bool); !isSwitch {
 			continue
 		}
-		above := n.key[:max(len(n.key)-2, 0)]
-		isNear := func(p *probe) bool { return itempath.Key(p.at).HasPrefix(above) }
-		if slices.ContainsFunc(probes, isNear) && strings.Contains(before.String(), "."+n.key[len(above):].String()) {
+		scope, name := guard.Split(n.key)
+		isInScope := func(p *probe) bool { return itempath.Key(p.at).HasPrefix(scope) }
+		if slices.ContainsFunc(probes, isInScope) && strings.Contains(excerpts, "."+name) {
 			guards = append(guards, n)
 		}
 	}
@@ -94,6 +86,17 @@ func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 	}
 	slices.SortStableFunc(guards, func(a, b node) int { return slices.Compare(rank(a), rank(b)) })
 	return guards[:min(len(guards), maxSwitches)]
+}
+
+// textBeforeFields returns what the templates have just before each field that a probe stands for, such as "resources:".
+func (s *search) textBeforeFields(g *goal, probes []*probe) string {
+	fieldOf := func(p *probe) string { return " " + g.Path[p.depth-1].Key + ":" }
+	var excerpts strings.Builder
+	for _, same := range group.By(probes, fieldOf) {
+		field := fieldOf(same[0])
+		excerpts.WriteString(guard.Window{Before: guardDistance}.Excerpts(s.Templates(field), field))
+	}
+	return excerpts.String()
 }
 
 // affinity returns how many letters of an object's name the maps above a key spell, as repoServer does for app-repo-server.
