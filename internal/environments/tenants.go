@@ -31,10 +31,14 @@ type tenantFolder struct {
 func (f *Fleet) tenantFolders() (list []tenantFolder, err error) {
 	for _, repo := range f.Tenants {
 		err := fs.WalkDir(os.DirFS(filepath.Join(repo, TenantsDir)), ".", func(name string, entry fs.DirEntry, err error) error {
-			if err == nil && name != "." && !entry.Type().IsRegular() {
-				list = append(list, tenantFolder{repo, filepath.Join(TenantsDir, name), strings.Split(name, "/"), !entry.IsDir()})
+			if err != nil {
+				return err
 			}
-			return err
+			if name != "." && !entry.Type().IsRegular() {
+				dir := filepath.Join(TenantsDir, name)
+				list = append(list, tenantFolder{repo: repo, dir: dir, names: strings.Split(name, "/"), linked: !entry.IsDir()})
+			}
+			return nil
 		})
 		if err != nil {
 			return nil, fmt.Errorf("--tenants: cannot list %s: %w; pass the root of a tenants repo", filepath.Join(repo, TenantsDir), err)
@@ -81,24 +85,33 @@ func (f *Fleet) readFlight(folders []tenantFolder) {
 		name := filepath.Join(folder.dir, identityFile)
 		switch {
 		case len(folder.names) > 2 || folder.linked:
-			shown := filepath.Join(folder.repo, name)
-			if _, err := os.Lstat(shown); err == nil {
-				node{file: &file{fleet: f, doc: &values.Document{Name: shown}}}.warn(
-					"the flight chart deploys only tenants/APP/ENV/identity.yaml, not a deeper file or one in a linked folder",
-					"move it there, or out of tenants/: other sets can deploy a deeper file")
-			}
+			f.warnIfNotDeployed(filepath.Join(folder.repo, name))
 		case len(folder.names) == 2:
 			if root, ok := f.open(folder.repo, name); ok || root.file.broken {
 				f.readIdentity(root, folder)
 			}
 		}
 		if len(folder.names) == 2 && folder.names[1] == "xr-requests" {
-			entries, _ := os.ReadDir(filepath.Join(folder.repo, folder.dir)) // a link may lead nowhere
-			for _, entry := range entries {
-				if ext := filepath.Ext(entry.Name()); ext == ".yaml" || ext == ".yml" {
-					f.readRequests(folder.repo, filepath.Join(folder.dir, entry.Name()))
-				}
-			}
+			f.readRequestFolder(folder)
+		}
+	}
+}
+
+// warnIfNotDeployed warns if an identity file exists at a path where the flight chart does not look for it.
+func (f *Fleet) warnIfNotDeployed(name string) {
+	if _, err := os.Lstat(name); err != nil {
+		return
+	}
+	at := node{file: &file{fleet: f, doc: &values.Document{Name: name}}}
+	at.warn("the flight chart deploys only tenants/APP/ENV/identity.yaml, not a deeper file or one in a linked folder",
+		"move it there, or out of tenants/: other sets can deploy a deeper file")
+}
+
+func (f *Fleet) readRequestFolder(folder tenantFolder) {
+	entries, _ := os.ReadDir(filepath.Join(folder.repo, folder.dir)) // a link may lead nowhere
+	for _, entry := range entries {
+		if ext := filepath.Ext(entry.Name()); ext == ".yaml" || ext == ".yml" {
+			f.readRequests(folder.repo, filepath.Join(folder.dir, entry.Name()))
 		}
 	}
 }
@@ -106,7 +119,8 @@ func (f *Fleet) readFlight(folders []tenantFolder) {
 // flight finds or adds the Flight environment app/name. A clash with a Ground environment adds a finding.
 func (f *Fleet) flight(at node, app, name string) *Environment {
 	e := cmp.Or(f.byID[app+"/"+name], &Environment{App: app, Name: name, Tier: flight})
-	if f.byID[e.ID()] = e; e.Tier == ground {
+	f.byID[e.ID()] = e
+	if e.Tier == ground {
 		at.fail(e.ID()+" is a Ground environment in "+e.declared.file.doc.Name, "write tier: flight there, or rename it")
 	}
 	checkLength(at, e)
@@ -114,20 +128,23 @@ func (f *Fleet) flight(at node, app, name string) *Environment {
 }
 
 func (f *Fleet) readIdentity(root node, folder tenantFolder) {
-	unread := root.file.broken
+	isBroken := root.file.broken
 	e := f.flight(root, folder.names[0], folder.names[1])
 	if e.identity != nil {
 		root.fail("the environment is also in "+e.identity.file.doc.Name, "check each cluster's tenants repo in a run of its own")
 	}
-	if e.identity, e.tenantsRepo = (&block{node: root}), folder.repo; unread {
+	e.identity = &block{node: root}
+	e.tenantsRepo = folder.repo
+	if isBroken {
 		return
 	}
 	if !isName(e.App) || !isName(e.Name) {
 		root.fail("the folders "+e.ID()+" give an invalid Application or namespace name", "rename them, with "+nameForm)
 	}
 	content := maps.Clone(root.file.doc.Values)
-	delete(content, "path") // the generator's own parameters
-	if delete(content, "values"); len(content) == 0 {
+	delete(content, "path") // path and values are the generator's own parameters.
+	delete(content, "values")
+	if len(content) == 0 {
 		root.fail("the file is empty", "restore it from git; its controller writes appName and env")
 	}
 	checkFolderName(root.child("appName"), e.App)
@@ -147,8 +164,9 @@ var mentionsRequest = regexp.MustCompile(`(?m)^[^#\n]*` + requestKind)
 // readRequests reads the requests among the YAML documents of a file. Objects of other kinds are not checked.
 func (f *Fleet) readRequests(repo, name string) {
 	text, err := readFile(repo, name)
+	isSearchable := err == nil && !charset.IsUTF16(text) // Otherwise openDocument reports the file.
 	for i, d := range documents(text) {
-		if err == nil && !charset.IsUTF16(text) && !mentionsRequest.Match(d.text) {
+		if isSearchable && !mentionsRequest.Match(d.text) {
 			continue
 		}
 		if root, ok := f.openDocument(repo, name, i); ok && root.key("kind").value() == requestKind {
@@ -157,6 +175,7 @@ func (f *Fleet) readRequests(repo, name string) {
 	}
 }
 
+// readRequest reads one request. If several clusters request an environment, the request for the chosen cluster counts.
 func (f *Fleet) readRequest(root node) {
 	for _, n := range []node{root, root.child("metadata")} {
 		n.refuse("this key is outside the spec block, and is not read", "write it in spec.chart", Fields()...)
@@ -164,16 +183,19 @@ func (f *Fleet) readRequest(root node) {
 	spec := root.key("spec")
 	spec.checkURLs()
 	spec.key("configMapGenerator").boolean()
-	e, cluster := f.flight(spec, spec.key("appName").name(), spec.key("env").name()), spec.key("cluster").text()
+	e := f.flight(spec, spec.key("appName").name(), spec.key("env").name())
+	cluster := spec.key("cluster").text()
 	request := readBlock(spec.chart(), levelEnvironment, f.defaults.Resolved)
-	elsewhere := cluster != "" && e.Cluster != "" && cluster != e.Cluster
-	if elsewhere {
+	bothNameCluster := cluster != "" && e.Cluster != ""
+	isForOtherCluster := bothNameCluster && cluster != e.Cluster
+	if isForOtherCluster {
 		e.isOnSeveralClusters = true
 	}
 	switch {
-	case e.request == nil, elsewhere && cluster == f.cluster:
-		e.request, e.Cluster = request, cmp.Or(cluster, e.Cluster)
-	case !elsewhere || f.cluster == "":
+	case e.request == nil, isForOtherCluster && cluster == f.cluster:
+		e.request = request
+		e.Cluster = cmp.Or(cluster, e.Cluster)
+	case !isForOtherCluster || f.cluster == "":
 		spec.child("env").fail("the environment is also requested in "+e.request.file.doc.Name,
 			"keep one request for each cluster, and choose the cluster by clusterName in the defaults")
 		e.request = request

@@ -120,19 +120,32 @@ func (p *planner) setProofInfo(plan *Plan) {
 // VerifyValues, this affects only apps that gain keys: identical values give identical results in any version.
 func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	bundled := plan.Proof.ArgoCDHelm
-	differs, charts := chart.NullsOf(bundled)
-	next := "render these apps with that Helm version and compare"
-	switch is4 := strings.HasPrefix(bundled, "v4."); {
-	case bundled == "", is4 && p.helm.Is4(), differs == "" && !p.helm.Is4():
+	differs, affectsChartDefaults := chart.NullsOf(bundled)
+	bundledIs4 := strings.HasPrefix(bundled, "v4.")
+	agrees := differs == ""
+	if p.helm.Is4() {
+		agrees = bundledIs4
+	}
+	if bundled == "" || agrees {
 		return
-	case is4:
+	}
+	next := "render these apps with that Helm version and compare"
+	switch {
+	case bundledIs4:
 		next = "pass --helm=4"
 	case p.helm.Is4():
-		differs, charts, next = "keeps a null in chart defaults instead of dropping it", true, "pass --helm=3"
+		differs = "keeps a null in chart defaults instead of dropping it"
+		affectsChartDefaults = true
+		next = "pass --helm=3"
 	}
 	var apps []string
 	for _, d := range decisions {
-		if d.Proof != nil && d.custom != nil && (len(d.Introduced) > 0 || p.options.Verify == VerifyManifests) && (charts || d.hasNull()) {
+		isProven := d.Proof != nil && d.custom != nil
+		dependsOnHelm := len(d.Introduced) > 0 || p.options.Verify == VerifyManifests
+		if !isProven || !dependsOnHelm {
+			continue
+		}
+		if affectsChartDefaults || d.hasNull() {
 			apps = append(apps, d.id.String())
 		}
 	}
@@ -161,11 +174,12 @@ func (d *decision) hasNull() bool {
 func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	var toRender []*decision
 	for _, d := range decisions {
-		switch {
-		case d.custom == nil || d.blocked() && (d.kept == nil || p.options.Verify != VerifyManifests):
-		case p.options.Verify == VerifyManifests:
+		if !p.needsProof(d) {
+			continue
+		}
+		if p.options.Verify == VerifyManifests {
 			toRender = append(toRender, d)
-		default:
+		} else {
 			d.Proof = d.proofByValues()
 		}
 	}
@@ -189,6 +203,16 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 		d.checkProof()
 	}
 	return nil
+}
+
+// needsProof reports whether an app is verified. A blocked app is not, unless its existing custom file conflicts with the
+// planned one: a render then shows what that file changes.
+func (p *planner) needsProof(d *decision) bool {
+	if d.custom == nil { // The files are not composed.
+		return false
+	}
+	rendersConflict := d.kept != nil && p.options.Verify == VerifyManifests
+	return !d.blocked() || rendersConflict
 }
 
 // proofByValues builds the Proof without rendering, from the keys that only the managed values set (d.Introduced).

@@ -51,10 +51,11 @@ func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text
 		begin(p.Steps[written].Text)
 		return &p.Steps[written].write, p.checkSets(ctx)
 	}
-	return steps.Runner[string]{Next: next, Done: func(step) { written++ },
-		Object: "applicationsets -n " + p.in.Namespace}.Run(ctx)
+	runner := steps.Runner[string]{Next: next, Done: func(step) { written++ }, Object: "applicationsets -n " + p.in.Namespace}
+	return runner.Run(ctx)
 }
 
+// verify waits until the step has taken effect, and then marks it as done.
 func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
 	var waitingFor string
 	s.Done, err = steps.Wait(ctx, timeout, func() (_ bool, err error) {
@@ -70,12 +71,16 @@ func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
 // checkSets rereads the old and the new set. It fails if the new set is gone, or if a set was recreated.
 func (p *Plan) checkSets(ctx context.Context) error {
 	now := &Plan{Old: p.Old, New: p.New, in: p.in}
-	_, err := now.readSets(ctx)
+	if _, err := now.readSets(ctx); err != nil {
+		return err
+	}
 	uid := func(set object) string { return kube.NestedString(set, "metadata", "uid") }
-	if err == nil && (now.old != nil && uid(now.old) != uid(p.old) || uid(now.new) != uid(p.new)) {
+	oldIsRecreated := now.old != nil && uid(now.old) != uid(p.old)
+	newIsRecreated := uid(now.new) != uid(p.new)
+	if oldIsRecreated || newIsRecreated {
 		return fmt.Errorf("ApplicationSet %s or %s was recreated", p.Old, p.New)
 	}
-	return err
+	return nil
 }
 
 func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
@@ -108,6 +113,7 @@ func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) erro
 	return err
 }
 
+// adopted checks that the new set owns each Application. It fails if one of the Applications was deleted.
 func (p *Plan) adopted(ctx context.Context) (string, error) {
 	live, err := p.in.Client.Applications(ctx, cluster.ListOptions{Namespace: p.in.Namespace})
 	if err != nil {

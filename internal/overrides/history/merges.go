@@ -3,6 +3,8 @@ package history
 import (
 	"maps"
 	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // link returns the commits as nodes with their parents, newest first. It leaves out a parent that another one descends
@@ -63,7 +65,8 @@ func (n *node) contains(other *node) bool {
 		if next == other {
 			return true
 		}
-		if next == nil || next.index > other.index || seen[next] {
+		isTooOld := next == nil || next.index > other.index
+		if isTooOld || seen[next] {
 			continue
 		}
 		seen[next] = true
@@ -83,8 +86,7 @@ func (n *node) findDiscarded() {
 	for _, loser := range n.parents {
 		var discarded []change
 		for _, path := range loser.differs {
-			isNewer := func(p parent) bool { return !p.differs.overlaps(path) && !loser.node.contains(p.node.last(path)) }
-			if len(n.changesAt(path)) == 0 && !slices.ContainsFunc(n.parents, isNewer) {
+			if n.goesBack(loser, path) {
 				discarded = append(discarded, newChange(path, loser.state().snapshot, n.state.snapshot))
 				n.mainline = loser.number
 			}
@@ -94,7 +96,24 @@ func (n *node) findDiscarded() {
 	}
 }
 
-// noteChart keeps the commit that set the chart. Like findDiscarded, it finds a merge that goes back to an older one.
+// goesBack reports whether a merge takes a value at a path that the losing parent had seen, and then replaced.
+func (n *node) goesBack(loser parent, path values.Path) bool {
+	if len(n.changesAt(path)) > 0 {
+		return false
+	}
+	for _, p := range n.parents {
+		if p.differs.overlaps(path) { // The merge has not taken this parent's value.
+			continue
+		}
+		setBy := p.node.last(path)
+		if !loser.node.contains(setBy) {
+			return false
+		}
+	}
+	return true
+}
+
+// noteChart records which commit set the chart. Like findDiscarded, it finds a merge that goes back to an older chart.
 func (n *node) noteChart() {
 	same := slices.IndexFunc(n.parents, func(p parent) bool { return chartChanges(p.state().chart, n.state.chart) == nil })
 	if same < 0 {
@@ -104,7 +123,8 @@ func (n *node) noteChart() {
 	n.state.chartSetBy = n.parents[same].state().chartSetBy
 	for _, loser := range n.parents {
 		changes := chartChanges(loser.state().chart, n.state.chart)
-		if changes != nil && n.state.hasApplication && loser.node.contains(n.state.chartSetBy) {
+		losesItsChart := changes != nil && n.state.hasApplication
+		if losesItsChart && loser.node.contains(n.state.chartSetBy) {
 			n.chart = changes
 			n.mainline = loser.number
 			n.state.chartSetBy = n

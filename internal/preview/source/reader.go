@@ -40,7 +40,8 @@ func (s *Side) Reader() *Reader { return &Reader{side: s} }
 // trace, so it differs from one that exists.
 func (r *Reader) Content() string { return r.content.String() }
 
-// Source returns the files around a source.
+// Source returns the git repo or the chart archive that a source names, with the source's folder in it. A source can read
+// files outside that folder, such as ../base.
 func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout, error) {
 	r.vouchFor(src.RepoURL)
 	revision := src.Revision
@@ -77,7 +78,7 @@ func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkou
 	return checkout, nil
 }
 
-// vouchFor lets a host get the user's credentials if the base names it, as it can in a kustomization.
+// vouchFor lets the host of a URL get the user's credentials if the base side names that URL, for example in a kustomization.
 func (r *Reader) vouchFor(url string) {
 	if r.side == r.side.repo.Base {
 		r.side.repo.Trust(url)
@@ -100,15 +101,18 @@ func (r *Reader) follow(url, revision string) string {
 	case revision == "":
 		revision = Head
 	}
-	return fmt.Sprintf("f%x", sha256.Sum256([]byte(argo.ShortRevision(revision))))[:len(nextCommit)]
+	digest := sha256.Sum256([]byte(argo.ShortRevision(revision)))
+	return fmt.Sprintf("f%x", digest)[:len(nextCommit)]
 }
 
-// noteElsewhere records a path of another repo. Every repo has a root, so that only counts if more suggests a match.
+// noteElsewhere records a path of a repo that is not known to be this one. Every repo has the path ".", so that path is
+// recorded only if this repo is a chart itself, or resembles the other repo.
 func (r *Reader) noteElsewhere(url, name string) {
 	if url == Here || r.side.repo.own.is(url) {
 		return
 	}
-	if _, isChart := r.side.Tree.files[chartFile]; name != "." || isChart || r.side.resembles(url) {
+	_, isChart := r.side.Tree.files[chartFile]
+	if name != "." || isChart || r.side.resembles(url) {
 		r.Elsewhere = append(r.Elsewhere, Place{url, name})
 	}
 }
@@ -141,6 +145,7 @@ func (w watched) ReadDir(name string) ([]fs.DirEntry, error) {
 	return entries, err
 }
 
+// record notes that a file was read: its path, the links on the way to it, and git's ID of its content.
 func (w watched) record(name string) {
 	r := w.reader
 	if w.Tree != r.side.Tree {
