@@ -53,21 +53,35 @@ type description struct {
 	isUpgradeChecked bool
 }
 
-// describe returns the entry of a compared app. The assumptions are those about its cluster's APIs.
-func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assumptions []result.Assumption, synced assess.Assessment, m *secrets.Masker) *description {
-	c := &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
-	c.Assumptions = assumptions
-	c.Random = app.RandomFields
-	c.Judged = synced.Counts(true)
-	c.FailsInBase = app.Before.Failed != nil
-	c.describeObjects(synced)
-	c.describeReplacements(synced)
+// start returns the entry of a compared app, which has only its name and its place yet.
+func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *description {
+	return &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
+}
+
+// tryKeys renders the app again, to find the overrides that a new chart rejects or ignores, and the new keys that its
+// charts do not read.
+func (c *description) tryKeys(ctx context.Context) {
 	c.PairCharts(func(before, after *rendered.Release) {
-		c.Values = append(c.Values, c.changedValues(before, after)...)
 		c.checkUpgrade(ctx, before, after)
-		if d.checksKeys {
+		if c.checksKeys {
 			c.checkNewKeys(ctx, before, after)
 		}
+	})
+}
+
+// describe completes the entry, after tryKeys. The assumptions are about the APIs of the app's cluster.
+func (c *description) describe(ctx context.Context, assumptions []result.Assumption, synced assess.Assessment) {
+	keyFindings := c.Findings // The report lists them after the findings about objects.
+	c.Findings = nil
+	c.Assumptions = assumptions
+	c.Random = c.RandomFields
+	c.Judged = synced.Counts(true)
+	c.FailsInBase = c.Before.Failed != nil
+	c.describeObjects(synced)
+	c.describeReplacements(synced)
+	c.Findings = append(c.Findings, keyFindings...)
+	c.PairCharts(func(before, after *rendered.Release) {
+		c.Values = append(c.Values, c.changedValues(before, after)...)
 	})
 	for _, r := range c.After.Releases {
 		for _, warning := range r.Warnings {
@@ -84,7 +98,6 @@ func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assu
 	c.describeRelations(synced)
 	c.stateDoubt()
 	c.Files = c.changedFiles()
-	return c
 }
 
 func (c *description) describeObjects(synced assess.Assessment) {

@@ -147,7 +147,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	search := secrets.Search{Detector: request.Detector, ShowsManifests: request.Manifests, Answers: answers}
 	maskers, contents := search.Run(ctx, comparisons, effects, others)
 
-	// 10. Describe each app without its secrets.
+	// 10. Try the overrides on new charts, and the new keys.
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
@@ -155,8 +155,15 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 	descriptions := make([]*description, len(comparisons))
 	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
-		descriptions[i] = d.describe(ctx, c, assumptions[i], effects[i], maskers[i])
+		descriptions[i] = d.start(c, maskers[i])
+		descriptions[i].tryKeys(ctx)
 	})
+	if err != nil {
+		return nil, err
+	}
+
+	// 11. Describe each app without its secrets.
+	err = concurrent.Each(ctx, descriptions, func(i int, c *description) { c.describe(ctx, assumptions[i], effects[i]) })
 	if err != nil {
 		return nil, err
 	}
