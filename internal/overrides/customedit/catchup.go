@@ -40,6 +40,7 @@ func (r Request) editsFollowedInPart(key values.Path) bool {
 	return r.Choices.Follows(key) && isInPart && !isKept
 }
 
+// catchUpKey is catchUp for one key. before is the app without the edit.
 func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Path) error {
 	old := tree.At(before.Custom.Values, key)
 	edited := tree.At(e.App.Custom.Values, key)
@@ -59,8 +60,8 @@ func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Pa
 	return err
 }
 
-// withPlatformChanges returns an edited override with the changes that the old one lacks. It reports false for a saved file
-// that leaves a conflict as it is. For a flag, that is an error.
+// withPlatformChanges adds to an edited override the changes of the platform that the old override lacked. If the edit leaves
+// a conflict open, it reports false for a file that was saved in an editor, and returns an error for an edit by a flag.
 func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key values.Path, old, edited any) (value any, isCurrent bool, err error) {
 	if !state.IsMergeable(old) {
 		return edited, true, nil

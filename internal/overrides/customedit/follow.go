@@ -39,16 +39,13 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	if err != nil {
 		return err
 	}
-	switch first := edits[0]; {
-	case first.Operation != Replace:
-	case a.Choices.Follows(key) && len(first.Path) == len(key): // The editor has shown the platform's changes, and each conflict.
-		e.Shown = append(e.Shown, key)
-		e.Clauses.Add(string(Replace), e.name(key))
-		if _, err := e.merge(ctx, a, key); err != nil {
-			return errWithoutHistory(key, err)
-		}
-		return e.write(key, first.Value)
-	case !a.Choices.Follows(key):
+	first := edits[0]
+	isFollowed := a.Choices.Follows(key)
+	replacesWhole := first.Operation == Replace && len(first.Path) == len(key)
+	if replacesWhole && isFollowed {
+		return e.replaceFollowed(ctx, a, key, first.Value)
+	}
+	if first.Operation == Replace && !isFollowed {
 		if err := e.requireCurrent(ctx, a, key); err != nil {
 			return err
 		}
@@ -64,7 +61,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	before := edited
 	var done []ItemEdit
 	for _, edit := range joinOptions(edited, edits) {
-		if a.Choices.Follows(key) && edit.isRepeatedRemoval(a.Managed.Values, edited) {
+		if isFollowed && edit.isRepeatedRemoval(a.Managed.Values, edited) {
 			continue
 		}
 		edit.app = a.ID.String()
@@ -85,7 +82,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	}
 	if len(done) == 0 {
 		e.Shown = append(e.Shown, key)
-		isBehind := a.Choices.Follows(key) && !isSame(start, tree.At(a.Custom.Values, key))
+		isBehind := isFollowed && !isSame(start, tree.At(a.Custom.Values, key))
 		if !isBehind {
 			return nil
 		}
@@ -97,7 +94,18 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	return e.write(key, tree.At(edited, key))
 }
 
-// start returns the list that an edit of its items starts from: that which the app has, with the platform's changes.
+// replaceFollowed gives a followed key a whole new value. The editor has shown the platform's changes and each conflict to
+// the author of that value.
+func (e *editor) replaceFollowed(ctx context.Context, a state.App, key values.Path, value any) error {
+	e.Shown = append(e.Shown, key)
+	e.Clauses.Add(string(Replace), e.name(key))
+	if _, err := e.merge(ctx, a, key); err != nil {
+		return errWithoutHistory(key, err)
+	}
+	return e.write(key, value)
+}
+
+// start returns the list that an edit of items starts from: the app's present list, with the platform's changes.
 func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
 	override, managed := tree.At(a.Custom.Values, key), tree.At(a.Managed.Values, key)
 	switch {
@@ -105,7 +113,9 @@ func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, 
 		return e.defaultList(key), nil, nil
 	case merge.IsAbsent(override):
 		return managed, nil, nil
-	case !state.IsMergeable(override), merge.IsAbsent(managed) && !a.Choices.Follows(key):
+	case !state.IsMergeable(override):
+		return override, nil, nil
+	case merge.IsAbsent(managed) && !a.Choices.Follows(key):
 		return override, nil, nil
 	}
 	return e.rebase(ctx, a, key)
@@ -137,7 +147,8 @@ func (e *editor) rebase(ctx context.Context, a state.App, key values.Path) (any,
 	conflicts := m.Conflicts
 	if !isDecided {
 		const format = "the override cannot follow, because %s; merge both by hand with kubectl apl edit %s --path %s"
-		first := conflicts[slices.IndexFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() })]
+		needsPerson := func(c merge.Conflict) bool { return !c.Cause.Decidable() }
+		first := conflicts[slices.IndexFunc(conflicts, needsPerson)]
 		return nil, nil, fmt.Errorf(format, state.DescribeConflict(key, first, e.detector.MaskPath), a.ID, phrase.ShellQuote(e.name(key)))
 	}
 	for _, c := range conflicts {
@@ -166,12 +177,13 @@ func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.
 		place, now := valueAt(before, path)
 		_, result := valueAt(after, path)
 		_, lastGood := valueAt(last, path)
-		names := func(edit ItemEdit) bool {
+		setsPlace := func(edit ItemEdit) bool {
 			at, _ := valueAt(before, edit.Path)
 			bothExist := place != nil && at != nil
 			return edit.Operation == Set && bothExist && place.HasPrefix(at)
 		}
-		isAnswered := slices.ContainsFunc(edits, names) || place != nil && merge.IsAbsent(result)
+		isPlaceRemoved := place != nil && merge.IsAbsent(result)
+		isAnswered := isPlaceRemoved || slices.ContainsFunc(edits, setsPlace)
 		if items, isList := now.([]any); isList {
 			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
 		}
@@ -185,7 +197,8 @@ func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.
 	return nil
 }
 
-// valueAt returns the value at a path, or merge.Absent. The path with indexes is nil if an item is missing.
+// valueAt returns a path with an index for each of its items, and the value there or merge.Absent. It returns a nil path if
+// one of the items is missing.
 func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
 	at, err := itempath.Resolve(root, path)
 	if err != nil {
@@ -216,15 +229,16 @@ func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 	return decided > 0
 }
 
-// defaultList returns the list that the chart has at a key that the platform does not set, or merge.Absent if that is empty.
+// defaultList returns the chart's default for a key. It returns merge.Absent if the platform sets the key, or if the default
+// is missing or an empty list.
 func (e *editor) defaultList(key values.Path) any {
 	if e.request.Chart == nil || !merge.IsAbsent(tree.At(e.managed.Values, key)) {
 		return merge.Absent{}
 	}
 	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
 	user, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
-	others, _ := user.(map[string]any)
-	effective, _ := e.request.Chart.Effective(others) // The checks of the edit report this error.
+	withoutKey, _ := user.(map[string]any)
+	effective, _ := e.request.Chart.Effective(withoutKey) // The checks of the edit report this error.
 	value := tree.At(effective, key)
 	items, isList := value.([]any)
 	isUnset := value == nil || merge.IsAbsent(value)
@@ -256,6 +270,7 @@ func (e *editor) noteCopyOfDefault(key values.Path) {
 		"copy the change when an upgrade reports one")
 }
 
+// follow lets each list and text at or below a path follow the platform.
 func (e *editor) follow(ctx context.Context, path values.Path) error {
 	a, err := e.current()
 	if err != nil {
@@ -272,7 +287,8 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 	for _, leaf := range leaves {
 		_, isText := leaf.Value.(string)
 		isUnmanaged := merge.IsAbsent(tree.At(e.managed.Values, leaf.Path))
-		replacesDefault := isUnmanaged && (isText || !merge.IsAbsent(e.defaultList(leaf.Path)))
+		mayHaveDefault := isText || !merge.IsAbsent(e.defaultList(leaf.Path))
+		replacesDefault := isUnmanaged && mayHaveDefault
 		if replacesDefault && !e.Choices.Follows(leaf.Path) {
 			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
 		}
@@ -312,6 +328,7 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 		custom, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
 		return custom
 	})
+	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)
 	for _, key := range keys {
 		value, managed := tree.At(e.App.Custom.Values, key), tree.At(e.managed.Values, key)
 		isFirst := state.IsMergeable(value) && merge.IsAbsent(tree.At(old(), key))
@@ -323,7 +340,7 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 		case isFirst && state.IsMergeable(managed):
 			e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
 				"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
-		case isFirst && slices.ContainsFunc(assignments, mayHaveIndex) && !merge.IsAbsent(e.defaultList(key)):
+		case isFirst && setsItem && !merge.IsAbsent(e.defaultList(key)):
 			e.noteCopyOfDefault(key)
 		}
 	}

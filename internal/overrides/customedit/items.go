@@ -57,11 +57,12 @@ func joinOptions(root map[string]any, edits []ItemEdit) (joined []ItemEdit) {
 	return joined
 }
 
+// takesValue reports whether the edit appends a flag, and the next edit appends the value of that flag to the same list.
 func (e ItemEdit) takesValue(root map[string]any, next ItemEdit) bool {
 	list, _ := valueAt(root, e.Path)
 	nextList, _ := valueAt(root, next.Path)
-	areAppends := e.Operation == Append && next.Operation == Append && slices.Equal(list, nextList)
-	return areAppends && merge.IsCommandLine([]any{e.Value, next.Value})
+	areAppends := e.Operation == Append && next.Operation == Append
+	return areAppends && slices.Equal(list, nextList) && merge.IsCommandLine([]any{e.Value, next.Value})
 }
 
 // Apply returns a copy of a tree of values with the edit.
@@ -70,10 +71,11 @@ func (e ItemEdit) Apply(root map[string]any) (map[string]any, error) {
 	return edited, err
 }
 
-// apply returns a tree with the edit, and the path of what has changed. That is nil if the tree has the result already.
+// apply returns a tree with the edit, and the path of what has changed. The path is nil if the tree has the result already.
 func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed values.Path, err error) {
 	key := itempath.Key(e.Path)
-	isInside := len(key) < len(e.Path) || e.Operation == Append || e.Operation == Remove
+	isOfList := e.Operation == Append || e.Operation == Remove
+	isInside := isOfList || len(key) < len(e.Path)
 	if text, isText := tree.At(root, key).(string); isText && isInside {
 		return e.applyInText(root, key, text)
 	}
@@ -83,7 +85,6 @@ func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed val
 	}
 	old, found := values.Lookup(root, at)
 	items, isList := old.([]any)
-	isOfList := e.Operation == Append || e.Operation == Remove
 	if isOfList && !isList && old != nil {
 		const format = "%s is %s and not a list; change it with --set, or with %s"
 		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old), e.command("edit", key))
@@ -142,21 +143,29 @@ type missingError struct{ error }
 
 // itemFor returns the item that an append adds to a list.
 func (e ItemEdit) itemFor(items []any) any {
-	hasOnlyStrings := len(items) > 0 && !slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) != phrase.Type("") })
-	if e.Typed != "" && hasOnlyStrings {
+	isString := func(item any) bool { return phrase.Type(item) == phrase.Type("") }
+	if e.Typed != "" && hasOnly(items, isString) {
 		return e.Typed
 	}
 	return e.Value
 }
 
+// hasOnly reports whether a list has items, and all of them pass a test.
+func hasOnly(items []any, passes func(any) bool) bool {
+	fails := func(item any) bool { return !passes(item) }
+	return len(items) > 0 && !slices.ContainsFunc(items, fails)
+}
+
+// appendTo returns a list with the item and its following values, unless the list has them already.
 func (e ItemEdit) appendTo(items []any) ([]any, error) {
-	if e.Typed != "" && len(items) > 0 && !slices.ContainsFunc(items, func(item any) bool { return !isMap(item) }) {
+	if e.Typed != "" && hasOnly(items, isMap) {
 		return nil, fmt.Errorf("the items of %s are maps; use --append-json", itempath.String(e.Path))
 	}
 	item := e.itemFor(items)
+	appended := append(slices.Clip(items), item)
 	added := []any{item}
 	for _, value := range e.following {
-		added = append(added, value.itemFor(append(slices.Clip(items), item)))
+		added = append(added, value.itemFor(appended))
 	}
 	for start := range len(items) - len(added) + 1 {
 		if values.Equal(items[start:start+len(added)], added) {
@@ -166,17 +175,21 @@ func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	if len(added) > 1 {
 		return slices.Concat(items, added), nil
 	}
-	appended := append(slices.Clip(items), item)
 	own := merge.Steps([]any{item})[0]
-	if own.Item != nil && merge.Steps(appended)[len(items)].IsIndex {
+	isIdentityTaken := own.Item != nil && merge.Steps(appended)[len(items)].IsIndex // Only an index would tell the two apart.
+	if isIdentityTaken {
 		name := itempath.String(slices.Concat(e.Path, merge.Path{own}))
 		return nil, fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
 	}
 	return appended, nil
 }
 
+// removeFrom returns a list without the items that equal the value, or else without the one item that the value names.
 func (e ItemEdit) removeFrom(items []any) ([]any, error) {
-	isEqual := func(item any) bool { return values.Equal(item, e.Value) || e.Typed != "" && item == any(e.Typed) }
+	isEqual := func(item any) bool {
+		isAsTyped := e.Typed != "" && item == any(e.Typed)
+		return isAsTyped || values.Equal(item, e.Value)
+	}
 	left := slices.DeleteFunc(slices.Clone(items), isEqual)
 	switch removed := len(items) - len(left); {
 	case removed > 1 && merge.IsCommandLine(items):
@@ -203,7 +216,9 @@ func (e ItemEdit) names(item any) bool {
 		return fields != nil && values.Equal(values.Merge(fields, wanted), fields)
 	}
 	isIdentity := func(f merge.Field) bool { return f.Name != "kind" && f.Name != "namespace" && f.Value == e.Typed }
-	return e.Typed != "" && merge.FlagName(item) == e.Typed || slices.ContainsFunc(merge.Steps([]any{item})[0].Item, isIdentity)
+	isFlagName := e.Typed != "" && merge.FlagName(item) == e.Typed
+	identity := merge.Steps([]any{item})[0].Item
+	return isFlagName || slices.ContainsFunc(identity, isIdentity)
 }
 
 func isMap(value any) bool {
@@ -211,8 +226,8 @@ func isMap(value any) bool {
 	return ok
 }
 
-// with returns a copy of the parent with a value at a path, or without one if it is merge.Absent. The parent is at the
-// given depth of the path. Missing maps are created.
+// with returns a copy of the parent with a value at path[depth:]. The value merge.Absent removes what is there. Missing maps
+// are created. The steps before depth lead to the parent, and only errors use them.
 func with(parent any, path values.Path, depth int, value any) (_ any, err error) {
 	if depth == len(path) {
 		return value, nil

@@ -60,7 +60,8 @@ func (e *editor) requireKey(key values.Path, user map[string]any) error {
 	}
 	_, isSeen := values.Lookup(effective, key)
 	_, isSet := values.Lookup(user, key)
-	if isSeen || isSet || slices.ContainsFunc(e.Choices.Removed(), key.HasPrefix) {
+	isRemoved := slices.ContainsFunc(e.Choices.Removed(), key.HasPrefix)
+	if isSeen || isSet || isRemoved {
 		return nil
 	}
 	siblings, _ := tree.At(effective, key[:len(key)-1]).(map[string]any)
@@ -84,7 +85,8 @@ func (e *editor) writeNull(key values.Path) (err error) {
 func (e *editor) restore(path values.Path) error {
 	choices := e.Choices.Restoring(path)
 	isNamed := slices.ContainsFunc(e.Unset, func(other values.Path) bool { return slices.Equal(other, path) })
-	if len(choices.Removed()) < len(e.Choices.Removed()) && !isNamed {
+	endsRemoval := len(choices.Removed()) < len(e.Choices.Removed())
+	if endsRemoval && !isNamed {
 		e.Unset = append(e.Unset, path)
 	}
 	return e.choose(choices)

@@ -65,17 +65,27 @@ func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
 		return nil, err
 	}
 	want := tree.With(rest.Values, r.To, value)
-	line, column := doc.Position(r.From)
-	lines := strings.SplitAfter(string(e.Text), "\n")
-	if line > 0 && line <= len(lines) && column <= len(lines[line-1]) {
-		start, end := lines[line-1][:column-1], lines[line-1][column-1:]
-		lines[line-1] = start + strings.Replace(end, r.From[len(r.From)-1].Key, r.To[len(r.To)-1].Key, 1)
-	}
-	inPlace := []byte(strings.Join(lines, ""))
-	if renamed, err := e.parser.Parse(e.file, inPlace); err == nil && len(renamed.Warnings) <= len(doc.Warnings) && values.Equal(renamed.Values, want) {
+	inPlace := withLastKeyRenamed(doc, e.Text, r)
+	renamed, err := e.parser.Parse(e.file, inPlace)
+	isValid := err == nil && len(renamed.Warnings) <= len(doc.Warnings)
+	if isValid && values.Equal(renamed.Values, want) {
 		return inPlace, nil
 	}
 	return values.Revise(e.file, text, want)
+}
+
+// withLastKeyRenamed returns the text of a document with the last name of r.To written over the last name of r.From.
+func withLastKeyRenamed(doc *values.Document, text []byte, r Rename) []byte {
+	line, column := doc.Position(r.From)
+	lines := strings.SplitAfter(string(text), "\n")
+	hasLine := line > 0 && line <= len(lines)
+	if !hasLine || column > len(lines[line-1]) {
+		return text
+	}
+	beforeKey, fromKey := lines[line-1][:column-1], lines[line-1][column-1:]
+	oldName, newName := r.From[len(r.From)-1].Key, r.To[len(r.To)-1].Key
+	lines[line-1] = beforeKey + strings.Replace(fromKey, oldName, newName, 1)
+	return []byte(strings.Join(lines, ""))
 }
 
 // moveEdits makes the edits of a followed key on the managed value of its new key, if the platform has renamed that too.

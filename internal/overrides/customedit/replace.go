@@ -29,7 +29,8 @@ func (e *editor) replaceText() error {
 		return err
 	}
 	for _, leaf := range values.Leaves(e.App.Custom.Values, nil) {
-		if old, had := values.Lookup(before.Values, leaf.Path); len(leaf.Path) > 0 && (!had || !values.Equal(old, leaf.Value)) {
+		isChanged := !isSame(tree.At(before.Values, leaf.Path), leaf.Value)
+		if isChanged && len(leaf.Path) > 0 {
 			e.Set = append(e.Set, leaf.Path)
 			e.Clauses.Add(string(Set), e.name(leaf.Path))
 		}
@@ -71,14 +72,16 @@ func (l Layers) addChanges(r *Request, key values.Path, value any) {
 	fields, isMap := value.(map[string]any)
 	items, isList := value.([]any)
 	isEmptyList := isList && len(items) == 0
-	isSameType := merge.IsAbsent(old) || old == nil || phrase.Type(old) == phrase.Type(value)
+	isNew := merge.IsAbsent(old)
+	isSameType := isNew || old == nil || phrase.Type(old) == phrase.Type(value)
+	isNewMap := isNew && len(fields) > 0
 	switch {
-	case isSame(old, value), merge.IsAbsent(old) && value == nil:
+	case isSame(old, value), isNew && value == nil: // Nothing changes.
 	case isSame(below, value):
 		r.Unset = append(r.Unset, key)
-	case isMap && (wasMap || len(fields) > 0 && isSameType && old != nil):
+	case isMap && wasMap, isNewMap:
 		for _, name := range values.Keys(oldFields, fields) {
-			l.addChanges(r, key.Key(name), tree.At(fields, values.Path{}.Key(name)))
+			l.addChanges(r, key.Key(name), tree.At(fields, tree.Path(name)))
 		}
 	case merge.IsAbsent(value):
 		r.Remove = append(r.Remove, key)

@@ -41,7 +41,11 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 // listIn returns the list that is the only value of a YAML document. It returns an empty list if there is none.
 func listIn(document string) (items []any, isList bool) {
 	doc, err := values.Parse("", []byte(document))
-	if err != nil || len(doc.Values) != 1 || len(doc.Warnings) > 0 || doc.MoreDocuments {
+	if err != nil {
+		return []any{}, false
+	}
+	isReadWhole := len(doc.Warnings) == 0 && !doc.MoreDocuments
+	if !isReadWhole || len(doc.Values) != 1 {
 		return []any{}, false
 	}
 	items, isList = doc.Values["items"].([]any)

@@ -33,6 +33,7 @@ func PrivateKeys(tree map[string]any) []string {
 	})
 }
 
+// withoutPrivate returns the values as the templates merge them: the defaults in each private map lie below the other keys.
 func withoutPrivate(tree map[string]any) map[string]any {
 	for _, name := range PrivateKeys(tree) {
 		defaults, _ := tree[name].(map[string]any)
@@ -95,14 +96,18 @@ func fitting(words ...string) func(name string) bool {
 			if word == "" || start < 0 || !strings.EqualFold(name[start:], word) {
 				return false
 			}
+			if start == 0 {
+				return true
+			}
 			isUpper := 'A' <= name[start] && name[start] <= 'Z'
-			return start == 0 || isUpper || strings.Contains("_-.", name[start-1:start])
+			followsSeparator := strings.Contains("_-.", name[start-1:start])
+			return isUpper || followsSeparator
 		})
 	}
 }
 
-// keysNamed returns the keys of the values and of the templates whose last name fits that of a field. That of a list may
-// also begin with it.
+// keysNamed returns the keys of the values and of the templates whose last name fits the name of a field. The name of a list
+// may also begin with the field's name, as envFrom does with env.
 func (s *search) keysNamed(field string) []node {
 	found, isKnown := s.named[field]
 	if isKnown {
@@ -111,7 +116,8 @@ func (s *search) keysNamed(field string) []node {
 	fits := fitting(append(synonyms(field), field)...)
 	for _, n := range s.nodes {
 		_, isList := n.value.([]any)
-		if fits(n.name()) || isList && strings.HasPrefix(n.name(), field) {
+		isListWithPrefix := isList && strings.HasPrefix(n.name(), field)
+		if fits(n.name()) || isListWithPrefix {
 			found = append(found, n)
 		}
 	}
@@ -142,7 +148,7 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 	return routes
 }
 
-// byName returns the first probes of a goal: the keys with a fitting name, and those that hold a neighbour of the field.
+// byName returns the first probes of a goal: the keys with a fitting name, and the keys that hold a neighbour of the field.
 func (s *search) byName(g *goal) []*probe {
 	routes := s.routesByName(g, presentShape)
 	around := merge.At(g.before, parentOf(g.Path))
@@ -160,7 +166,8 @@ func sharesContent(value, field any) bool {
 	entries, _ := value.(map[string]any)
 	fields, _ := field.(map[string]any)
 	for name, entry := range entries {
-		if other := fields[name]; isScalar(entry) && isScalar(other) && fmt.Sprint(entry) == fmt.Sprint(other) {
+		areScalars := isScalar(entry) && isScalar(fields[name])
+		if areScalars && fmt.Sprint(entry) == fmt.Sprint(fields[name]) {
 			return true
 		}
 	}
@@ -173,6 +180,7 @@ func sharesContent(value, field any) bool {
 func (s *search) byValue(g *goal) []*probe {
 	whole := fmt.Sprint(g.Before)
 	changed := strings.Join(changedLines(g.Change), "\n")
+	aroundChange := itempath.String(lastKeys(g.Path)) + changed
 	var equal, parts []route
 	if s.leaves == nil {
 		s.leaves = itempath.Leaves(s.effective, nil)
@@ -190,7 +198,7 @@ func (s *search) byValue(g *goal) []*probe {
 				r.shape = asLines
 				equal = append(equal, r)
 			}
-		case isSwitch && !mentionsKey(itempath.String(lastKeys(g.Path))+changed, leaf.At): // A marker would turn it on.
+		case isSwitch && !mentionsKey(aroundChange, leaf.At): // Skip an unrelated switch, since a marker would turn it on.
 		case text == whole:
 			equal = append(equal, r)
 		case indexOfToken(changed, text) >= 0:
@@ -204,7 +212,8 @@ func (s *search) byValue(g *goal) []*probe {
 // mentionsKey reports whether a text has the last name of a key, in any case and with any separators.
 func mentionsKey(text string, key values.Path) bool {
 	plain := strings.NewReplacer("_", "", "-", "", ".", "")
-	return strings.Contains(strings.ToLower(plain.Replace(text)), strings.ToLower(plain.Replace(key[len(key)-1].Key)))
+	normalise := func(s string) string { return strings.ToLower(plain.Replace(s)) }
+	return strings.Contains(normalise(text), normalise(key[len(key)-1].Key))
 }
 
 // changedLines returns the lines of a scalar that its wanted version lacks, or all lines if it lacks none.
@@ -214,7 +223,8 @@ func changedLines(c merge.Change) []string {
 	for _, line := range merge.SplitLines(fmt.Sprint(c.After)) {
 		stays[line] = true
 	}
-	if changed := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return stays[line] }); len(changed) > 0 {
+	changed := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return stays[line] })
+	if len(changed) > 0 {
 		return changed
 	}
 	return lines

@@ -59,7 +59,8 @@ func (g *goal) addUntested() {
 	_, wasSwitch := g.Before.(bool)
 	_, isSwitch := g.After.(bool)
 	for _, p := range g.probes {
-		if p.refused || (wasSwitch || isSwitch) && !p.isWhole {
+		isOnlyTested := (wasSwitch || isSwitch) && !p.isWhole
+		if p.refused || isOnlyTested {
 			g.options = append(g.options, option{steps: []step{{probe: p, change: g.Change}}, isUntested: true})
 		}
 	}
@@ -115,12 +116,7 @@ func (s *search) choose(ctx context.Context) plan {
 	}
 	chosen := plan{tree: s.effective}
 	if all := slices.Concat(objects...); len(all) > 1 { // The best options mostly work, which one render shows.
-		best := chosen
-		for _, g := range all {
-			best = s.with(best, g, g.options[0].steps)
-		}
-		best, err := s.prove(ctx, best)
-		if err == nil && !slices.ContainsFunc(all, func(g *goal) bool { return len(g.lost(g.options[0], best.output)) > 0 }) {
+		if best, works := s.tryBestOptions(ctx, all); works {
 			return best
 		}
 	}
@@ -137,9 +133,25 @@ func (s *search) choose(ctx context.Context) plan {
 	return chosen
 }
 
+// tryBestOptions returns the plan with the first option of each goal. It reports whether that reaches all goals, and loses
+// no other field.
+func (s *search) tryBestOptions(ctx context.Context, goals []*goal) (best plan, works bool) {
+	best = plan{tree: s.effective}
+	for _, g := range goals {
+		best = s.with(best, g, g.options[0].steps)
+	}
+	best, err := s.prove(ctx, best)
+	if err != nil {
+		return best, false
+	}
+	losesFields := func(g *goal) bool { return len(g.lost(g.options[0], best.output)) > 0 }
+	return best, !slices.ContainsFunc(goals, losesFields)
+}
+
 // reach returns the plan with the first option that works for a goal. If none does, the goal gets a miss.
 func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
-	if p.output != nil && g.holds(p.output.object(g.object)) && len(g.lost(g.options[0], p.output)) == 0 {
+	holdsAlready := p.output != nil && g.holds(p.output.object(g.object))
+	if holdsAlready && len(g.lost(g.options[0], p.output)) == 0 {
 		return s.with(p, g, nil)
 	}
 	miss := &Miss{Object: g.object, Field: g.Path}
@@ -160,7 +172,8 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 	return p
 }
 
-// try adds an option to a plan. A key can replace what the object had from a default or a global, so it gets those fields too.
+// try adds an option to a plan. Setting a key can take away fields that the object had from a default or a global. The
+// plan then sets the lost fields at that key too.
 func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, error) {
 	p, err := s.prove(ctx, s.with(p, g, o.steps))
 	if err != nil {
@@ -180,7 +193,8 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	return p, err
 }
 
-// lost returns the steps that bring back what a render lacks of the part of the object that an option's key stands for.
+// lost returns the steps that bring back the fields that a render has lost. It looks only at the part of the object that
+// the option's key stands for, such as a container's resources.
 func (g *goal) lost(o option, out *output) (steps []step) {
 	p := o.steps[0].probe
 	part := itempath.String(g.Path[:p.depth])
@@ -191,7 +205,8 @@ func (g *goal) lost(o option, out *output) (steps []step) {
 			items, _ := merge.At(g.before, parentOf(c.Path)).([]any)
 			had = items[:count(items, c.After)]
 		}
-		if isInPart && merge.IsAbsent(c.Before) && !isEmpty(had) {
+		isLost := merge.IsAbsent(c.Before) && !isEmpty(had)
+		if isInPart && isLost {
 			steps = append(steps, step{probe: p, change: c})
 		}
 	}
@@ -217,7 +232,7 @@ func (s *search) with(p plan, g *goal, steps []step) plan {
 	return p
 }
 
-// withEdit adds an edit. One that replaces a whole list or string takes the place of an earlier one for the same key.
+// withEdit adds an edit. If the edit replaces a whole list or string that an earlier edit sets, the earlier edit gets its value.
 func withEdit(edits []customedit.ItemEdit, edit customedit.ItemEdit) []customedit.ItemEdit {
 	i := slices.IndexFunc(edits, func(other customedit.ItemEdit) bool {
 		isWhole := other.Operation == customedit.Set || other.Operation == customedit.Replace

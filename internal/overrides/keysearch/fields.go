@@ -20,7 +20,7 @@ type goal struct {
 	before, after map[string]any
 	shown         map[string]any // It is Want.Shown.
 
-	// sources holds those of the probes whose marker has arrived.
+	// sources holds each probe whose marker has arrived.
 	probes, sources []*probe
 	options         []option
 	miss            *Miss
@@ -41,7 +41,8 @@ func goalsOf(w Want) (goals []*goal) {
 func changesBetween(before, after map[string]any) (changes []merge.Change) {
 	for _, change := range merge.Changes(before, after) {
 		entries, _ := change.After.(map[string]any)
-		if len(entries) == 0 || !merge.IsAbsent(change.Before) || isItem(change.Path) {
+		isNewMap := len(entries) > 0 && merge.IsAbsent(change.Before)
+		if !isNewMap || isItem(change.Path) {
 			changes = append(changes, change)
 			continue
 		}
@@ -79,11 +80,13 @@ func (g *goal) holds(object map[string]any) bool {
 	if g.Path[len(g.Path)-1].IsIndex { // The chart decides on the place of an item.
 		items, _ := merge.At(object, parentOf(g.Path)).([]any)
 		wanted, _ := merge.At(g.after, parentOf(g.Path)).([]any)
-		return count(items, g.Before) == count(wanted, g.Before) && count(items, g.After) == count(wanted, g.After)
+		isAsOftenAsWanted := func(item any) bool { return count(items, item) == count(wanted, item) }
+		return isAsOftenAsWanted(g.Before) && isAsOftenAsWanted(g.After)
 	}
 	found := valuesAt(object, g.Path)
 	if merge.IsAbsent(g.After) {
-		return !slices.ContainsFunc(found, func(value any) bool { return isScalar(value) || !isEmpty(value) })
+		hasContent := func(value any) bool { return !tree.IsEmpty(value) }
+		return !slices.ContainsFunc(found, hasContent)
 	}
 	if len(found) != 1 {
 		return false
@@ -91,7 +94,8 @@ func (g *goal) holds(object map[string]any) bool {
 	if isItem(g.Path) {
 		return hasFields(found[0], g.After)
 	}
-	isSameQuantity := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), found[0], g.After) && fmt.Sprint(found[0]) == fmt.Sprint(g.After)
+	areQuantities := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), found[0], g.After)
+	isSameQuantity := areQuantities && fmt.Sprint(found[0]) == fmt.Sprint(g.After)
 	return isSameQuantity || values.Equal(found[0], g.After)
 }
 

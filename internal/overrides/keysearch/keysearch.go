@@ -44,7 +44,7 @@ type Want struct {
 	Shown map[string]any
 }
 
-// Result holds the edits for those wanted objects that can get all their fields.
+// Result holds the edits for each wanted object that can get all its fields.
 type Result struct {
 	Edits []customedit.ItemEdit
 	// Misses holds the fields of the other objects that no edit was found for.
@@ -85,7 +85,8 @@ type search struct {
 }
 
 func (r Release) newSearch(wants []Want) *search {
-	s := &search{Release: r, effective: withoutPrivate(tree.AsInFile(r.Effective)), named: map[string][]node{}, marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
+	s := &search{Release: r, named: map[string][]node{}, marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
+	s.effective = withoutPrivate(tree.AsInFile(r.Effective))
 	s.addNodes(s.effective, nil)
 	for _, want := range wants {
 		s.numbers.Avoid(want.Before)
@@ -117,7 +118,8 @@ func (r Release) Find(ctx context.Context, wants []Want) (Result, error) {
 
 // Lacks returns the first wanted field that some documents do not have, or nil.
 func (w Want) Lacks(documents []manifest.Text) merge.Path {
-	object := (&search{parsed: map[string][]manifest.Object{}}).objectIn(documents, w.ID)
+	s := &search{parsed: map[string][]manifest.Object{}}
+	object := s.objectIn(documents, w.ID)
 	for _, g := range goalsOf(w) {
 		if !g.holds(object) {
 			return g.Path
@@ -157,7 +159,10 @@ func (s *search) open(isOpen func(*goal) bool) []*goal {
 
 func lacksOption(g *goal) bool { return len(g.options) == 0 }
 
-func needsLastResort(g *goal) bool { return lacksOption(g) || g.isImage() && lacksExactPart(g) }
+func needsLastResort(g *goal) bool {
+	isInexactImage := g.isImage() && lacksExactPart(g)
+	return lacksOption(g) || isInexactImage
+}
 
 // lacksExactPart reports whether a scalar has a value now, and each of its options changes something else too.
 func lacksExactPart(g *goal) bool { return isScalar(g.Before) && !g.hasExactOption() }

@@ -33,11 +33,13 @@ type mark struct {
 	isElsewhere bool
 }
 
-// mayBeHidden reports whether a key may be one for all workloads, which the markers of their own keys have hidden. The own
-// key of another object is none. Its marker would hide that a key for all changes that object too.
+// mayBeHidden reports whether a key may apply to all workloads, as global.nodeSelector does. The marker of a workload's own
+// key hides the marker of such a key, so it is tried again without own keys. That excludes the own keys of other objects:
+// their markers would hide that the key for all changes these objects too.
 func mayBeHidden(m *mark) bool {
 	isOfAnother := m.isElsewhere && !m.arrived
-	return m.place[0].Key == "global" || (m.reach != 1 && !isOfAnother)
+	isOwnKey := m.reach == 1 || isOfAnother
+	return m.place[0].Key == "global" || !isOwnKey
 }
 
 func isAccepted(m *mark) bool { return !m.refused }
@@ -63,12 +65,13 @@ func (g *goal) sample(mark any) merge.Change {
 	list := g.Path
 	items, isList := value.([]any)
 	_, isMap := value.(map[string]any)
+	isAddedOrRemoved := merge.IsAbsent(g.Before) || merge.IsAbsent(g.After)
 	switch {
-	case isItem(g.Path) && (merge.IsAbsent(g.Before) || merge.IsAbsent(g.After)):
+	case isItem(g.Path) && isAddedOrRemoved:
 		list = parentOf(g.Path)
 	case isList && len(items) > 0:
 		value = items[0]
-	case isList:
+	case isList: // The marker itself is the item.
 	case isMap:
 		return merge.Change{Path: slices.Concat(g.Path, merge.Path{{Key: fmt.Sprint(mark)}}), Before: merge.Absent{}, After: mark}
 	default:
@@ -116,7 +119,11 @@ func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (cust
 func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 	for _, r := range routes {
 		edit, ok := s.markEdit(s.effective, g, r, "marker")
-		if !ok || !s.applies(edit, true) || !s.applies(s.edit(s.effective, g, r, g.Change)) {
+		if !ok || !s.applies(edit) {
+			continue
+		}
+		wanted, ok := s.edit(s.effective, g, r, g.Change)
+		if !ok || !s.applies(wanted) {
 			continue
 		}
 		sample := g.sample("marker")
@@ -136,14 +143,12 @@ func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 	return added
 }
 
-func (s *search) applies(edit customedit.ItemEdit, ok bool) bool {
-	if !ok {
-		return false
-	}
+func (s *search) applies(edit customedit.ItemEdit) bool {
 	_, err := edit.Apply(s.effective)
 	return err == nil
 }
 
+// newMark returns a mark whose marker looks like the value that it replaces, so that the chart is likely to take it.
 func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	m := &mark{place: place, present: merge.At(s.effective, place)}
 	m.isSet = !isEmpty(m.present)
@@ -154,7 +159,7 @@ func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 		m.isSet = strings.Contains(text, fmt.Sprint(g.Before))
 		m.present = g.Before
 		like = g.Before
-	case !g.isOfScalar(), r.shape == asLines:
+	case !g.isOfScalar(), r.shape == asLines: // The marker replaces no value.
 	case isScalar(m.present) && m.isSet:
 		like = m.present
 	default:
@@ -175,7 +180,8 @@ func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*go
 			if !slices.Contains(shapes[key], p.shape) {
 				shapes[key] = append(shapes[key], p.shape)
 			}
-			if batch := slices.Index(shapes[key], p.shape); !seen[p.mark] && batch < len(batches) {
+			batch := slices.Index(shapes[key], p.shape) // Each shape of a key goes into another batch.
+			if !seen[p.mark] && batch < len(batches) {
 				batches[batch] = append(batches[batch], p)
 			}
 			seen[p.mark] = true
@@ -195,10 +201,14 @@ func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*go
 
 // sift renders some probes, and halves them if the chart refuses that. It reports whether one render was enough.
 func (s *search) sift(ctx context.Context, probes []*probe) bool {
-	switch {
-	case len(probes) == 0, s.isOver(), ctx.Err() != nil, s.renderMarks(ctx, probes):
+	mustStop := s.isOver() || ctx.Err() != nil
+	if len(probes) == 0 || mustStop {
 		return true
-	case len(probes) == 1:
+	}
+	if s.renderMarks(ctx, probes) {
+		return true
+	}
+	if len(probes) == 1 {
 		probes[0].refused = true
 		return false
 	}
@@ -210,7 +220,8 @@ func (s *search) sift(ctx context.Context, probes []*probe) bool {
 // renderMarks adds the options that one render shows, and reports whether the chart takes the markers.
 func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 	out, err := s.render(ctx, s.withMarks(probes))
-	if err != nil || slices.ContainsFunc(s.goals, func(g *goal) bool { return !g.hasPlaceIn(out.object(g.object)) }) {
+	losesPlace := func(g *goal) bool { return !g.hasPlaceIn(out.object(g.object)) }
+	if err != nil || slices.ContainsFunc(s.goals, losesPlace) {
 		return false
 	}
 	marks := map[*mark]bool{}

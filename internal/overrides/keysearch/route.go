@@ -83,7 +83,8 @@ func (s *search) edit(root map[string]any, g *goal, r route, c merge.Change) (cu
 	return editInPlace(root, r.at, inner)
 }
 
-// withOwnIndexes returns the rest of a field's path. Each index is that of the same item in the key's list, if it has one.
+// withOwnIndexes returns the rest of a field's path, below the route's key. An item can have another index in the key's list
+// than in the object, so the result has the index in the key's list, if that list has the item.
 func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
 	rest := slices.Clone(c.Path[r.depth:])
 	for i, step := range rest {
@@ -92,7 +93,8 @@ func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
 		}
 		item := merge.At(g.before, c.Path[:r.depth+i+1])
 		items, _ := merge.At(s.effective, slices.Concat(r.at, rest[:i])).([]any)
-		if own := slices.IndexFunc(items, func(other any) bool { return count([]any{other}, item) > 0 }); own >= 0 {
+		isSameItem := func(other any) bool { return !merge.IsAbsent(item) && values.Equal(other, item) }
+		if own := slices.IndexFunc(items, isSameItem); own >= 0 {
 			rest[i].Index = own
 		}
 	}
@@ -104,18 +106,20 @@ func editInPlace(root map[string]any, at merge.Path, c merge.Change) (edit custo
 	path := slices.Concat(at, c.Path)
 	present := merge.At(root, path)
 	whole := merge.At(root, at)
-	_, isMap := whole.(map[string]any)
-	isOfOtherShape := isEmpty(whole) && !isMap && whole != nil && !merge.IsAbsent(whole)
+	items, isList := whole.([]any)
+	isEmptyListOrText := whole == "" || (isList && len(items) == 0)
+	isPathOfKeys := len(c.Path) > 0 && len(itempath.Key(c.Path)) == len(c.Path)
+	removesItem := isItem(c.Path) && merge.IsAbsent(c.After)
 	switch {
 	case isItem(c.Path) && merge.IsAbsent(c.Before):
 		return appendItem(root, parentOf(path), c.After)
-	case isItem(c.Path) && merge.IsAbsent(c.After) && path[len(path)-1].IsIndex:
+	case removesItem && path[len(path)-1].IsIndex:
 		return customedit.ItemEdit{Operation: customedit.Remove, Path: parentOf(path), Value: c.Before}, true
 	case merge.IsAbsent(c.After):
 		return customedit.ItemEdit{Operation: customedit.Delete, Path: path}, true
-	case isScalar(c.After) && !isScalar(present) && present != nil && !merge.IsAbsent(present):
+	case isScalar(c.After) && isMapOrList(present):
 		return edit, false
-	case isOfOtherShape && len(c.Path) > 0 && len(itempath.Key(c.Path)) == len(c.Path):
+	case isEmptyListOrText && isPathOfKeys: // The key becomes a map.
 		return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true
 	case state.IsMergeable(present) && state.IsMergeable(c.After):
 		return customedit.ItemEdit{Operation: customedit.Replace, Path: path, Value: c.After}, true
@@ -123,6 +127,15 @@ func editInPlace(root map[string]any, at merge.Path, c merge.Change) (edit custo
 	return customedit.ItemEdit{Operation: customedit.Set, Path: path, Value: typedLike(present, c.After)}, true
 }
 
+func isMapOrList(value any) bool {
+	switch value.(type) {
+	case map[string]any, []any:
+		return true
+	}
+	return false
+}
+
+// appendItem returns the edit that adds an item to a list. An empty map counts as an empty list.
 func appendItem(root map[string]any, list merge.Path, item any) (customedit.ItemEdit, bool) {
 	if entries, isMap := merge.At(root, list).(map[string]any); isMap {
 		return customedit.ItemEdit{Operation: customedit.Set, Path: list, Value: []any{item}}, len(entries) == 0
@@ -130,7 +143,8 @@ func appendItem(root map[string]any, list merge.Path, item any) (customedit.Item
 	return customedit.ItemEdit{Operation: customedit.Append, Path: list, Value: item}, true
 }
 
-// entryOf converts the change of a variable in a list to that of an entry in a map, and reports whether it is one.
+// entryOf converts the change of a variable in a list, such as env[name=A].value, to the change of an entry in a map, such as
+// env.A. It reports false if the change is not about a variable.
 func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
 	if len(c.Path) == 0 || len(c.Path[0].Item) != 1 {
 		return c, false
@@ -190,7 +204,10 @@ func reviseMap(text string, entries map[string]any) ([]byte, error) {
 func editListInText(at merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
 	root := tree.Nested(itempath.Key(at), text)
 	edit, ok := editInPlace(root, at, c)
-	if _, err := edit.Apply(root); edit.Operation != customedit.Append || len(c.Path) > 1 || err == nil && text != "" {
+	_, err := edit.Apply(root)
+	isList := err == nil && text != ""
+	appendsItem := edit.Operation == customedit.Append && len(c.Path) <= 1
+	if isList || !appendsItem {
 		return edit, ok
 	}
 	lines, err := values.Marshal([]any{c.After})
@@ -200,7 +217,7 @@ func editListInText(at merge.Path, text string, c merge.Change) (customedit.Item
 	return newText(at, text, text+string(lines)), err == nil
 }
 
-// newText lets a string that has lines already follow the platform.
+// newText returns the edit that gives a string a new text. If the old text has several lines, the edit follows the platform.
 func newText(at merge.Path, before, after string) customedit.ItemEdit {
 	if state.IsMergeable(before) {
 		return customedit.ItemEdit{Operation: customedit.Replace, Path: at, Value: after}
@@ -220,16 +237,17 @@ func editLines(at merge.Path, present any, c merge.Change) (edit customedit.Item
 	if !isText || !shares {
 		return edit, false
 	}
+	finalNewlines := text[len(strings.TrimRight(text, "\n")):]
 	dedented := func(field string) string {
 		field = strings.ReplaceAll("\n"+field, "\n"+indent, "\n")[1:]
-		return strings.TrimRight(field, "\n") + text[len(strings.TrimRight(text, "\n")):]
+		return strings.TrimRight(field, "\n") + finalNewlines
 	}
 	merged, conflicts := merge.Apply(merge.Diff(dedented(before), dedented(after)), text)
 	revised, _ := merged.(string)
 	return newText(at, text, revised), len(conflicts) == 0
 }
 
-// indentOf returns the indentation that a field adds to the lines of a string, and reports whether it has one of them.
+// indentOf returns the indentation that a field adds to the lines of a string, and reports whether the field has such a line.
 func indentOf(text, field string) (indent string, shares bool) {
 	const shortestLine = 4 // A shorter one, such as a brace, is in many texts.
 	inField := map[string]string{}

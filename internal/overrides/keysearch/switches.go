@@ -28,7 +28,8 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	var idle []*probe
 	for _, g := range missed {
 		for _, p := range g.probesWith(isIdle) {
-			if !slices.ContainsFunc(idle, func(other *probe) bool { return slices.Equal(itempath.Key(other.at), itempath.Key(p.at)) }) {
+			hasSameKey := func(other *probe) bool { return slices.Equal(itempath.Key(other.at), itempath.Key(p.at)) }
+			if !slices.ContainsFunc(idle, hasSameKey) {
 				idle = append(idle, p)
 			}
 		}
@@ -41,7 +42,8 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 				continue
 			}
 			tried[suspect.key.String()] = true
-			out, err := s.render(ctx, tree.With(marked, suspect.key, suspect.value == false))
+			opposite := suspect.value == false
+			out, err := s.render(ctx, tree.With(marked, suspect.key, opposite))
 			if err == nil {
 				s.blame(suspect, missed, out)
 			}
@@ -49,7 +51,8 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	}
 }
 
-// blame names a switch in the miss of each goal that a marker has reached in a render with the switch turned over.
+// blame takes a render with a switch turned over. If a marker reaches a missed goal there, it names the switch in the miss.
+// For a switch that is on, it also names the keys beside it that apply instead.
 func (s *search) blame(suspect node, missed []*goal, out *output) {
 	for _, g := range missed {
 		arrives := func(p *probe) bool { return !p.arrived && p.arrivesIn(out.object(g.object)) }
@@ -58,10 +61,14 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 		}
 		g.miss.Switch = suspect.key
 		g.miss.IsOn = suspect.value == true
+		if !g.miss.IsOn {
+			continue
+		}
 		for _, p := range g.probes {
 			key := itempath.Key(p.at)
 			isBeside := len(key) > 1 && slices.Equal(key[:len(key)-1], suspect.key[:len(suspect.key)-1])
-			if g.miss.IsOn && isBeside && !arrives(p) && !slices.ContainsFunc(g.miss.Instead, key.HasPrefix) {
+			isListed := slices.ContainsFunc(g.miss.Instead, key.HasPrefix)
+			if isBeside && !isListed && !arrives(p) {
 				g.miss.Instead = append(g.miss.Instead, key)
 			}
 		}

@@ -36,7 +36,8 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 			key := slices.Concat(chart, tree.Path(names...))
 			// An empty map is mostly one that a template prints whole, so a marker in it would only disturb the others.
 			isInEmptyMap := isEmpty(tree.At(s.effective, key[:len(key)-1]))
-			if s.lacksOnly(key) && !(isGuess && isInEmptyMap) {
+			wouldDisturb := isGuess && isInEmptyMap
+			if s.lacksOnly(key) && !wouldDisturb {
 				keys = append(keys, key)
 			}
 		}
@@ -59,7 +60,7 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 	return keys
 }
 
-// partsForHelpers returns the keys that some maps lack, and that a helper may read after it gets such a map as its argument.
+// partsForHelpers returns keys that some maps lack, but that a helper may read from its argument, such as tag below image.
 func (s *search) partsForHelpers(maps []node, fits func(string) bool) (parts []node) {
 	var names []string
 	for _, m := range s.mentions {
@@ -87,6 +88,7 @@ func (s *search) lacksOnly(key values.Path) bool {
 	return isMap && !isSet && !s.isCopyOfGlobal(key[:len(key)-1])
 }
 
+// mentionsIn returns the keys that the actions of a template name, each once.
 func mentionsIn(template string) (m mentions) {
 	isOutside := func(r rune) bool { return r != '.' && r != '$' && !isWordCharacter(r) }
 	seen := map[string]bool{}
@@ -100,7 +102,7 @@ func mentionsIn(template string) (m mentions) {
 			names := strings.Split(word, ".")[1:]
 			i := slices.Index(names, "Values")
 			switch {
-			case slices.Contains(names, ""):
+			case slices.Contains(names, ""): // It is no key, such as a lone dot.
 			case i >= 0:
 				m.absolute = append(m.absolute, names[i+1:])
 			case word[0] == '.' || word[0] == '$':
@@ -112,7 +114,9 @@ func mentionsIn(template string) (m mentions) {
 }
 
 func isWordCharacter(r rune) bool {
-	isLetter := 'a' <= r|' ' && r|' ' <= 'z'
+	isLower := 'a' <= r && r <= 'z'
+	isUpper := 'A' <= r && r <= 'Z'
 	isDigit := '0' <= r && r <= '9'
+	isLetter := isLower || isUpper
 	return isLetter || isDigit || r == '_'
 }

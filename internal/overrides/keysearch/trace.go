@@ -59,7 +59,8 @@ func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.
 
 // namesItem reports whether a path ends in the field by which it names its last item, as env[name=A].name does.
 func namesItem(path merge.Path) bool {
-	return slices.ContainsFunc(path[len(path)-2].Item, func(f merge.Field) bool { return f.Name == path[len(path)-1].Key })
+	item, field := path[len(path)-2], path[len(path)-1]
+	return slices.ContainsFunc(item.Item, func(f merge.Field) bool { return f.Name == field.Key })
 }
 
 // traceScalars marks the keys that have a value first, since the marker of an empty key can hide them.
@@ -70,7 +71,8 @@ func (s *search) traceScalars(ctx context.Context) {
 		return g.probesWith(isSet)
 	})
 	isOpen := func(g *goal) bool {
-		return !slices.ContainsFunc(g.sources, func(p *probe) bool { return values.Equal(typedLike(p.present, g.Before), p.present) })
+		hasWholeValue := func(p *probe) bool { return values.Equal(typedLike(p.present, g.Before), p.present) }
+		return !slices.ContainsFunc(g.sources, hasWholeValue)
 	}
 	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe {
 		s.byValue(g)
@@ -80,7 +82,8 @@ func (s *search) traceScalars(ctx context.Context) {
 	for _, g := range s.open(lacksSource) {
 		s.traceSwitch(ctx, g)
 	}
-	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe { return g.probesWith(func(m *mark) bool { return !m.isSet }) })
+	isUnset := func(m *mark) bool { return !m.isSet }
+	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe { return g.probesWith(isUnset) })
 }
 
 // traceSwitch turns the switches over that are named like a field, since a template may only test them.
@@ -92,15 +95,21 @@ func (s *search) traceSwitch(ctx context.Context, g *goal) {
 		if len(key) < len(p.place) {
 			continue
 		}
-		out, err := s.render(ctx, tree.With(s.Supplied, key, p.present == false))
-		if err == nil && g.hasPlaceIn(out.object(g.object)) && !g.holds(out.object(g.object)) {
+		opposite := p.present == false
+		out, err := s.render(ctx, tree.With(s.Supplied, key, opposite))
+		if err != nil {
+			continue
+		}
+		object := out.object(g.object)
+		if g.hasPlaceIn(object) && !g.holds(object) {
 			g.sources = append(g.sources, p)
 			return
 		}
 	}
 }
 
-// traceEmpty finds the keys that would fill a field. Its type is unknown, so each is tried, and that of most keys first.
+// traceEmpty finds the keys that would fill an empty field. The type of the field is unknown, so it tries a scalar, a map and
+// a list. It starts with the type that most keys of that name have.
 func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(merge.Change) *goal) (sources []Source) {
 	name := field[len(field)-1].Key
 	var maps, lists int

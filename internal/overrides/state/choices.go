@@ -77,10 +77,12 @@ func Parse(id app.ID, text []byte) (Choices, error) {
 	removals, _ := doc.Values["remove"].([]any)
 	for i, name := range removals {
 		path, err := itempath.Parse(fmt.Sprint(name))
-		if err != nil || len(path) == 0 || len(itempath.Key(path)) < len(path) {
+		key := itempath.Key(path)
+		isWholeKey := len(path) > 0 && len(key) == len(path)
+		if err != nil || !isWholeKey {
 			return Choices{}, errorAt(doc, values.Path{}.Key("remove").Index(i), "expected the path of a key, such as resources.limits.cpu")
 		}
-		c.remove[itempath.Key(path).String()] = true
+		c.remove[key.String()] = true
 	}
 	for _, section := range []string{"follow", "keep"} {
 		entries, _ := doc.Values[section].(map[string]any)
@@ -108,7 +110,9 @@ func validate(doc *values.Document) error {
 	if len(doc.Values) == 0 {
 		return nil
 	}
-	if version, found := doc.Values["version"]; found && !values.Equal(version, 1) && !values.Equal(version, 2) {
+	version, hasVersion := doc.Values["version"]
+	isKnownVersion := values.Equal(version, 1) || values.Equal(version, 2)
+	if hasVersion && !isKnownVersion {
 		return errorAt(doc, values.Path{}.Key("version"), "the version is not 1 or 2; a newer kubectl apl may have written the file")
 	}
 	compiled, err := schema.Compile("overrides.schema.json", schemaText)
@@ -135,7 +139,8 @@ func errorAt(doc *values.Document, path values.Path, message string) error {
 func (c Choices) add(name string, entry any) error {
 	path, err := itempath.Parse(name)
 	key := itempath.Key(path)
-	if err != nil || len(key) == 0 || slices.ContainsFunc(path, func(s merge.Step) bool { return s.IsIndex }) {
+	hasIndex := slices.ContainsFunc(path, func(s merge.Step) bool { return s.IsIndex })
+	if err != nil || len(key) == 0 || hasIndex {
 		return errors.New("expected a path without an index, such as env[name=LEVEL].value")
 	}
 	_, isFollowed := c.follow[key.String()]
@@ -186,7 +191,7 @@ func (c Choices) Text() ([]byte, error) {
 	return text, nil
 }
 
-// entriesOf splits a list or a map into those of one entry each.
+// entriesOf splits a list into lists of one item each, or a map into maps of one key each.
 func entriesOf(section any) (entries []any) {
 	items, _ := section.([]any)
 	for _, item := range items {
@@ -202,8 +207,8 @@ func entriesOf(section any) (entries []any) {
 // keepsBlankLines matches the start of a block scalar to which a blank line after it would belong.
 var keepsBlankLines = regexp.MustCompile(`(?m)[|>]\d?\+\d?$`)
 
-// Update returns the text of the file for these choices, given the text that the old ones were read from. If they are
-// the same, so is the text. Otherwise it keeps only its line endings.
+// Update returns the text of the file for these choices, given the old choices and their text. If the choices are equal,
+// it returns the old text. Otherwise it writes the file anew, with the line endings of the old text.
 func (c Choices) Update(old Choices, text []byte) ([]byte, error) {
 	if values.Equal(c.tree(), old.tree()) {
 		return text, nil
@@ -215,6 +220,7 @@ func (c Choices) Update(old Choices, text []byte) ([]byte, error) {
 	return updated, err
 }
 
+// tree returns the sections of the file that have entries.
 func (c Choices) tree() map[string]any {
 	follow, keep := map[string]any{}, map[string]any{}
 	for key, edits := range c.follow {
@@ -266,8 +272,8 @@ func (c Choices) Answers(key values.Path, managed map[string]any) bool {
 	return c.Follows(key) || c.keep[key.String()] == digestOf(tree.At(managed, key))
 }
 
-// Following returns the choices with a key that follows: its edits are those that lead from the managed value to the
-// override, which must have all changes of the platform. A recorded edit that changes nothing today stays.
+// Following returns the choices with a key that follows. It records the edits that lead from the managed value to the
+// override, so the override must have all changes of the platform. A recorded edit that changes nothing today stays.
 func (c Choices) Following(key values.Path, managed, override any) Choices {
 	return c.withEdits(key, merge.Amend(c.follow[key.String()], baseFor(managed, override), override))
 }
@@ -308,12 +314,15 @@ func (c Choices) Without(key values.Path) Choices {
 	return out
 }
 
-// For returns the choices without those for overrides that the custom values lack, or that cannot follow.
-// A removal ends where the custom values set its key to a scalar. A map or a list there may be meant without the platform's.
+// For returns the choices that still apply to some custom values. It drops the entry of a key that has no override, or whose
+// override cannot follow. It ends a removal if the custom values set its key to a scalar. With a map or a list the removal
+// stays, since the user may want that value in place of the platform's.
 func (c Choices) For(custom map[string]any) Choices {
 	for _, key := range c.Removed() {
 		value := tree.At(custom, key)
-		if _, isMap := value.(map[string]any); !merge.IsAbsent(value) && !isMap && !IsMergeable(value) {
+		_, isMap := value.(map[string]any)
+		isScalar := !isMap && !IsMergeable(value)
+		if isScalar && !merge.IsAbsent(value) {
 			c = c.Restoring(key)
 		}
 	}

@@ -33,7 +33,7 @@ func likelyName(key values.Path, hint string) string {
 	return key[:len(key)-1].Key(match[1]).String()
 }
 
-// ShownKey returns a key as the findings of an app without a Trace name it.
+// ShownKey returns a key with a mask for each part that looks secret. The findings of an app without a Trace show that key.
 func ShownKey(detector *secret.Detector, key values.Path) values.Path {
 	return hideInKeys(detector.MaskPath(key), secretvalues.HideSuspects)
 }
@@ -56,7 +56,7 @@ func hideInKeys(path values.Path, hide func(string) string) values.Path {
 	return path
 }
 
-// secretsIn returns what no message may quote of a value of a key.
+// secretsIn returns the secrets in the value of a key, which no message may quote.
 func (j *judge) secretsIn(key values.Path, value any) mask.Contents {
 	trace := j.Trace
 	j.traced++
@@ -111,7 +111,7 @@ func joinFirst(texts []string) string {
 	return phrase.Printable(strings.Join(texts, "; "))
 }
 
-// describeChange takes a change between values whose secrets are masked.
+// describeChange words one change, as in `adds "grpc"`. The values of the change must be masked already.
 func describeChange(key values.Path, c merge.Change, masker *mask.Masker) string {
 	place := itempath.String(itempath.Mask(pathBelow(key, c.Path), masker.Path))
 	name := func(value any) string {
@@ -137,6 +137,7 @@ func describeChange(key values.Path, c merge.Change, masker *mask.Masker) string
 	return "changes " + place + " to " + shown
 }
 
+// firstChangedLine returns a clause that quotes the first new line of a text, or "" if the text has no new line.
 func firstChangedLine(before, after string) string {
 	old := map[string]bool{}
 	for line := range strings.Lines(before) {

@@ -38,9 +38,11 @@ func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 	l.read(origin)
 	// Edits that have answered a conflict are newer than the override, so they can conflict with its managed value.
 	result, _ := replay(l.recorded, origin.Managed, l.override)
+	givesOverride := l.isFollowed && same(result, l.override)
+	platformChangedSince := !same(origin.Managed, managed)
 	isForOlder := slices.ContainsFunc(l.older, func(v Version) bool { return l.gives(v.Managed) })
 	switch {
-	case l.isFollowed && same(result, l.override) && !same(origin.Managed, managed) && !isForOlder:
+	case givesOverride && platformChangedSince && !isForOlder:
 		return recorded, nil
 	case !origin.IsExact:
 		return recorded, ErrNoHistory
@@ -56,7 +58,7 @@ type lineage struct {
 	kept       string // the digest of the managed value for which the key was kept, or ""
 	// older is sorted newest first.
 	older []Version
-	// written and isWithChoices are those of the override's own commit.
+	// written is the author's date of the override's commit. isWithChoices is true if that commit changes overrides.yaml too.
 	written       time.Time
 	isWithChoices bool
 }
@@ -67,8 +69,8 @@ func (a App) lineageOf(key values.Path) *lineage {
 	return l
 }
 
-// read reads the earlier versions. It stops at the managed value for which the key was kept, since that has answered all
-// before it, and at the start of an override that replaces nothing of the platform.
+// read fills in the earlier versions of the key. It stops at the managed value for which the key was kept, since --keep has
+// answered all earlier changes. If the platform does not set the key, it stops where the override did not exist yet.
 func (l *lineage) read(origin Origin) {
 	l.isWithChoices = origin.IsWithChoices
 	if origin.Commit != nil {
@@ -100,30 +102,38 @@ func (l *lineage) gives(managed any) bool {
 	return len(conflicts) == 0 && same(result, l.override)
 }
 
-// byHand adds to the recorded edits what a person has changed. That is what still differs from their result once the
-// override has caught up with the platform.
+// byHand returns the recorded edits together with what a person has changed since. It first gives the override the changes
+// of the platform. What then still differs from the result of the recorded edits was changed by hand.
 func (l *lineage) byHand(origin Origin) foundEdits {
-	found := foundEdits{base: origin.Managed}
-	value := l.override
-	lastFit := slices.IndexFunc(l.older, func(v Version) bool { return l.fits(v.Managed) })
-	if lastFit >= 0 && !l.fits(origin.Managed) {
-		old, now := l.base(l.older[lastFit].Managed), l.base(origin.Managed)
-		if !merge.Answers(l.recorded, old, now, value) { // The edits stay on their old base, so that the conflict stays too.
-			found.base = l.older[lastFit].Managed
-			before, after := withEdits(l.recorded, old, now)
-			isAhead := merge.IsBehind(value, after, before)
-			value = merge.CatchUp(value, after, before, func(merge.Addition) bool { return isAhead })
-			l.older = l.older[lastFit:]
-		}
-	}
-	caughtUp := l.catchUp(value, found.base)
-	found.isInDoubt = caughtUp.isInDoubt
-	found.edits = merge.Amend(l.recorded, l.base(found.base), caughtUp.value)
-	return found
+	value, base := l.backToLastFit(origin.Managed)
+	caughtUp := l.catchUp(value, base)
+	edits := merge.Amend(l.recorded, l.base(base), caughtUp.value)
+	return foundEdits{edits: edits, base: base, isInDoubt: caughtUp.isInDoubt}
 }
 
-// withEdits returns two managed values with edits, so that a place which the edits name is the same in both. It returns them
-// as they are if the edits have no result on one.
+// backToLastFit keeps a conflict open that the override has not answered. It returns the last managed value that the recorded
+// edits fit, and the override without the platform's later changes. It also drops the newer versions from the lineage.
+// Without such a conflict, it returns the override and the managed value as they are.
+func (l *lineage) backToLastFit(managed any) (override, base any) {
+	lastFit := slices.IndexFunc(l.older, func(v Version) bool { return l.fits(v.Managed) })
+	if lastFit < 0 || l.fits(managed) {
+		return l.override, managed
+	}
+	base = l.older[lastFit].Managed
+	old, now := l.base(base), l.base(managed)
+	if merge.Answers(l.recorded, old, now, l.override) {
+		return l.override, managed
+	}
+	l.older = l.older[lastFit:]
+
+	// Catching up from the newer value to the older one takes the platform's change back.
+	before, after := withEdits(l.recorded, old, now)
+	hasChange := merge.IsBehind(l.override, after, before)
+	return merge.CatchUp(l.override, after, before, func(merge.Addition) bool { return hasChange }), base
+}
+
+// withEdits makes the same edits on an old and a new managed value, so that the results differ only where the user has edited
+// nothing. If the edits have no result on one of the values, it returns both values unedited.
 func withEdits(edits []merge.Edit, old, now any) (before, after any) {
 	before, oldConflicts := merge.Apply(edits, old)
 	after, newConflicts := merge.Apply(edits, now)
@@ -133,7 +143,7 @@ func withEdits(edits []merge.Edit, old, now any) (before, after any) {
 	return before, after
 }
 
-// caughtUp is an override without what it has kept of earlier managed values.
+// caughtUp is an override that has been given the changes of the platform that it lacked.
 type caughtUp struct {
 	value any
 	// since is the oldest managed value that the override was behind with. It is valid if the value has changed.
@@ -155,7 +165,9 @@ func (l *lineage) catchUp(value, managed any) caughtUp {
 		if next := step.apply(result.value); !same(next, result.value) {
 			result.value = next
 			result.since = version.Managed
-			result.isInDoubt = result.isInDoubt || step.isInDoubt && l.isFollowed
+			if step.isInDoubt && l.isFollowed {
+				result.isInDoubt = true
+			}
 		}
 	}
 	return result
@@ -171,7 +183,7 @@ type step struct {
 	isInDoubt bool
 }
 
-// apply returns a value with the parts of the change that it lacks without anyone having meant that.
+// apply gives a value the parts of the platform's change that it lacks by accident, and not by a person's choice.
 func (s *step) apply(value any) any {
 	if !merge.IsBehind(value, s.old, s.now) {
 		return merge.CatchUp(value, s.old, s.now, s.takes)
@@ -184,14 +196,18 @@ func (s *step) apply(value any) any {
 // takes reports whether the override lacks an addition of the platform by accident. If it once had the addition, a person has
 // removed it. A commit that also records edits may have lost it in a squash or a merge, so that is in doubt.
 func (s *step) takes(addition merge.Addition) bool {
-	if had := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) }); had >= 0 {
+	had := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) })
+	if had >= 0 {
 		isCombined := s.isWithChoices || slices.ContainsFunc(s.since[:had], func(v Version) bool { return v.IsWithChoices })
 		s.isInDoubt = s.isInDoubt || isCombined
 		return isCombined && s.isFollowed
 	}
-	isOlder := !slices.ContainsFunc(s.since, func(v Version) bool { return merge.IsAbsent(v.Override) })
-	if isOlder || !s.isFollowed {
-		return isOlder
+	isNewerThanAddition := slices.ContainsFunc(s.since, func(v Version) bool { return merge.IsAbsent(v.Override) })
+	if !isNewerThanAddition {
+		return true
+	}
+	if !s.isFollowed {
+		return false
 	}
 	s.isInDoubt = s.isInDoubt || !s.isRebased()
 	return true
@@ -204,13 +220,14 @@ func (s *step) isRebased() bool {
 	}
 	changed := s.since[len(s.since)-2].Committed
 	isEarlier := func(v Version) bool {
-		return same(v.Override, s.old) && !v.Written.IsZero() && v.Written.Before(changed)
+		wasWrittenBefore := !v.Written.IsZero() && v.Written.Before(changed)
+		return wasWrittenBefore && same(v.Override, s.old)
 	}
 	return isEarlier(Version{Override: s.override, Written: s.written}) || slices.ContainsFunc(s.since, isEarlier)
 }
 
-// hiddenSince returns an earlier managed value whose change the override of a key still hides, although it was written after
-// that change. An edit of another item is no answer. The key must not follow.
+// hiddenSince finds a change of the platform that the override still hides, although the override was edited after that
+// change, for example at another item. It returns the managed value before the change. The key must not follow.
 func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides bool) {
 	l := a.lineageOf(key)
 	l.read(origin)
@@ -223,7 +240,11 @@ func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides boo
 		}
 		if !same(v.Managed, origin.Managed) { // Both sides may have changed one place.
 			old := l.base(v.Managed)
-			return v.Managed, !isUnset(origin.Managed) && !merge.Answers(merge.Diff(old, v.Override), old, origin.Managed, l.override)
+			if isUnset(origin.Managed) {
+				return v.Managed, false
+			}
+			earlierEdits := merge.Diff(old, v.Override)
+			return v.Managed, !merge.Answers(earlierEdits, old, origin.Managed, l.override)
 		}
 	}
 	return nil, false

@@ -21,7 +21,8 @@ func IsMergeable(override any) bool {
 	return isList || strings.Contains(text, "\n")
 }
 
-// baseFor takes a list that the platform does not set for an empty one.
+// baseFor returns the value that the edits of an override start from. That is the managed value, or an empty list if the
+// override is a list and the platform sets none.
 func baseFor(managed, override any) any {
 	if _, isList := override.([]any); isList && isUnset(managed) {
 		return []any{}
@@ -31,8 +32,8 @@ func baseFor(managed, override any) any {
 
 func isUnset(managed any) bool { return managed == nil || merge.IsAbsent(managed) }
 
-// replay makes edits on a managed value. A result of another type than the override is a conflict. So is any other result
-// than the override if the platform does not set the key: the user's items alone would replace the default of the chart.
+// replay makes edits on a managed value. It is a conflict if the result has another type than the override. If the platform
+// does not set the key, the result must even equal the override: the user's items alone would replace the chart's default.
 func replay(edits []merge.Edit, managed, override any) (result any, conflicts []merge.Conflict) {
 	result, conflicts = merge.Apply(edits, baseFor(managed, override))
 	_, wasList := override.([]any)
@@ -60,8 +61,8 @@ type Merged struct {
 	edits []merge.Edit
 }
 
-// Merge makes the edits in the override of a key on a managed value. After the error, which is ErrNoHistory, the result is
-// that of the recorded edits.
+// Merge makes the edits in the override of a key on a managed value. The only error is ErrNoHistory. The result then has
+// the recorded edits, but no edits by hand.
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := tree.At(a.Custom.Values, key)
 	found, err := a.edits(ctx, key)
@@ -74,7 +75,7 @@ func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, e
 	return m, err
 }
 
-// Recording returns the choices with a key that follows by the edits of a merge, also by those that were made by hand.
+// Recording returns the choices with a key that follows. It records all edits of a merge, also the edits by hand.
 func (c Choices) Recording(key values.Path, m Merged) Choices {
 	if merge.AreDecidable(m.Conflicts) {
 		return c.withEdits(key, m.edits)
@@ -95,14 +96,15 @@ func (m Merged) Decided() (any, bool) {
 	base, hasBase := m.Base.(string)
 	last, hasLast := m.Last.(string)
 	managed, isText := m.Managed.(string)
-	if !hasBase || !hasLast || !isText || base == managed {
+	areTexts := hasBase && hasLast && isText
+	if !areTexts || base == managed {
 		return nil, false
 	}
 	return merge.PreferOurs(base, last, managed)
 }
 
-// Shown returns the versions that an editor merges. If the platform has none, they give the override. If the edits are in
-// doubt, they give the merged value.
+// Shown returns the three versions that an editor merges. If the platform has dropped the key, the editor's merge gives the
+// override. If the edits are in doubt, it gives m.Value.
 func (m Merged) Shown(override any) Merged {
 	switch {
 	case m.Has(merge.Dropped):
@@ -116,7 +118,8 @@ func (m Merged) Shown(override any) Merged {
 // Settled takes an edit of an override that is in conflict. If that edit answers the conflicts, it returns the edited value
 // with the other changes of the platform.
 func (m Merged) Settled(edited any) (value any, isAnswer bool) {
-	if m.Has(merge.Undone) || m.Has(merge.Dropped) || !merge.Answers(m.edits, m.Base, m.Managed, edited) {
+	isUnanswerable := m.Has(merge.Undone) || m.Has(merge.Dropped)
+	if isUnanswerable || !merge.Answers(m.edits, m.Base, m.Managed, edited) {
 		return nil, false
 	}
 	old, now := withEdits(m.edits, m.Base, m.Managed)
@@ -159,14 +162,15 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 	return text, nil
 }
 
-// withoutPlainValue returns the text with a blank in place of a value, if writing that value anew would give the same text.
-// Such a value has no style of its own to keep, and writing it anew makes its text independent of its earlier values.
+// withoutPlainValue blanks a value in a text, so that the next value is written from scratch and its layout does not depend
+// on earlier values. It returns the text unchanged if the value has comments or a style of its own, which blanking would lose.
 func withoutPlainValue(doc *values.Document, text []byte, blanked map[string]any) []byte {
 	blank, err := values.Revise(doc.Name, text, blanked)
 	if err != nil {
 		return text
 	}
-	if again, err := values.Revise(doc.Name, blank, doc.Values); err != nil || !slices.Equal(again, text) {
+	rewritten, err := values.Revise(doc.Name, blank, doc.Values)
+	if err != nil || !slices.Equal(rewritten, text) {
 		return text
 	}
 	return blank

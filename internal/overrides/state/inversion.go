@@ -13,7 +13,7 @@ import (
 )
 
 // Inversion holds an app around one commit, and as it is today. It takes back what the commit did to the keys that
-// overrides.yaml names. Their earlier values cannot simply be restored, because those hold the platform's values of that time.
+// overrides.yaml names. Their earlier values cannot simply be restored, because they hold the platform's values of that time.
 type Inversion struct{ Before, After, Today App }
 
 // Restored is the override of a key, with its entry in overrides.yaml, once a commit is taken back.
@@ -27,7 +27,7 @@ type Restored struct {
 	choices Choices
 }
 
-// In returns some choices with the entry of the restored key.
+// In returns the given choices, with their entry for the key replaced by the restored entry.
 func (r Restored) In(c Choices) Choices {
 	c = c.Without(r.Key)
 	name := r.Key.String()
@@ -78,7 +78,8 @@ func (k keyState) isOverridden() bool { return !merge.IsAbsent(k.override) }
 
 // entry returns what overrides.yaml has for the key.
 func (k keyState) entry() map[string]any {
-	return Restored{Key: k.key, choices: k.app.Choices}.In(Choices{}).tree()
+	onlyThisKey := k.restored().In(Choices{})
+	return onlyThisKey.tree()
 }
 
 func (k keyState) hasEntryOf(other keyState) bool { return values.Equal(k.entry(), other.entry()) }
@@ -103,7 +104,7 @@ func (k keyState) on(ctx context.Context, managed any) (m Merged, fits bool) {
 	return m, err == nil && len(m.Conflicts) == 0
 }
 
-// Of returns what one of Keys becomes. The error is ErrChangedSince.
+// Of returns what a key becomes once the commit is taken back. The key is one of Keys. The only error is ErrChangedSince.
 func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
 	before, after, today := v.Before.key(key), v.After.key(key), v.Today.key(key)
 	chosen := today // A later commit has decided whether the key follows.
@@ -150,12 +151,14 @@ func Invert(before, after, today any) (value any, overwrites bool) {
 func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
 	key := today.key
 	managed := tree.At(omitted.Computed(v.Today.Managed), key)
-	managed = baseFor(baseFor(managed, before.override), after.override)
+	managed = baseFor(managed, before.override)
+	managed = baseFor(managed, after.override)
 	earlier, earlierFits := before.on(ctx, managed)
 	committed, committedFits := after.on(ctx, managed)
 	present, presentFits := today.on(ctx, managed)
 
-	hasNoLaterEdit := today.hasEntryOf(after) && same(present.Value, committed.Value) && merge.AreDecidable(present.Conflicts)
+	hasCommittedEdits := today.hasEntryOf(after) && same(present.Value, committed.Value)
+	hasNoLaterEdit := hasCommittedEdits && merge.AreDecidable(present.Conflicts)
 	isLastEdit := today.equals(after) || hasNoLaterEdit
 	switch {
 	case isLastEdit && !before.isOverridden():

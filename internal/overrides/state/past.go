@@ -43,10 +43,11 @@ type Version struct {
 	Managed, Override any
 	// IsWithChoices is true if the commit has changed the override and overrides.yaml.
 	IsWithChoices bool
-	// Written is the date of the commit's author, which a rebase keeps. Committed is that of its committer.
+	// Written is the date of the commit's author, which a rebase keeps. Committed is the committer's date.
 	Written, Committed time.Time
 }
 
+// same compares two values, each of which can be merge.Absent.
 func same(a, b any) bool {
 	if merge.IsAbsent(a) || merge.IsAbsent(b) {
 		return merge.IsAbsent(a) && merge.IsAbsent(b)
@@ -105,9 +106,11 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 	if err != nil {
 		return today
 	}
-	if !same(committed, override) { // If both files are edited, nothing tells which was first.
+	if !same(committed, override) { // The override is not committed yet.
 		managed, err := h.valueAt(head, layout.ManagedFile(h.id), key)
-		today.IsExact = err == nil && (same(managed, today.Managed) || merge.IsAbsent(committed))
+		// If the managed value is edited too, nothing tells which edit was first. A new override counts as the later one.
+		isOrderKnown := same(managed, today.Managed) || merge.IsAbsent(committed)
+		today.IsExact = err == nil && isOrderKnown
 		today.Older = h.versions(ctx, head, key)
 		return today
 	}
@@ -153,8 +156,8 @@ func (h *History) versions(ctx context.Context, from string, key values.Path) it
 	}
 }
 
-// version returns a key after a commit, or nil, and the commit that has the version before, or "". That is the first parent,
-// unless the commit merges the override from another branch.
+// version returns the version of a key after a commit, or nil if a file cannot be read. It also returns the commit in which
+// to look for the version before, or "". That is the first parent, unless a merge takes the override from another branch.
 func (h *History) version(ctx context.Context, commit filelog.Commit, key values.Path) (version *Version, earlier string) {
 	if len(commit.Parents) > 0 {
 		earlier = commit.Parents[0]
@@ -168,17 +171,20 @@ func (h *History) version(ctx context.Context, commit filelog.Commit, key values
 	if earlier == "" {
 		return version, ""
 	}
-	if before, err := h.valueAt(earlier, layout.CustomFile(h.id), key); err != nil || same(before, override) {
+	before, err := h.valueAt(earlier, layout.CustomFile(h.id), key)
+	if err != nil || same(before, override) {
 		return version, earlier
 	}
 	version.IsWithChoices = h.changesChoices(commit)
-	if source, err := h.written(ctx, commit.ID, key, override); err == nil && source.ID != commit.ID && !merge.IsAbsent(override) {
+	source, err := h.written(ctx, commit.ID, key, override)
+	isFromOtherBranch := err == nil && source.ID != commit.ID
+	if isFromOtherBranch && !merge.IsAbsent(override) {
 		earlier = source.ID
 	}
 	return version, earlier
 }
 
-// Earlier returns the commit that gave a key the override that the given commit has changed, or nil.
+// Earlier takes a commit that has changed the override of a key. It returns the commit that wrote the override before, or nil.
 func (h *History) Earlier(ctx context.Context, commit *filelog.Commit, key values.Path) *filelog.Commit {
 	if len(commit.Parents) == 0 {
 		return nil
@@ -218,7 +224,7 @@ func (h *History) Removal(ctx context.Context, key values.Path) (added *filelog.
 	return added
 }
 
-// written returns the commit that gave a key the override that it has in another commit. It passes over versions of the
+// written walks back from a commit, and returns the commit that gave a key its override. It passes over versions of the
 // custom file that cannot be read, so that repairing a typo does not renew every override.
 func (h *History) written(ctx context.Context, from string, key values.Path, override any) (written filelog.Commit, err error) {
 	file := layout.CustomFile(h.id)
@@ -242,6 +248,7 @@ func (h *History) written(ctx context.Context, from string, key values.Path, ove
 	return written, nil
 }
 
+// valueAt returns the value of a key in a file of a commit, or merge.Absent. It parses each version of a file once.
 func (h *History) valueAt(commit, file string, key values.Path) (any, error) {
 	version, err := h.log.Version(commit, file)
 	if err != nil {

@@ -29,8 +29,8 @@ const (
 	ByNull
 )
 
-// FormFor finds by trial how a key can be removed. The function effective is that of the app's chart, and user holds the merged
-// value files.
+// FormFor finds by trial how a key can be removed. The function effective adds the defaults of the app's chart, and user
+// holds the merged value files.
 func FormFor(key values.Path, user map[string]any, effective func(map[string]any) (map[string]any, error)) Form {
 	seen := func(user map[string]any) any {
 		coalesced, err := effective(user)
@@ -87,15 +87,19 @@ func (c Choices) ManagedFile(file []byte) ([]byte, error) {
 	if err != nil || bytes.Equal(revised, body) {
 		return file, err
 	}
-	header := slices.Collect(bytes.Lines(bytes.TrimSuffix(charset.LF(file), body)))
-	fresh, above := valuefile.Managed(revised, valuefile.Inputs{})
-	fromDigest := slices.Collect(bytes.Lines(fresh))[above-1:]
-	text := slices.Concat(append(header[:len(header)-1], fromDigest...)...)
+	// The digest is the last line of a header. The lines above it come from the old file, and the rest from a new one.
+	oldHeader := linesOf(bytes.TrimSuffix(charset.LF(file), body))
+	fresh, headerLines := valuefile.Managed(revised, valuefile.Inputs{})
+	aboveDigest := oldHeader[:len(oldHeader)-1]
+	fromDigest := linesOf(fresh)[headerLines-1:]
+	text := bytes.Join(slices.Concat(aboveDigest, fromDigest), nil)
 	if bytes.Contains(file, []byte("\r\n")) {
 		text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
 	}
 	return text, nil
 }
+
+func linesOf(text []byte) [][]byte { return slices.Collect(bytes.Lines(text)) }
 
 // ManagedBody is like ManagedFile for the values that the platform computes, or for the body of a managed file.
 func (c Choices) ManagedBody(body []byte) ([]byte, error) {
@@ -116,7 +120,8 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 			want = tree.Without(want, key)
 		}
 	}
-	if slices.EqualFunc(leaves, before, func(leaf values.Leaf, key values.Path) bool { return slices.Equal(leaf.Path, key) }) {
+	isAtKey := func(leaf values.Leaf, key values.Path) bool { return slices.Equal(leaf.Path, key) }
+	if slices.EqualFunc(leaves, before, isAtKey) { // The body omits these keys already.
 		return body, nil
 	}
 	text, err := editedTo(doc.Name, []byte(omitted.Strip(string(body))), computed, want, leaves)
@@ -126,7 +131,7 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 	return append([]byte(omitted.Text(leaves)), text...), err
 }
 
-// Computed returns the values that the platform has computed for a managed file, with those that the file leaves out.
+// Computed returns the values that the platform has computed for a managed file, with the keys that the file leaves out.
 func Computed(file []byte) ([]byte, error) {
 	if len(omitted.In(string(file))) == 0 {
 		return file, nil

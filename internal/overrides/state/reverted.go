@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// reverted returns the state of an override that apl-operator undoes, and reports whether the override is such a one.
 func (j *judge) reverted(leaf values.Leaf) (Override, bool) {
 	enforced, isReverted := operator.Reverts(j.ID, j.Managed.Values, leaf)
 	if !isReverted {
@@ -65,7 +66,8 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 		findings = append(findings, j.finding(o))
 	}
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
-		check(Override{Leaf: leaf}, !same(tree.At(before.Custom.Values, leaf.Path), leaf.Value))
+		old := tree.At(before.Custom.Values, leaf.Path)
+		check(Override{Leaf: leaf}, !same(old, leaf.Value))
 	}
 	for _, key := range omitted.Keys(a.Managed.Text()) {
 		check(Override{Leaf: values.Leaf{Path: key}, IsRemoval: true}, !before.omits(key))

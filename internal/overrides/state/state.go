@@ -58,7 +58,7 @@ type App struct {
 	Past            Past
 	// Chart is nil if the chart was not loaded. An override that would be dead or ok is then unknown.
 	Chart *Chart
-	// FindIdle returns those of some keys that reach no object. It renders the app, and may be nil.
+	// FindIdle picks out the keys that reach no object. It renders the app, and may be nil.
 	FindIdle func(keys []values.Path) []IdleKey
 	// FindInvalid returns the keys for which the app cannot sync. It renders the app, and may be nil.
 	FindInvalid func() []InvalidKey
@@ -135,6 +135,7 @@ func (j *judge) overrides(ctx context.Context) (all []Override) {
 	return all
 }
 
+// state returns the state of one override. The first state that applies wins.
 func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	key := leaf.Path
 	if reverted, isReverted := j.reverted(leaf); isReverted {
@@ -179,7 +180,8 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 	return o
 }
 
-// withoutHistory reports only a list or a text that replaces one of the platform, because only that could be a warning.
+// withoutHistory returns the state Unknown. Only a list or a text that replaces a managed value gets a finding, because only
+// such an override could be a warning if the history were known.
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
 	if IsMergeable(leaf.Value) && !merge.IsAbsent(tree.At(j.Managed.Values, leaf.Path)) {
@@ -207,7 +209,8 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	o := Override{State: Redundant, Why: "it repeats the managed value"}
 	below := tree.At(j.Managed.Values, leaf.Path)
-	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
+	mayRepeatDefault := j.Chart != nil && leaf.Value != nil // A null deletes a default, even one that is null.
+	if merge.IsAbsent(below) && mayRepeatDefault {
 		below = tree.At(j.Chart.Without(), leaf.Path)
 		o.Why = "it repeats the chart's default"
 		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
@@ -240,6 +243,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	return o
 }
 
+// stale returns the state of an override that hides a change from one value to another. who names the changer in the message.
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
@@ -293,8 +297,10 @@ func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detec
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
 		old, now := tree.At(before, leaf.Path), tree.At(after, leaf.Path)
 		_, isMap := leaf.Value.(map[string]any)
-		isHidden := !isMap && merge.IsAbsent(tree.At(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
-		defaultChanges := !merge.IsAbsent(old) && !merge.IsAbsent(now) && !same(old, now)
+		replacesDefault := !isMap && merge.IsAbsent(tree.At(a.Managed.Values, leaf.Path))
+		isHidden := replacesDefault && !same(now, leaf.Value)
+		bothHaveDefault := !merge.IsAbsent(old) && !merge.IsAbsent(now)
+		defaultChanges := bothHaveDefault && !same(old, now)
 		if !isHidden || !defaultChanges {
 			continue
 		}
