@@ -44,6 +44,7 @@ func newChartCheckout(dir, valuesRepo string, warn func(format string, args ...a
 	return c
 }
 
+// realPath returns the absolute path of a folder, without symbolic links if the folder exists.
 func realPath(dir string) string {
 	dir, _ = filepath.Abs(dir) // on an error, dir is not treated as a clone
 	target, _ := filepath.EvalSymlinks(dir)
@@ -70,6 +71,7 @@ func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.St
 	return c.found[revision]
 }
 
+// read is at without the cache.
 func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.Store) string {
 	problem, commit := c.compare(ctx, revision)
 	if commit != "" {
@@ -124,7 +126,8 @@ func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit st
 	}
 	for _, ref := range refs {
 		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" {
-			return commit, ref == "HEAD" || ref != name && !strings.HasPrefix(ref, "refs/tags/")
+			isFoundAsBranch := ref != name && !strings.HasPrefix(ref, "refs/tags/")
+			return commit, isFoundAsBranch || ref == "HEAD"
 		}
 	}
 	return "", false

@@ -149,8 +149,9 @@ func (s *settings) dropStale(root string) {
 	for _, m := range s.schemas.Members {
 		m.Name.BeforeExtra = slices.Concat(comments, m.Name.BeforeExtra)
 		comments = nil
+		hasCommentInside := !m.Name.AfterExtra.IsStandard() || !m.Value.IsStandard()
 		switch {
-		case !isStale(root, textOf(m.Name)), !m.Name.AfterExtra.IsStandard(), !m.Value.IsStandard():
+		case hasCommentInside || !isStale(root, textOf(m.Name)):
 			kept = append(kept, m)
 		case len(bytes.TrimSpace(m.Name.BeforeExtra)) > 0:
 			comments = bytes.TrimRight(m.Name.BeforeExtra, " \t")

@@ -36,7 +36,7 @@ type describer struct {
 	schemas  *schema.Cache
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
-	// isRollback and history are those of Request.
+	// isRollback and history come from the Request.
 	isRollback bool
 	history    func() *filelog.Log
 }
@@ -131,16 +131,17 @@ func (c *description) warn(message string) {
 // setResult sets the result as far as it is known without the objects.
 func (c *description) setResult() {
 	c.Result = result.Same
-	switch a, b := c.Pair.Before, c.Pair.After; {
-	case c.Pair.Node().Err != nil:
-	case a == nil:
+	before, after := c.Pair.Before, c.Pair.After
+	switch {
+	case c.Pair.Node().Err != nil: // explain sets the result.
+	case before == nil:
 		c.Result = result.Added
-	case b == nil:
+	case after == nil:
 		c.Result = result.Removed
 		c.Kept = c.Pair.Fate.Kept
-	case a.Err == nil:
+	case before.Err == nil:
 		c.Settings = c.changedSettings()
-		if len(c.Objects) > 0 || !values.Equal(graph.Policy(a), graph.Policy(b)) {
+		if len(c.Objects) > 0 || !values.Equal(graph.Policy(before), graph.Policy(after)) {
 			c.Result = result.Changed
 		}
 		if c.Pair.Recreated {
@@ -189,7 +190,8 @@ func (c *description) onlyDocumentationChanges() bool {
 	}
 	for _, reader := range slices.Concat(a.Readers(), b.Readers()) {
 		for _, name := range reader.Paths {
-			if c.apps.Changes.Touch(name) || c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil {
+			isWrittenByOperator := c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil
+			if isWrittenByOperator || c.apps.Changes.Touch(name) {
 				return false
 			}
 		}

@@ -29,8 +29,8 @@ func readOverrides(repo *gitrepo.Repo, read readFile, id app.ID, major helm.Majo
 	return state.Load(files, a, repo.FileLog())
 }
 
-// CheckEarlierCommits returns the error with which Commit would refuse to push the earlier commits of the branch, together
-// with some changes.
+// CheckEarlierCommits returns the error with which Commit would refuse to push some changes, because of an unpushed commit
+// that the branch has already.
 func (d Deps) CheckEarlierCommits(ctx context.Context, repo *gitrepo.Repo, changes []gitrepo.Change) error {
 	plan := git.Plan{Changes: changes}
 	if err := d.guardFollowed(ctx, repo, &plan); err != nil {
@@ -80,6 +80,7 @@ type followGuard struct {
 	plan     *git.Plan
 }
 
+// check is guardFollowed for one app.
 func (g followGuard) check(ctx context.Context, id app.ID) {
 	head := readFile(g.repo.HeadFile)
 	committed, errCommitted := readOverrides(g.repo, head, id, g.helm)
@@ -110,7 +111,8 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	}
 	for _, o := range committed.Overrides(ctx, detector) {
 		isUnpushed := slices.ContainsFunc(keys, o.Path.HasPrefix)
-		if isUnpushed && o.State == state.Conflict && staysInConflict[o.Path.String()] {
+		isUnmended := o.State == state.Conflict && staysInConflict[o.Path.String()]
+		if isUnpushed && isUnmended {
 			const format = "an unpushed commit sets %s of %s without the platform's latest change, so nothing was written or pushed; first: %s"
 			g.plan.Refusal = errors.Join(g.plan.Refusal, fmt.Errorf(format, detector.MaskPath(o.Path), id, o.Next))
 		}

@@ -25,10 +25,14 @@ func (r *run) checkApplications(ctx context.Context) error {
 		if _, excluded := r.in.Config.Excluded(id); excluded {
 			continue
 		}
-		if u := r.unitOf(id); u != nil && u.selected || r.selected.touches(a.path) {
+		u := r.unitOf(id)
+		isAppSelected := u != nil && u.selected
+		isFileSelected := r.selected.touches(a.path)
+		if isAppSelected || isFileSelected {
 			list = append(list, a)
 		}
-		if u := r.unitOf(id); (u == nil || u.application != a) && r.selected.touches(a.path) {
+		isPartOfUnit := u != nil && u.application == a
+		if isFileSelected && !isPartOfUnit {
 			r.checked = append(r.checked, finding.Unit{App: name(id), File: a.path})
 		}
 	}

@@ -71,13 +71,18 @@ func (m *manifestReader) readFile(ctx context.Context) {
 	m.folder, _ = layout.DecodeName(folder)
 	var err error
 	m.text, err = m.in.Read(m.path)
-	switch { // the last case also reads files that Argo CD does not apply, to scan them for secrets
+	switch {
 	case err != nil:
 		m.fault(RuleManifest, finding.Error, position{}, "cannot read the file: "+err.Error(), "make it a regular UTF-8 file")
 	case path.Ext(m.path) == ".jsonnet":
 		m.jsonnet()
-	case m.parameters():
-	case m.skipped(), !m.applied && m.unapplied(), m.json():
+	case m.parameters(): // The file has no objects.
+	case m.skipped():
+		m.documents(ctx) // Argo CD does not apply the file, but it may have secrets.
+	case !m.applied:
+		m.warnUnapplied()
+		m.documents(ctx)
+	case m.json():
 		m.documents(ctx)
 	}
 }
@@ -95,7 +100,10 @@ func (m *manifestReader) jsonnet() {
 func (m *manifestReader) parameters() bool {
 	dir, name := path.Split(m.path)
 	root := dir == layout.GlobalDir+"/" || path.Dir(path.Clean(dir)) == layout.NamespacesDir
-	if !root || name != ".argocd-source.yaml" && !(strings.HasPrefix(name, ".argocd-source-") && strings.HasSuffix(name, ".yaml")) {
+	isForAllApps := name == ".argocd-source.yaml"
+	isForOneApp := strings.HasPrefix(name, ".argocd-source-") && strings.HasSuffix(name, ".yaml")
+	isSourceFile := isForAllApps || isForOneApp
+	if !root || !isSourceFile {
 		return false
 	}
 	m.fault(RuleStray, finding.Error, position{}, "this file overrides the source of the folder's Application, which can prune resources", "remove it")
@@ -112,17 +120,17 @@ func (m *manifestReader) skipped() bool {
 	return true
 }
 
-// unapplied warns that no Application applies the file. It always returns true.
-func (m *manifestReader) unapplied() bool {
+// warnUnapplied warns that no Application applies the file. From then on, only secrets are reported for the file.
+func (m *manifestReader) warnUnapplied() {
 	m.fault(RuleStray, finding.Warning, position{}, "no Application applies this file: it is not in a subfolder of "+layout.NamespacesDir+" or in "+layout.GlobalDir,
 		"move it to "+layout.NamespacesDir+"/<namespace>/<kind>/ or "+layout.GlobalDir+"/<kind>/")
 	m.silent = true
-	return true
 }
 
 func (m *manifestReader) documents(ctx context.Context) {
 	documents := stream.New("", bytes.NewReader(m.text), values.MaxSize)
-	json, unparted := false, 0 // unparted: the line of the first document that follows a JSON document
+	followsJSON := false
+	unparted := 0 // the line of the first document that follows a JSON document
 	for !m.done {
 		d, err := documents.Next()
 		switch {
@@ -134,10 +142,10 @@ func (m *manifestReader) documents(ctx context.Context) {
 		case err != nil:
 			return // not reached: reading from memory cannot fail
 		default:
-			if json && unparted == 0 && !d.Blank() {
+			if followsJSON && unparted == 0 && !d.Blank() {
 				unparted = d.First()
 			}
-			json = d.JSON
+			followsJSON = d.JSON
 			m.document(ctx, d) // parse blank documents too: they may hide an invalid invisible character
 		}
 	}

@@ -39,7 +39,8 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
 	mayLoseDefault := len(nulls) > 0 && f.plannedChange(layout.ApplicationFile(f.id)) >= 0
 	mayGainDefault := len(choices.Removed()) > 0 && f.Action != Same
-	if !hasCharts || !mayLoseDefault && !mayGainDefault {
+	mayChangeForm := mayLoseDefault || mayGainDefault
+	if !hasCharts || !mayChangeForm {
 		return choices, nil
 	}
 	before, after := loader.AppCharts(ctx, f.id, f.changes)
@@ -86,13 +87,15 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 // losesDefault reports whether a null has removed a key on the old chart, and would reach the templates of the new one. If the
 // new chart lacks the map around that key too, the null stays, so that it is reported as dead.
 func (f *follower) losesDefault(key values.Path, user map[string]any, before, after *chart.Chart) bool {
-	if before == nil || state.FormFor(key, user, before.Effective) != state.ByNull || state.FormFor(key, user, after.Effective) != state.ByOmission {
+	neededNull := before != nil && state.FormFor(key, user, before.Effective) == state.ByNull
+	if !neededNull || state.FormFor(key, user, after.Effective) != state.ByOmission {
 		return false
 	}
 	without, _ := after.Effective(f.managed.Values) // FormFor has coalesced these values.
 	_, isManaged := values.Lookup(f.managed.Values, key)
 	_, hasParent := values.Lookup(without, key[:len(key)-1])
-	return isManaged || hasParent && len(key) > 1
+	isInKnownMap := hasParent && len(key) > 1
+	return isManaged || isInKnownMap
 }
 
 // planRemovals makes the planned managed file leave out the keys of the final choices.

@@ -71,6 +71,7 @@ func (s *Reader) Next() (Document, error) {
 	return d, nil
 }
 
+// read reads lines until a document ends. It keeps in s.rest what it has read of the next document.
 func (s *Reader) read() (Document, error) {
 	s.start = s.line + 1
 	if len(s.rest) > 0 {
@@ -116,6 +117,7 @@ func (s *Reader) read() (Document, error) {
 	}
 }
 
+// skip reads past the rest of a document that exceeds the limit, up to the next document marker.
 func (s *Reader) skip() error {
 	for s.over {
 		part, err := s.lines.ReadSlice('\n')
@@ -130,7 +132,7 @@ func (s *Reader) skip() error {
 			if part[0] == '-' {
 				s.rest = spaced(bytes.Clone(part))
 			}
-		case s.cut:
+		case s.cut: // The line goes on.
 		case errors.Is(err, io.EOF):
 			return io.EOF
 		case err != nil:
@@ -144,8 +146,10 @@ func (s *Reader) skip() error {
 // precede the content. %YAML is ignored. Any other directive is an error, because it would change the meaning.
 func (s *Reader) clean(from int) []byte {
 	line := s.buf[from:]
-	if rest := bytes.TrimLeft(line, charset.ByteOrderMark); len(rest) < len(line) && (s.scan.state == scanStart || indicator(rest)) {
-		// Concatenated files can each have a byte order mark.
+	rest := bytes.TrimLeft(line, charset.ByteOrderMark)
+	hasMark := len(rest) < len(line)
+	startsDocument := s.scan.state == scanStart || indicator(rest)
+	if hasMark && startsDocument { // Concatenated files can each have a byte order mark.
 		s.buf = append(s.buf[:from], rest...)
 		line = s.buf[from:]
 	}
@@ -156,7 +160,8 @@ func (s *Reader) clean(from int) []byte {
 	if s.scan.state != scanStart || len(line) == 0 || line[0] != '%' {
 		return line
 	}
-	if name, _, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" ")); string(name) != "%YAML" && s.bad == nil {
+	name, _, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" "))
+	if string(name) != "%YAML" && s.bad == nil {
 		what := "a directive (a line starting with %)" // omit the line's text, which could be a secret
 		if string(name) == "%TAG" {
 			what = "directive %TAG"
@@ -221,7 +226,10 @@ func indicator(line []byte) bool {
 	if !bytes.HasPrefix(line, []byte("---")) && !bytes.HasPrefix(line, []byte("...")) {
 		return false
 	}
-	return len(line) == 3 || bytes.IndexByte([]byte(" \t\r\n"), line[3]) >= 0 || line[0] == '-' && line[3] == '#'
+	if len(line) == 3 || bytes.HasPrefix(line, []byte("---#")) {
+		return true
+	}
+	return bytes.IndexByte([]byte(" \t\r\n"), line[3]) >= 0
 }
 
 // spaced inserts the space that YAML requires between "---" and a comment.

@@ -22,8 +22,8 @@ type comparison struct {
 	trusted []string
 }
 
-// missing returns the fields that differ between two rendered versions, and that the live object does not have as the later
-// one has them. The earlier one is nil for a new object.
+// missing returns the fields that an edit changes from before to after, and whose change has not reached the live object.
+// For a new object, before is nil.
 func (c comparison) missing(before, after map[string]any) (missing []Missing, err error) {
 	now, drift, err := c.drift(after)
 	if err != nil {
@@ -112,7 +112,7 @@ func namesOf(managers []manager) (names []string) {
 	return slices.Compact(names)
 }
 
-// ownersOf returns the managers of a field of a live object, or of the list that it is a part of if that has one owner.
+// ownersOf returns the managers of a field of a live object, or of the whole list around the field if the list is atomic.
 func ownersOf(live map[string]any, field merge.Path) (owners []manager) {
 	for _, item := range kube.Nested[[]any](live, "metadata", "managedFields") {
 		entry, _ := item.(map[string]any)

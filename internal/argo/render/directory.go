@@ -85,17 +85,21 @@ func (o *directoryOptions) filter() func(name string) bool {
 	include, errInclude := glob.Compile(o.Include)
 	exclude, errExclude := glob.Compile(o.Exclude)
 	return func(name string) bool { // An invalid pattern matches nothing.
-		if !manifestName.MatchString(name) || o.Exclude != "" && errExclude == nil && exclude.Match(name) {
+		if !manifestName.MatchString(name) {
 			return false
 		}
-		return o.Include == "" || errInclude == nil && include.Match(name)
+		isExcluded := o.Exclude != "" && errExclude == nil && exclude.Match(name)
+		isIncluded := o.Include == "" || (errInclude == nil && include.Match(name))
+		return isIncluded && !isExcluded
 	}
 }
 
 // readManifest returns a file, or none if Argo CD passes over it.
 func (s *loading) readManifest(name string) []File {
 	info, err := fs.Stat(s.checkout.Files, name)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && info.IsDir() { // It is a link to nothing, or to a folder.
+	linksToNothing := errors.Is(err, fs.ErrNotExist)
+	linksToFolder := err == nil && info.IsDir()
+	if linksToNothing || linksToFolder {
 		return nil
 	}
 	text, err := fs.ReadFile(s.checkout.Files, name)
@@ -171,7 +175,8 @@ func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 			return objects, true
 		case err != nil:
 			has := func(key string) bool { return bytes.Contains(f.Text, []byte(key)) }
-			isManifest := len(objects) > 0 || has("apiVersion:") && has("kind:") && has("metadata:")
+			hasKeysOfObject := has("apiVersion:") && has("kind:") && has("metadata:")
+			isManifest := len(objects) > 0 || hasKeysOfObject
 			return nil, !isManifest
 		case object != nil && len(object.Object) > 0:
 			objects = append(objects, object)
@@ -179,7 +184,7 @@ func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 	}
 }
 
-// explain returns the error for a file that Argo CD refuses. Its decoders quote the file, and give no line.
+// explain returns the error for a file that Argo CD refuses. Argo CD's own errors quote the file, and give no line.
 func (f File) explain() error {
 	if f.isJsonnet() {
 		return &values.Error{Name: f.Name, Message: "a Jsonnet file must yield a Kubernetes object or an array of them; name a library *.libsonnet"}

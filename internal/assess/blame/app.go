@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// App is one state of an app. If it has Custom, its Values must be those, merged over Below.
+// App is one state of an app. If it has Custom, its Values must be the values of Custom, merged over Below.
 type App struct {
 	helmtemplate.Input
 	// Below holds the lower layers of Values. A removed key falls back to its value there. It may be nil.

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// maxIdle limits the keys of an app that are tried one by one, and maxExplained those whose cause is looked for.
+	// maxIdle limits the keys of an app that are tried one by one, and maxExplained the keys whose cause is looked for.
 	maxIdle, maxExplained = 50, 5
 	// maxCauses limits the switches and globals that are tried for one key. Each takes two renders.
 	maxCauses = 6
@@ -27,7 +27,7 @@ const (
 	nearby = 600
 )
 
-// Idle returns those of some custom keys that reach no object, although they change what the templates see.
+// Idle picks out the custom keys that reach no object, although they change what the templates see.
 func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey) {
 	if !a.Chart.HasTemplates() {
 		return nil
@@ -42,8 +42,12 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey
 	for _, key := range unused {
 		value, _ := values.Lookup(a.Values, key)
 		below, hasBelow := values.Lookup(without, key)
+		isRedundant := isEmpty(value)
+		if hasBelow {
+			isRedundant = fmt.Sprint(below) == fmt.Sprint(value)
+		}
 		switch {
-		case hasBelow && fmt.Sprint(below) == fmt.Sprint(value), !hasBelow && isEmpty(value): // It is redundant.
+		case isRedundant: // That is a state of its own.
 		case len(idle) < maxExplained:
 			idle = append(idle, a.Cause(ctx, key))
 		default:
@@ -53,12 +57,12 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey
 	return idle
 }
 
-// isEmpty reports whether a template mostly takes a value for none.
+// isEmpty reports whether most templates treat a value as if it were not set.
 func isEmpty(value any) bool {
 	return slices.Contains([]string{"<nil>", "", "false", "[]", "map[]"}, fmt.Sprint(value))
 }
 
-// unmarked returns the keys that are left to try, after one render that shows which texts get into the objects.
+// unmarked appends a mark to the texts of each key, and renders once. It returns the keys whose mark reaches no object.
 func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 	mark := func(i int) string { return fmt.Sprintf("zq%dqz", i) }
 	marked := map[string]any{}
@@ -81,7 +85,8 @@ func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 	_, output, _ := a.TryPinned(ctx) // After an error, all keys are left.
 	var left []values.Path
 	for i, key := range keys[:min(len(keys), maxMarked)] {
-		if !slices.ContainsFunc(output.Texts, func(t manifest.Text) bool { return strings.Contains(t.Content, mark(i)) }) {
+		hasMark := func(t manifest.Text) bool { return strings.Contains(t.Content, mark(i)) }
+		if !slices.ContainsFunc(output.Texts, hasMark) {
 			left = append(left, key)
 		}
 	}
@@ -98,7 +103,8 @@ func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Fi
 	return slices.DeleteFunc(a.Unread(ctx, undefined), func(f finding.Finding) bool {
 		key, _ := values.ParsePath(f.Path) // A path that was cut names no value.
 		tried++
-		return len(key) > 0 && tried <= maxExplained && a.Cause(ctx, key).Cause != nil
+		mayTry := len(key) > 0 && tried <= maxExplained
+		return mayTry && a.Cause(ctx, key).Cause != nil
 	})
 }
 

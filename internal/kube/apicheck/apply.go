@@ -69,7 +69,7 @@ func withoutEmptied(before, value any) any {
 }
 
 // keepDefaults adds to a manifest the fields that only the live object has. It does not look into lists. Server-side
-// apply does not own those fields, so a null in place of their map does not remove them.
+// apply does not own such fields, so a null in place of their map does not remove them.
 func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[string]any {
 	out := map[string]any{}
 	maps.Copy(out, manifest)
@@ -77,8 +77,11 @@ func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[st
 		value, inManifest := manifest[key]
 		_, inBefore := before[key]
 		child, isMap := value.(map[string]any)
-		isNullForDefaults := serverSide && value == nil && before[key] == nil && len(kube.NestedMap(liveValue)) > 0
-		if (!inManifest && !inBefore) || (inManifest && isNullForDefaults) {
+		isDefault := !inManifest && !inBefore
+		isNull := inManifest && value == nil
+		isMapOfDefaults := before[key] == nil && len(kube.NestedMap(liveValue)) > 0
+		survivesNull := serverSide && isNull && isMapOfDefaults
+		if isDefault || survivesNull {
 			out[key] = liveValue
 		} else if isMap {
 			out[key] = keepDefaults(kube.NestedMap(live, key), kube.NestedMap(before, key), child, serverSide)

@@ -109,8 +109,8 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 	return args[:first], change, nil
 }
 
-// Spares reports whether the change is only made to an object that is named itself. A DaemonSet belongs on every node, so
-// it does not follow its app to a pool.
+// Spares reports whether the change skips an object when the user names its whole app. A DaemonSet belongs on every node,
+// so it does not follow its app to a pool.
 func (c Change) Spares(o manifest.Object) bool { return c.field == nodeSelector && RunsOnEveryNode(o) }
 
 // Wanted returns a copy of an object with the change. It fails if the object has no such field or container.
@@ -133,8 +133,9 @@ func (c Change) Wanted(rendered manifest.Object) (map[string]any, error) {
 }
 
 func parseResources(_ []string, flags Flags) (edits []edit, err error) {
-	for i, kind := range []string{"limits", "requests"} {
-		for _, text := range [][]string{flags.Limits, flags.Requests}[i] {
+	typed := map[string][]string{"limits": flags.Limits, "requests": flags.Requests}
+	for _, kind := range []string{"limits", "requests"} {
+		for _, text := range typed[kind] {
 			name, amount, _ := strings.Cut(strings.TrimSpace(text), "=")
 			quantity, isQuantity := kube.ParseQuantity(amount)
 			if !isQuantity || quantity.Sign() < 0 || validation.IsQualifiedName(name) != nil {
@@ -177,7 +178,8 @@ func parseVariables(arguments []string, flags Flags) (edits []edit, err error) {
 	for _, text := range flags.FromSecret {
 		name, reference, _ := strings.Cut(text, "=")
 		secret, key, _ := strings.Cut(reference, "/")
-		if len(slices.Concat(validation.IsEnvVarName(name), validation.IsDNS1123Subdomain(secret), validation.IsConfigMapKey(key))) > 0 {
+		problems := slices.Concat(validation.IsEnvVarName(name), validation.IsDNS1123Subdomain(secret), validation.IsConfigMapKey(key))
+		if len(problems) > 0 {
 			return nil, errors.New("--from-secret takes NAME=SECRET/KEY, as in DB_PASSWORD=wiki-login/password")
 		}
 		add(name, map[string]any{"name": name, "valueFrom": map[string]any{"secretKeyRef": map[string]any{"name": secret, "key": key}}})

@@ -58,14 +58,14 @@ func (p place) setEntry(name string, value any) {
 	delete(entries, name)
 }
 
-// setItem puts an item in place of the first one that passes a test, or else at the end. A nil item removes all that pass it.
+// setItem puts an item in place of the first one that passes a test, or else at the end. A nil item removes each such item.
 func (p place) setItem(isSame func(item any) bool, item any) {
 	items, _ := p.get().([]any)
 	i := slices.IndexFunc(items, isSame)
 	switch {
 	case item == nil && i >= 0:
 		p.put(slices.DeleteFunc(items, isSame))
-	case item == nil:
+	case item == nil: // There is nothing to remove.
 	case i >= 0:
 		items[i] = item
 	default:
@@ -124,10 +124,15 @@ func (o object) placesInContainers(pod map[string]any, f field) (found []place, 
 	}
 	wanted := o.container
 	if wanted == "" && len(names) > 0 {
-		wanted = names[max(slices.Index(names, kube.NestedString(pod, "metadata", "annotations", "kubectl.kubernetes.io/default-container")), 0)]
+		wanted = kube.NestedString(pod, "metadata", "annotations", "kubectl.kubernetes.io/default-container")
+		if !slices.Contains(names, wanted) {
+			wanted = names[0]
+		}
 	}
 	for i, container := range containers {
-		if fields, isMap := container.(map[string]any); isMap && (wanted == "*" || wanted == names[i]) {
+		fields, isMap := container.(map[string]any)
+		isWanted := wanted == "*" || wanted == names[i]
+		if isMap && isWanted {
 			found = append(found, place{fields, tree.Path(string(f))})
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Tracer renders a chart with a tree of values, and returns those of the candidates that reach a Secret. The candidates
+// Tracer renders a chart with a tree of values, and returns the candidates that reach a Secret. The candidates
 // must be from that tree. A nil Tracer stands for a chart that is not available.
 type Tracer func(supplied map[string]any, candidates []marker.Value) []marker.Value
 
@@ -47,7 +47,8 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 		return slices.ContainsFunc(secrets, func(other marker.Value) bool { return other.IsKey == v.IsKey && slices.Equal(other.Path, v.Path) })
 	}
 	release.APIVersions = release.UnknownAPIs()
-	more, _ := secretsOf(ctx, release, slices.DeleteFunc(slices.Clone(candidates), isFound)) // No cluster gets a Secret from a failed render.
+	others := slices.DeleteFunc(slices.Clone(candidates), isFound)
+	more, _ := secretsOf(ctx, release, others) // No cluster gets a Secret from a failed render.
 	return slices.Concat(secrets, more), true
 }
 
@@ -62,8 +63,8 @@ func secretsOf(ctx context.Context, release helmtemplate.Input, candidates []mar
 	return search.Secrets(ctx, candidates), nil
 }
 
-// overridden returns the secrets among candidates of the tree below, which the user's values replace. It tries them with
-// and without the other overrides, because one of those can switch a Secret on or off.
+// overridden returns the secrets among some values of a lower layer, which the user's values replace. It tries the candidates
+// with and without the user's other overrides, because an override can switch a Secret on or off.
 func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value) []marker.Value {
 	found := t(below, candidates)
 	var last values.Path // The items of a list share their key.
@@ -86,8 +87,8 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 	return slices.Concat(found, t(user, inUser))
 }
 
-// In returns what a message must not quote of a value that a key has, had or would have without its override. Both trees
-// may be nil. With a chart, that is all that reaches a Secret. Without one, it is all that looks generated.
+// In returns the parts of a key's value that a message must not quote: what reaches a Secret, or without a chart, what looks
+// generated. The value may be an earlier one, or one that an override hides. Both trees may be nil.
 func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) mask.Contents {
 	alone := tree.Nested(key, value)
 	if t == nil {

@@ -81,6 +81,7 @@ func (r Release) Fields(ctx context.Context, secrets []Value) Fields {
 	return found
 }
 
+// follow adds the fields that a group of values is written to. If the chart refuses their markers, it halves the group.
 func (s *search) follow(ctx context.Context, group []Value, found Fields) {
 	switch {
 	case len(group) == 1:
@@ -89,7 +90,10 @@ func (s *search) follow(ctx context.Context, group []Value, found Fields) {
 				return
 			}
 		}
-	case len(group) > 1 && s.addFields(ctx, found, bestMarkers(group)...) != nil:
+	case len(group) > 1:
+		if s.addFields(ctx, found, bestMarkers(group)...) == nil {
+			return
+		}
 		s.follow(ctx, group[:len(group)/2], found)
 		s.follow(ctx, group[len(group)/2:], found)
 	}
@@ -111,7 +115,8 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 	}
 	for position, original := range originals {
 		i := slices.IndexFunc(changed, func(o manifest.Object) bool { return o.ID == original.ID })
-		if i < 0 && len(changed) == len(originals) && changed[position].ID.Kind == original.ID.Kind {
+		hasCounterpart := len(changed) == len(originals) && changed[position].ID.Kind == original.ID.Kind
+		if i < 0 && hasCounterpart {
 			i = position // a marker has renamed it
 		}
 		if i < 0 {

@@ -75,7 +75,8 @@ var (
 // canSwitch reports whether a template might only compare the value. A longer text that changes a Secret may have been
 // parsed, so that its markers all give the same empty result.
 func (v Value) canSwitch() bool {
-	return v.IsKey || switchWord.MatchString(v.Text()) && len(mask.Tokens(v.Text())) == 0
+	isPlainWord := switchWord.MatchString(v.Text()) && len(mask.Tokens(v.Text())) == 0
+	return v.IsKey || isPlainWord
 }
 
 // markers returns contents to try in place of the value's own, best first. The two markers of a pair are made in the
@@ -140,8 +141,8 @@ type marked struct {
 	marker any
 }
 
-// put returns a copy of the supplied values with the markers in place. All their paths lead through these values after
-// depth steps. It takes what the values lack on the way from the effective ones, because Helm replaces a list whole.
+// put returns a copy of the supplied values with the markers in place. The first depth steps of each marker's path lead to
+// these values. A list that the supplied values lack is copied from the effective values, because Helm replaces a list whole.
 func put(supplied, effective any, depth int, markers []marked) any {
 	if i := slices.IndexFunc(markers, func(m marked) bool { return len(m.Path) == depth }); i >= 0 {
 		return markers[i].marker
@@ -155,7 +156,9 @@ func put(supplied, effective any, depth int, markers []marked) any {
 	inner := map[string][]marked{} // Each map is copied once, however many markers it gets.
 	for _, m := range markers {
 		key := m.Path[depth].Key
-		if added, isText := m.marker.(string); isText && m.IsKey && len(m.Path) == depth+1 {
+		added, isText := m.marker.(string)
+		marksKeyOfThisMap := m.IsKey && len(m.Path) == depth+1
+		if isText && marksKeyOfThisMap {
 			// A marked key is added beside the original, since removing a default would take a null, which templates can see.
 			out[added], _ = tree.Lookup(effective, m.Path[depth:])
 		} else {

@@ -19,8 +19,10 @@ func IsUTF16(text []byte) bool {
 		return string(text) == "\xff\xfe" || string(text) == "\xfe\xff"
 	}
 	mark := string(text[:2])
-	even, odd := text[0]|text[2], text[1]|text[3]
-	return mark == "\xff\xfe" || mark == "\xfe\xff" || (even == 0) != (odd == 0)
+	hasMark := mark == "\xff\xfe" || mark == "\xfe\xff"
+	evenAreZero := text[0] == 0 && text[2] == 0
+	oddAreZero := text[1] == 0 && text[3] == 0
+	return hasMark || evenAreZero != oddAreZero
 }
 
 // Pasted returns an error message if an unquoted scalar has a Unicode lookalike of YAML punctuation, or else "". Such
@@ -34,8 +36,11 @@ func Pasted(scalar string) string {
 		if what == "" {
 			continue
 		}
-		last := i+len(string(r)) == len(scalar)
-		if i == 0 && !last || blank && (last || scalar[i-1] == ':' || scalar[:i] == "-") {
+		isLast := i+len(string(r)) == len(scalar)
+		startsText := i == 0 && !isLast
+		followsPunctuation := strings.HasSuffix(scalar[:i], ":") || scalar[:i] == "-"
+		standsForSpace := blank && (isLast || followsPunctuation)
+		if startsText || standsForSpace {
 			return fmt.Sprintf("%s (%U), as pasted from a web page, is read as part of the text; type it again", what, r)
 		}
 	}
