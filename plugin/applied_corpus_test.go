@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -14,7 +15,7 @@ import (
 // values differently, but means something else only for the seven whose live values were edited.
 func TestCorpusWithoutInputs(t *testing.T) {
 	part.LeaveToGate(t)
-	dir, repo := corpus(t), filepath.Join(t.TempDir(), "values")
+	dir, repo := fixture.Corpus(t), filepath.Join(t.TempDir(), "values")
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)
 	}

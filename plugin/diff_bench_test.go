@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -186,7 +187,7 @@ spec:
     targetRevision: HEAD
     ref: values
 `
-	managed, err := os.ReadFile(filepath.Join(corpus(b), "managed", "cert-manager-cert-manager.yaml"))
+	managed, err := os.ReadFile(filepath.Join(fixture.Corpus(b), "managed", "cert-manager-cert-manager.yaml"))
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -5,14 +5,13 @@ package plugin_test
 import (
 	"encoding/json"
 	"errors"
-	"io/fs"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 )
@@ -20,10 +19,7 @@ import (
 // testDiff holds what a move of a real platform promises: no app has other values in the repo than in the cluster, but for the one that was accepted
 // to get a key that the platform adds.
 func testDiff(t *testing.T, c *testcluster.Cluster) {
-	recorded := filepath.Join("..", "..", "shared", "corpus")
-	if _, err := os.Stat(recorded); errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: a real platform cannot be loaded")
-	}
+	recorded := fixture.Corpus(t)
 	live, err := filepath.Glob(filepath.Join(recorded, "live", "*.yaml"))
 	if err != nil || len(live) == 0 {
 		t.Fatal(live, err)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
@@ -33,7 +34,7 @@ func publish(t *testing.T, args ...string) (code int, output string) {
 // same values to the same schemas as the chart itself: without values, and for those of each app in the corpus.
 func TestPublishedChartsJudgeAlike(t *testing.T) {
 	part.LeaveToGate(t)
-	dir := corpus(t)
+	dir := fixture.Corpus(t)
 	entries, err := os.ReadDir(filepath.Join(dir, "charts"))
 	if err != nil {
 		t.Fatal(err)

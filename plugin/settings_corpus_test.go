@@ -10,19 +10,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
 // TestSettingsOfCorpus gathers the settings of a recorded platform: the one literal secret is refused first, then excepted;
 // env/apps stays, until both flags are given.
 func TestSettingsOfCorpus(t *testing.T) {
-	corpus, err := filepath.Abs(filepath.Join("..", "..", "shared", "corpus"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(corpus); err != nil {
-		t.Skip("the recorded platform is not here: ", corpus)
-	}
+	corpus := fixture.Corpus(t)
 	dir := t.TempDir()
 	env := map[string]string{
 		"HOME": t.TempDir(), "GIT_CONFIG_NOSYSTEM": "1", "GIT_CONFIG_GLOBAL": os.DevNull, "PATH": os.Getenv("PATH"),

@@ -16,6 +16,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -112,7 +113,7 @@ func TestHelpFitsAScreen(t *testing.T) {
 }
 
 func TestRecordedPlanFitsAScreen(t *testing.T) {
-	dir, repo := corpus(t), t.TempDir()
+	dir, repo := fixture.Corpus(t), t.TempDir()
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -25,23 +26,10 @@ const corpusExceptions = `secrets:
 - {file: env/settings/kms.yaml, path: spec.sops.azure.clientSecret, rule: secret-named-key, reason: recorded}
 `
 
-// corpus returns the folder of the recorded platform, and skips where it is not.
-func corpus(tb testing.TB) string {
-	tb.Helper()
-	dir, err := filepath.Abs(filepath.Join("..", "..", "shared", "corpus"))
-	if err != nil {
-		tb.Fatal(err)
-	}
-	if _, err := os.Stat(dir); err != nil {
-		tb.Skip("the recorded platform is not here: ", dir)
-	}
-	return dir
-}
-
 // migratedCorpus moves the recorded platform, apps, objects and settings.
 func migratedCorpus(tb testing.TB) *platformRepo {
 	tb.Helper()
-	dir := corpus(tb)
+	dir := fixture.Corpus(tb)
 	repo := preparedCorpus.copy(tb, func() string { return migrateCorpus(tb, dir).dir })
 	return &platformRepo{dir: repo, charts: dir, registry: filepath.Join(dir, "releases.json")}
 }
@@ -84,7 +72,7 @@ func commitAll(tb testing.TB, dir string) {
 
 // TestValidateCorpus holds that nothing is wrong with the recorded platform before its move, nor after it.
 func TestValidateCorpus(t *testing.T) {
-	before := &platformRepo{dir: filepath.Join(corpus(t), "values-repo"), charts: corpus(t)}
+	before := &platformRepo{dir: filepath.Join(fixture.Corpus(t), "values-repo"), charts: fixture.Corpus(t)}
 	if list := before.validate(t); len(list) > 0 {
 		t.Errorf("a repo that has not moved yet is clean: %s", worst(list, finding.Info))
 	}

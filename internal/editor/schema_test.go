@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -21,15 +22,6 @@ const (
 	defaults = "values.yaml"
 	draft7   = `"$schema": "http://json-schema.org/draft-07/schema#"`
 )
-
-func parse(t *testing.T, text string) map[string]any {
-	t.Helper()
-	doc, err := values.Parse("", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return doc.Values
-}
 
 func build(t *testing.T, files map[string]string, managed string) (node, []string) {
 	t.Helper()
@@ -45,7 +37,7 @@ func build(t *testing.T, files map[string]string, managed string) (node, []strin
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, skipped, err := customSchema(c, parse(t, managed))
+	s, skipped, err := customSchema(c, fixture.Values(t, managed))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,7 +146,7 @@ func TestVerdicts(t *testing.T) {
 				t.Fatal(err)
 			}
 			for i, text := range append(tc.accepts, tc.refuses...) {
-				report, err := compiled.Validate(t.Context(), parse(t, text))
+				report, err := compiled.Validate(t.Context(), fixture.Values(t, text))
 				if want := i < len(tc.accepts); err != nil || want != (len(report.Violations) == 0) {
 					t.Errorf("%s\n%s: want valid: %v, got %v, %v", tc.reason, text, want, report.Violations, err)
 				}

@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -81,11 +82,11 @@ func TestReadersAgree(t *testing.T) {
 		"MapAsList":           {deploy: "environments: {dev: {name: dev, tier: ground}}", line: 3, cause: "expected a list"},
 	}
 	ground, err := chart.NewFolder("../../config/charts").Load("ground")
-	must(t, err)
+	fixture.Check(t, err)
 	text, err := os.ReadFile("../../docs/schema/cicd.schema.json")
-	must(t, err)
+	fixture.Check(t, err)
 	editors, err := schema.Compile("cicd.schema.json", text)
-	must(t, err)
+	fixture.Check(t, err)
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			dir, mistake := t.TempDir(), tc.cause != ""
@@ -94,7 +95,7 @@ func TestReadersAgree(t *testing.T) {
 			defaults := write(t, dir, "defaults.yaml", "defaultChart: {repoURL: shared, path: web, targetRevision: v1}\ndeployRBAC: {enabled: false}")
 
 			report, err := editors.Validate(t.Context(), cicd.Values)
-			must(t, err)
+			fixture.Check(t, err)
 			if rejected := len(report.Violations) > 0; rejected != mistake && tc.beyondSchema == "" {
 				t.Errorf("schema: rejected is %t, want %t: %v", rejected, mistake, report.Violations)
 			}
@@ -105,9 +106,9 @@ func TestReadersAgree(t *testing.T) {
 				t.Errorf("Helm chart: error is %v, want one: %t", err, mistake)
 			}
 			fleet, err := environments.Read(environments.Inputs{Apps: dir, Defaults: defaults.Name})
-			must(t, err)
+			fixture.Check(t, err)
 			plan, err := fleet.Set("shop", environments.Reference{environments.Revision: "v9"}, environments.Cluster{})
-			must(t, err)
+			fixture.Check(t, err)
 			if plan.Refused() != (mistake || tc.cloud) || (len(plan.Changes) == 0) != mistake {
 				t.Errorf("Set: refused is %t with %d changes: %v", plan.Refused(), len(plan.Changes), plan.Findings)
 			}
@@ -144,7 +145,7 @@ func generated(t *testing.T, documents []chart.Document) charts {
 		var set struct {
 			Spec struct{ Generators []generator }
 		}
-		must(t, yaml.Unmarshal([]byte(document.Text), &set))
+		fixture.Check(t, yaml.Unmarshal([]byte(document.Text), &set))
 		for _, e := range set.Spec.Generators[0].List.Elements {
 			got[e.Env] = environments.Reference{}
 			for key, value := range e.Sources[0] {
@@ -160,15 +161,8 @@ func generated(t *testing.T, documents []chart.Document) charts {
 func write(t *testing.T, dir, name, text string) *values.Document {
 	t.Helper()
 	name, data := filepath.Join(dir, name), []byte(text+"\n")
-	must(t, os.WriteFile(name, data, 0o644))
+	fixture.Check(t, os.WriteFile(name, data, 0o644))
 	doc, err := values.Parse(name, data)
-	must(t, err)
+	fixture.Check(t, err)
 	return doc
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
 // TestEditsEveryForm changes, extends and removes a request's pin, as formatters write it, between other documents.
@@ -38,7 +39,7 @@ func TestEditsEveryForm(t *testing.T) {
 				ends := strings.NewReplacer("\n", end)
 				put(t, "tenants/shop/xr-requests/all.yaml", ends.Replace(before+"kind: ApplicationEnvironment\nspec:\n"+spec+"\n"+after))
 				fleet, err := environments.Read(environments.Inputs{Tenants: []string{"."}, Defaults: defaultsFile})
-				must(t, err)
+				fixture.Check(t, err)
 				plan, err := fleet.Set("shop/prod", fields, environments.Cluster{})
 				if err != nil || plan.Refused() {
 					t.Errorf("%s, set %s: %v %v", name, fields, err, plan)
@@ -46,7 +47,7 @@ func TestEditsEveryForm(t *testing.T) {
 				}
 				change := plan.Changes[0]
 				fleet, err = fleet.With(map[string][]byte{change.File: change.After})
-				must(t, err)
+				fixture.Check(t, err)
 				got, text := fleet.List(nil, false).Requested[0].Overrides(), string(change.After)
 				if fields["chart"] == "" && len(fields) > 0 {
 					delete(got, "path")

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -51,7 +52,7 @@ func TestChartsGenerateWhatValidateReads(t *testing.T) {
 	sets := map[string]*chart.Chart{}
 	for _, name := range []string{"ground", "flight"} {
 		loaded, err := chart.NewFolder("../../config/charts").Load(name)
-		must(t, err)
+		fixture.Check(t, err)
 		sets[name] = loaded
 	}
 	dir, detector := t.TempDir(), secret.New()
@@ -70,16 +71,16 @@ func TestChartsGenerateWhatValidateReads(t *testing.T) {
 		if spoiled {
 			spoil(rt, files)
 		}
-		must(t, os.RemoveAll("t"))
+		fixture.Check(t, os.RemoveAll("t"))
 		put(t, "t/tenants/shop/prod/values.yaml", "{}")
 		for name, content := range files {
 			put(t, name, phrase.JSON(content))
 			rt.Logf("%s: %s", name, phrase.JSON(content))
 		}
 		fleet, err := environments.Read(environments.Inputs{Apps: "apps", Tenants: []string{"t"}, Defaults: defaultsFile})
-		must(t, err)
+		fixture.Check(t, err)
 		result, err := fleet.Validate(t.Context(), environments.Renderer{Detector: detector}, &config.Config{}, nil)
-		must(t, err)
+		fixture.Check(t, err)
 		if strings.Contains(phrase.JSON(result.Findings), password) {
 			rt.Fatalf("a finding has the password: %v", result.Findings)
 		}
@@ -232,6 +233,6 @@ func deployed(t *rapid.T, a *argocd.Application, files map[string]object) releas
 
 func put(t *testing.T, name, text string) {
 	t.Helper()
-	must(t, os.MkdirAll(filepath.Dir(name), 0o755))
-	must(t, os.WriteFile(name, []byte(text), 0o644))
+	fixture.Check(t, os.MkdirAll(filepath.Dir(name), 0o755))
+	fixture.Check(t, os.WriteFile(name, []byte(text), 0o644))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -90,7 +91,7 @@ func newFleet(t *testing.T, changed files) *environments.Fleet {
 		}
 	}
 	fleet, err := environments.Read(environments.Inputs{Apps: "apps", Tenants: []string{"t"}, Defaults: defaultsFile})
-	must(t, err)
+	fixture.Check(t, err)
 	return fleet
 }
 
@@ -173,10 +174,10 @@ func TestFinish(t *testing.T) {
 					u.Live = append(u.Live, a)
 					return nil
 				})
-				must(t, err)
+				fixture.Check(t, err)
 			}
 			plan, err := newFleet(t, tc.files).Upgrade(t.Context(), renderer(), u)
-			must(t, err)
+			fixture.Check(t, err)
 			if diff := cmp.Diff(tc.want, verdicts(plan.Findings)); diff != "" {
 				t.Fatalf("%s (-want +got)\n%s%v", tc.reason, diff, plan.Findings)
 			}
@@ -267,7 +268,7 @@ func TestCommandsAgree(t *testing.T) {
 			settings := config.Config{Rules: tc.rules}
 			validate := func(f *environments.Fleet) []finding.Finding {
 				result, err := f.Validate(t.Context(), renderer(), &settings, &schema.Cache{})
-				must(t, err)
+				fixture.Check(t, err)
 				return result.Findings
 			}
 			fleet := newFleet(t, tc.files)
@@ -275,13 +276,13 @@ func TestCommandsAgree(t *testing.T) {
 				t.Fatalf("validate fails before the change: %v", found)
 			}
 			plan, err := tc.run(t, fleet, settings)
-			must(t, err)
+			fixture.Check(t, err)
 			edited := map[string][]byte{}
 			for _, change := range plan.Changes {
 				edited[change.File] = change.After
 			}
 			after, err := fleet.With(edited)
-			must(t, err)
+			fixture.Check(t, err)
 			if found := validate(after); finding.HasError(found) != tc.refused || plan.Refused() != tc.refused {
 				t.Errorf("%s: want refused %t\ncommand: %v\nvalidate: %v", tc.reason, tc.refused, plan.Findings, found)
 			}

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -70,11 +71,7 @@ func application(t testing.TB, object map[string]any) *argocd.Application {
 	if object == nil {
 		return nil
 	}
-	a, err := argocd.New(object)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
+	return fixture.ApplicationOf(t, object)
 }
 
 type pair struct {

@@ -2,22 +2,18 @@ package artifact_test
 
 import (
 	"bytes"
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 )
 
 // TestReadCorpus reads what a real platform renders: every object is one, and two releases render none.
 func TestReadCorpus(t *testing.T) {
-	dir := filepath.Join("..", "..", "..", "shared", "corpus", "artifacts")
+	dir := fixture.Corpus(t, "artifacts")
 	entries, err := os.ReadDir(dir)
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: what a real platform renders cannot be read")
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,9 +8,7 @@ import (
 	"crypto/rand"
 	"crypto/x509"
 	"encoding/pem"
-	"errors"
 	"fmt"
-	"io/fs"
 	"math/big"
 	"os"
 	"path/filepath"
@@ -20,6 +18,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -175,11 +174,8 @@ func testCustomCA(t *testing.T, w *world) {
 
 // testCorpusCA holds the form of what is built to what a real platform has: there is nothing to change on it.
 func testCorpusCA(t *testing.T, w *world, with func(map[string]string) map[string]string) {
-	corpus := filepath.Join("..", "..", "..", "shared", "corpus")
+	corpus := fixture.Corpus(t)
 	settings, err := os.ReadFile(filepath.Join(corpus, "values-repo", "env", "apps", "cert-manager.yaml"))
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: a real platform cannot be read")
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ import (
 func TestJudgedOfAnyChart(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		build := drawChart(t, "top", 0)
-		shared, user := &Chart{chart: build()}, drawMap(t, 0)
+		shared, user := &Chart{chart: build()}, drawMap(t)
 		own := build()
 		want, wantErr := helm3(own, copyOf(user))
 		if wantErr != nil && shared.Unjudged(user) {
@@ -70,7 +70,7 @@ func TestDefaultsOfAnyChart(t *testing.T) {
 		if err != nil {
 			return // its own defaults are refused
 		}
-		user := drawMap(t, 0)
+		user := drawMap(t)
 		got, _, err := shared.Judged(user)
 		if err != nil {
 			return

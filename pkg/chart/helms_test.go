@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -36,7 +37,7 @@ func TestTriplesAgreeWithEachHelm(t *testing.T) {
 		for range 10 {
 			files := map[string][]byte{}
 			drawFiles(t, drawChart(t, "top", rapid.IntRange(0, 2).Draw(t, "depth"))(), "", files)
-			base, over := drawMap(t, 0), drawMap(t, 0)
+			base, over := drawMap(t), drawMap(t)
 			if rapid.Bool().Draw(t, "live has managed") {
 				over = values.Merge(base, over)
 			}
@@ -45,19 +46,19 @@ func TestTriplesAgreeWithEachHelm(t *testing.T) {
 				var options clivalues.Options
 				for i, text := range texts {
 					options.ValueFiles = append(options.ValueFiles, filepath.Join(dir, string(rune('a'+i))))
-					must(0, os.WriteFile(options.ValueFiles[i], text, 0o600))
+					fixture.Must(0, os.WriteFile(options.ValueFiles[i], text, 0o600))
 				}
-				return helm3(load3(files), must(options.MergeValues(nil)))
+				return helm3(load3(files), fixture.Must(options.MergeValues(nil)))
 			})
 			checkTriple(t, helm.V4, files, managed, live, func(texts ...[]byte) (user map[string]any, err error) {
 				for _, text := range texts {
-					user = loader4.MergeMaps(user, must(loader4.LoadValues(bytes.NewReader(text))))
+					user = loader4.MergeMaps(user, fixture.Must(loader4.LoadValues(bytes.NewReader(text))))
 				}
 				var list []*archive.BufferedFile
 				for name, data := range files {
 					list = append(list, &archive.BufferedFile{Name: name, Data: data})
 				}
-				c := sorted(must(loader4.LoadFiles(list)))
+				c := sorted(fixture.Must(loader4.LoadFiles(list)))
 				if err := chartutil4.ProcessDependencies(c, user); err != nil {
 					return nil, err
 				}
@@ -70,7 +71,7 @@ func TestTriplesAgreeWithEachHelm(t *testing.T) {
 func checkTriple(t *rapid.T, major helm.Major, files map[string][]byte, managedText, liveText []byte,
 	library func(...[]byte) (map[string]any, error),
 ) {
-	c := must((&Chart{chart: load3(files)}).For(major))
+	c := fixture.Must((&Chart{chart: load3(files)}).For(major))
 	agreed := func(user map[string]any, texts ...[]byte) map[string]any {
 		want, wantErr := library(texts...)
 		got, err := c.Effective(user)
@@ -89,12 +90,12 @@ func checkTriple(t *rapid.T, major helm.Major, files map[string][]byte, managedT
 		}
 		return got
 	}
-	managed, live := must(major.Parse("managed", managedText)), must(major.Parse("live", liveText))
+	managed, live := fixture.Must(major.Parse("managed", managedText)), fixture.Must(major.Parse("live", liveText))
 	before, split := agreed(live.Values, liveText), values.Split(live, managed)
 	if before != nil {
 		split.Pin(managed.Values, before)
 	}
-	after := agreed(values.Merge(managed.Values, split.Custom()), managedText, must(split.Text()).Bytes)
+	after := agreed(values.Merge(managed.Values, split.Custom()), managedText, fixture.Must(split.Text()).Bytes)
 	if len(split.Introduced) == 0 && !values.Equal(before, after) {
 		t.Fatalf("under Helm %s the move changes the values\n%s", major, cmp.Diff(before, after))
 	}
@@ -102,10 +103,10 @@ func checkTriple(t *rapid.T, major helm.Major, files map[string][]byte, managedT
 
 // drawText writes values, at times in a way that the two Helms read differently.
 func drawText(t *rapid.T, tree map[string]any) []byte {
-	text := string(must(yaml.Marshal(tree)))
+	text := string(fixture.Must(yaml.Marshal(tree)))
 	switch rapid.IntRange(0, 7).Draw(t, "form") {
 	case 4:
-		text = "# c\n---\n" + text + "--- # second\n" + string(must(yaml.Marshal(drawMap(t, 0))))
+		text = "# c\n---\n" + text + "--- # second\n" + string(fixture.Must(yaml.Marshal(drawMap(t))))
 	case 5:
 		text = strings.TrimPrefix(text, "{}\n") + "z: |\n  no final newline"
 	case 6:
@@ -118,7 +119,7 @@ func drawFiles(t *rapid.T, c *chart.Chart, dir string, files map[string][]byte) 
 	for c.Metadata.Validate() != nil { // two dependencies with one name
 		c.Metadata.Dependencies = c.Metadata.Dependencies[1:]
 	}
-	files[dir+"Chart.yaml"], files[dir+"values.yaml"] = must(yaml.Marshal(c.Metadata)), drawText(t, c.Values)
+	files[dir+"Chart.yaml"], files[dir+"values.yaml"] = fixture.Must(yaml.Marshal(c.Metadata)), drawText(t, c.Values)
 	for _, sub := range c.Dependencies() {
 		drawFiles(t, sub, dir+"charts/"+sub.Name()+"/", files)
 	}
@@ -129,7 +130,7 @@ func load3(files map[string][]byte) *chart.Chart {
 	for name, data := range files {
 		list = append(list, &loader.BufferedFile{Name: name, Data: data})
 	}
-	return sorted(must(loader.LoadFiles(list)))
+	return sorted(fixture.Must(loader.LoadFiles(list)))
 }
 
 // sorted orders subcharts, which the loaders return in random order.
@@ -142,11 +143,4 @@ func sorted[C interface {
 		sorted(sub)
 	}
 	return c
-}
-
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err) // rapid reports it with the input
-	}
-	return v
 }

@@ -7,6 +7,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"pgregory.net/rapid"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
 // TestEffectiveOfAnyChart holds that Effective is Helm's answer on a chart that nobody has used, however often it was
@@ -16,7 +18,7 @@ func TestEffectiveOfAnyChart(t *testing.T) {
 		build := drawChart(t, "top", 0)
 		shared := &Chart{chart: build()}
 		for range 3 {
-			user := drawMap(t, 0)
+			user := drawMap(t)
 			before := copyOf(user)
 			got, gotErr := shared.Effective(user)
 			if diff := cmp.Diff(before, user); diff != "" {
@@ -56,7 +58,7 @@ func describe(c *chart.Chart) map[string]any {
 
 // drawChart draws a chart with up to two levels of subcharts, as a function that builds it anew.
 func drawChart(t *rapid.T, name string, depth int) func() *chart.Chart {
-	defaults := drawMap(t, 0)
+	defaults := drawMap(t)
 	var (
 		subcharts    []func() *chart.Chart
 		dependencies []chart.Dependency
@@ -97,17 +99,9 @@ func drawDependency(t *rapid.T, name string) chart.Dependency {
 	}
 }
 
-func drawMap(t *rapid.T, depth int) map[string]any {
-	out := map[string]any{}
-	for range rapid.IntRange(0, 4).Draw(t, "width") {
-		key := rapid.SampledFrom([]string{"a", "s", "u", "twin", "swin", "global", "tags", "exports", "k", "top"}).Draw(t, "key")
-		if depth < 3 && rapid.Bool().Draw(t, "deeper") {
-			out[key] = drawMap(t, depth+1)
-			continue
-		}
-		out[key] = rapid.SampledFrom([]any{nil, true, false, 1.0, "x", []any{"y", nil}}).Draw(t, "scalar")
-	}
-	return out
+func drawMap(t *rapid.T) map[string]any {
+	keys := []string{"a", "s", "u", "twin", "swin", "global", "tags", "exports", "k", "top"}
+	return fixture.DrawTree(t, keys, []any{nil, true, false, 1.0, "x", []any{"y", nil}})
 }
 
 func copyOf(m map[string]any) map[string]any {

@@ -19,7 +19,7 @@ func TestTraceOfAnyChart(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		build := drawChart(t, "top", 0)
 		c := &Chart{chart: build()}
-		layers := []map[string]any{drawMap(t, 0), drawMap(t, 0)}
+		layers := []map[string]any{drawMap(t), drawMap(t)}
 		want, wantErr := c.Effective(values.Merge(layers[0], layers[1]))
 		leaves, err := c.Trace(layers...)
 		if (err == nil) != (wantErr == nil) {

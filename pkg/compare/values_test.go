@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -46,13 +47,9 @@ func inRepo(t *testing.T, managed, custom string) inventory.App {
 func application(t *testing.T, spec, status map[string]any) *argocd.Application {
 	t.Helper()
 	spec["destination"] = map[string]any{"namespace": "web"}
-	a, err := argocd.New(map[string]any{
+	return fixture.ApplicationOf(t, map[string]any{
 		"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": map[string]any{"name": "web-web"}, "spec": spec, "status": status,
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
 }
 
 func chartWith(helm map[string]any) map[string]any {

@@ -6,9 +6,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // tracked is a cluster whose argocd-cm names a method.
@@ -194,9 +194,5 @@ func TestBy(t *testing.T) {
 
 func tree(t testing.TB, text string) map[string]any {
 	t.Helper()
-	out, err := values.DecodeObject("test", []byte(strings.ReplaceAll(text, "\t", "  ")))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return out
+	return fixture.Tree(t, strings.ReplaceAll(text, "\t", "  "))
 }

@@ -3,13 +3,12 @@
 package handover_test
 
 import (
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
@@ -19,11 +18,8 @@ import (
 // testCorpus takes the Applications of a real platform, whose objects are not there: all of its own -artifacts Applications go,
 // and no other, a team's least of all.
 func testCorpus(t *testing.T, p *platform) {
-	corpus := filepath.Join("..", "..", "..", "shared", "corpus")
+	corpus := fixture.Corpus(t)
 	releases, err := os.ReadFile(filepath.Join(corpus, "releases.json"))
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: a real platform cannot be loaded")
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

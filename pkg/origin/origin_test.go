@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -19,23 +20,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-func drawMap(t *rapid.T, depth int) map[string]any {
-	out := map[string]any{}
-	for range rapid.IntRange(0, 4).Draw(t, "width") {
-		key := rapid.SampledFrom([]string{"a", "b", "sub", "global", "c.d"}).Draw(t, "key")
-		if depth < 3 && rapid.Bool().Draw(t, "deeper") {
-			out[key] = drawMap(t, depth+1)
-			continue
-		}
-		out[key] = rapid.SampledFrom([]any{nil, true, false, 1.0, "x", []any{"y"}}).Draw(t, "scalar")
-	}
-	return out
+func drawMap(t *rapid.T) map[string]any {
+	keys := []string{"a", "b", "sub", "global", "c.d"}
+	return fixture.DrawTree(t, keys, []any{nil, true, false, 1.0, "x", []any{"y"}})
 }
 
 func drawChart(t *rapid.T) *chart.Chart {
-	c, err := chart.FromInterface(chart.Interface{Name: "top", Version: "1.0.0", Values: drawMap(t, 0),
+	c, err := chart.FromInterface(chart.Interface{Name: "top", Version: "1.0.0", Values: drawMap(t),
 		Dependencies: []chart.Dependency{{Name: "sub", Version: "1.0.0", Condition: "sub.a", ImportValues: rapid.SampledFrom([][]any{nil, {"a"}}).Draw(t, "imported")}},
-		Subcharts:    []chart.Interface{{Name: "sub", Version: "1.0.0", Values: drawMap(t, 0)}}})
+		Subcharts:    []chart.Interface{{Name: "sub", Version: "1.0.0", Values: drawMap(t)}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +51,7 @@ func document(t *rapid.T, name string, tree map[string]any) *values.Document {
 func TestValues(t *testing.T) {
 	detector := secret.New()
 	rapid.Check(t, func(t *rapid.T) {
-		c, managed, custom := drawChart(t), drawMap(t, 0), drawMap(t, 0)
+		c, managed, custom := drawChart(t), drawMap(t), drawMap(t)
 		report, err := origin.New(origin.Input{App: inventory.App{Managed: document(t, "managed", managed), Custom: document(t, "custom", custom)}, Chart: c, Detector: detector})
 		if err != nil {
 			return // Helm refuses them
@@ -81,7 +74,7 @@ func TestValues(t *testing.T) {
 func TestRemovable(t *testing.T) {
 	detector := secret.New()
 	rapid.Check(t, func(t *rapid.T) {
-		c, managed, custom := drawChart(t), drawMap(t, 0), drawMap(t, 0)
+		c, managed, custom := drawChart(t), drawMap(t), drawMap(t)
 		file := document(t, "custom", custom)
 		report, err := origin.New(origin.Input{App: inventory.App{Managed: document(t, "managed", managed), Custom: file}, Chart: c, Detector: detector})
 		if err != nil {
@@ -121,7 +114,7 @@ func erase(lines []string, line int) []string {
 // TestSet holds that the new file, over managed values, says what Helm's --set says over both, and that what is listed is what changes.
 func TestSet(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		managed, custom := document(t, "managed", drawMap(t, 0)), document(t, "custom", drawMap(t, 0))
+		managed, custom := document(t, "managed", drawMap(t)), document(t, "custom", drawMap(t))
 		assignments := []values.Assignment{{
 			Name:  rapid.SampledFrom([]string{"a", "a.b", "b[0]", "b[1]", "sub.global.a", `c\.d.a`}).Draw(t, "name"),
 			Value: rapid.SampledFrom([]string{"x", "true", "null", "{x}", "2"}).Draw(t, "value"),

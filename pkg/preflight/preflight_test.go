@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -34,11 +35,7 @@ metadata: {name: %s, namespace: argocd}
 		}
 		delete(tree, "meta")
 	}
-	a, err := argocd.New(tree)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
+	return fixture.ApplicationOf(t, tree)
 }
 
 // chart returns an Application that renders a chart, and whose spec.source managers own.

@@ -3,8 +3,6 @@ package publish_test
 import (
 	"bytes"
 	"context"
-	"errors"
-	"io/fs"
 	"maps"
 	"os"
 	"path"
@@ -15,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -53,11 +52,8 @@ func (m memory) take(p *publish.Plan) {
 // corpus returns the recorded platform: its registry, and what its releases render.
 func corpus(t *testing.T) (*release.Registry, func() ([]publish.Source, []publish.Skipped)) {
 	t.Helper()
-	dir := filepath.Join("..", "..", "..", "shared", "corpus")
+	dir := fixture.Corpus(t)
 	data, err := os.ReadFile(filepath.Join(dir, "releases.json"))
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: what a real platform renders cannot be read")
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

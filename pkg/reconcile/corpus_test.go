@@ -2,11 +2,11 @@ package reconcile_test
 
 import (
 	"context"
-	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -17,11 +17,8 @@ import (
 // TestCorpus holds on the recorded platform that there is nothing to do after a move, and that one app which is switched off loses
 // one Application file.
 func TestCorpus(t *testing.T) {
-	dir := filepath.Join("..", "..", "..", "shared", "corpus")
+	dir := fixture.Corpus(t)
 	data, err := os.ReadFile(filepath.Join(dir, "releases.json"))
-	if errors.Is(err, os.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: a recorded platform")
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -151,7 +152,7 @@ func TestViolations(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			tree := parse(t, c.values)
+			tree := fixture.Values(t, c.values)
 			report, err := s.Validate(t.Context(), tree)
 			if err != nil {
 				t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	util4 "helm.sh/helm/v4/pkg/chart/common/util"
 	chart4 "helm.sh/helm/v4/pkg/chart/v2"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -64,7 +65,7 @@ func TestForChart(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			values := parse(t, c.values)
+			values := fixture.Values(t, c.values)
 			var cache schema.Cache
 			report := cache.ForChart(t.Context(), tree, values)
 			if diff := cmp.Diff(c.want, tell(report.Report)); diff != "" {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -163,7 +164,7 @@ func TestCompare(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(c.want, differences(schema.Compare(a, b, parse(t, c.defaults)))); diff != "" {
+			if diff := cmp.Diff(c.want, differences(schema.Compare(a, b, fixture.Values(t, c.defaults)))); diff != "" {
 				t.Errorf("%s: -want +got:\n%s", c.reason, diff)
 			}
 		})

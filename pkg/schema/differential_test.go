@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -171,7 +172,7 @@ func TestCorpusAgreesWithHelm(t *testing.T) {
 		if testing.Short() {
 			count = min(count, 10)
 		}
-		base := parse(t, string(defaults))
+		base := fixture.Values(t, string(defaults))
 		agree(t, text, s, compileErr, base)
 		for seed := range count {
 			tree := rapid.Custom(func(t *rapid.T) map[string]any { return mutate(t, base) }).Example(seed)

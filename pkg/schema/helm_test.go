@@ -12,8 +12,8 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	util4 "helm.sh/helm/v4/pkg/chart/common/util"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // quietHelm keeps Helm's warnings about URNs out of the test's output.
@@ -22,16 +22,6 @@ func quietHelm(t testing.TB) {
 	before := log.Writer()
 	log.SetOutput(io.Discard)
 	t.Cleanup(func() { log.SetOutput(before) })
-}
-
-// parse reads values as Helm does.
-func parse(t testing.TB, text string) map[string]any {
-	t.Helper()
-	d, err := values.Parse("values.yaml", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return d.Values
 }
 
 // ours tells whether we take values, and what we say.
@@ -132,7 +122,7 @@ func TestVerdicts(t *testing.T) {
 			s, err := schema.Compile(name, []byte(c.schema))
 			for _, text := range c.values {
 				t.Log(c.reason, text)
-				agree(t, []byte(c.schema), s, err, parse(t, text))
+				agree(t, []byte(c.schema), s, err, fixture.Values(t, text))
 			}
 		})
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -34,10 +35,10 @@ func TestLargeSchemas(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if ok, report := ours(s, nil, parse(t, "k1: {p1: x}")); !ok {
+	if ok, report := ours(s, nil, fixture.Values(t, "k1: {p1: x}")); !ok {
 		t.Errorf("got %v", report)
 	}
-	if ok, _ := ours(s, nil, parse(t, "k1: {p1: 1}")); ok {
+	if ok, _ := ours(s, nil, fixture.Values(t, "k1: {p1: 1}")); ok {
 		t.Error("a number is no string")
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -76,7 +77,7 @@ func TestMirrorAgreesWithHelm(t *testing.T) {
 			s, err := schema.Compile("chart", text, schema.WithDocuments(copies))
 			for _, v := range c.values {
 				t.Log(c.reason, v)
-				agree(t, text, s, err, parse(t, v))
+				agree(t, text, s, err, fixture.Values(t, v))
 			}
 		})
 	}
@@ -139,7 +140,7 @@ func TestReferencesToOtherDocuments(t *testing.T) {
 				}
 				return
 			}
-			report, err := s.Validate(t.Context(), parse(t, c.values))
+			report, err := s.Validate(t.Context(), fixture.Values(t, c.values))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -82,7 +83,7 @@ func TestNear(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			report, err := s.Validate(t.Context(), parse(t, tc.values))
+			report, err := s.Validate(t.Context(), fixture.Values(t, tc.values))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -11,25 +11,16 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// corpus returns the recorded platform; the test is skipped where it is absent.
-func corpus(t *testing.T) string {
-	t.Helper()
-	dir := filepath.Join("..", "..", "..", "shared", "corpus")
-	if _, err := os.Stat(dir); err != nil {
-		t.Skip("the recorded platform is not here: ", dir)
-	}
-	return dir
-}
-
 func readCorpus(t *testing.T) settings.Input {
 	t.Helper()
-	repo := os.DirFS(filepath.Join(corpus(t), "values-repo"))
+	repo := os.DirFS(filepath.Join(fixture.Corpus(t), "values-repo"))
 	in := settings.Input{Secrets: &passwords{}, Read: func(path string) ([]byte, bool, error) {
 		data, err := fs.ReadFile(repo, path)
 		if os.IsNotExist(err) {
@@ -58,7 +49,7 @@ type recorded struct {
 
 func recordedReleases(t *testing.T) map[app.ID]bool {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join(corpus(t), "releases.json"))
+	data, err := os.ReadFile(filepath.Join(fixture.Corpus(t), "releases.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

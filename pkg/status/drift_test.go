@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -75,10 +76,10 @@ func TestNotPushed(t *testing.T) {
 		"NoRootNoOperator": {"", clone{head: all, remote: all}, cluster.Operator{}, "kubectl apl bootstrap"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in := status.Input{Applications: []*argocd.Application{application(t, inline)}, Repo: all.repo(), Clone: test.clone, Operator: test.operator,
+			in := status.Input{Applications: []*argocd.Application{fixture.Application(t, inline)}, Repo: all.repo(), Clone: test.clone, Operator: test.operator,
 				Detector: secret.New(), RootApp: argocd.RootApp, Namespace: "argocd", RepoDir: "values"}
 			if test.root != "" {
-				in.Applications = append(in.Applications, application(t, test.root))
+				in.Applications = append(in.Applications, fixture.Application(t, test.root))
 			}
 			report, err := status.New(t.Context(), in)
 			if err != nil {
@@ -100,7 +101,7 @@ func TestDrift(t *testing.T) {
 	follows := strings.NewReplacer(`"resources":[]`, `"resources":[{"group":"argoproj.io","version":"v1alpha1","kind":"Application","namespace":"argocd","name":"docs-wiki"}]`,
 		`"destination":{"namespace":"argocd"}`, `"destination":{"namespace":"argocd"},"syncPolicy":{"automated":{}}`).Replace(root)
 	const applied = `"status":{"sync":{"status":"Synced","revisions":["v1","live"],"comparedTo":{"destination":{},"sources":`
-	live := application(t, moved)
+	live := fixture.Application(t, moved)
 	sources := moved[strings.Index(moved, `"sources":`)+len(`"sources":`) : len(moved)-2]
 	byHand := strings.TrimSuffix(moved, "}") + "," + applied + sources + "}}}}"
 	byItself := strings.Replace(byHand, `"project":"default"`, `"project":"default","syncPolicy":{"automated":{}}`, 1)
@@ -119,7 +120,7 @@ func TestDrift(t *testing.T) {
 		"Stuck":        {waiting, clone{head: edited, remote: edited}, "kubectl describe applications.argoproj.io docs-wiki -n argocd"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			report, err := status.New(t.Context(), status.Input{Applications: []*argocd.Application{application(t, follows), application(t, test.live)}, Repo: edited.repo(),
+			report, err := status.New(t.Context(), status.Input{Applications: []*argocd.Application{fixture.Application(t, follows), fixture.Application(t, test.live)}, Repo: edited.repo(),
 				Clone: test.clone, Comparer: &compare.Comparer{Detector: secret.New(), Commits: clone{remote: old}}, Detector: secret.New(),
 				RootApp: argocd.RootApp, Namespace: "argocd", RepoDir: "values"})
 			if err != nil {

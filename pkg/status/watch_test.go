@@ -1,29 +1,16 @@
 package status_test
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
-
-func application(t *testing.T, text string) *argocd.Application {
-	t.Helper()
-	var tree map[string]any
-	if err := json.Unmarshal([]byte(text), &tree); err != nil {
-		t.Fatal(err)
-	}
-	a, err := argocd.New(tree)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
-}
 
 func stages(report *status.Report) map[string]string {
 	out := map[string]string{}
@@ -37,7 +24,7 @@ func stages(report *status.Report) map[string]string {
 func TestWatch(t *testing.T) {
 	listed := `"resources":[{"group":"argoproj.io","version":"v1alpha1","kind":"Application","namespace":"argocd","name":"docs-wiki"}]`
 	rootOf := func(edits ...string) *argocd.Application {
-		return application(t, strings.NewReplacer(edits...).Replace(strings.Replace(root, `"resources":[]`, listed, 1)))
+		return fixture.Application(t, strings.NewReplacer(edits...).Replace(strings.Replace(root, `"resources":[]`, listed, 1)))
 	}
 	automated := []string{`"destination":{"namespace":"argocd"}`, `"destination":{"namespace":"argocd"},"syncPolicy":{"automated":{}}`}
 	other := strings.NewReplacer("docs-wiki", "docs-notes", `"releaseName":"wiki"`, `"releaseName":"notes"`).Replace(inline)
@@ -49,18 +36,18 @@ func TestWatch(t *testing.T) {
 		want   map[string]string
 	}{
 		{"all at first", func() (*status.Report, error) {
-			return w.Begin(t.Context(), []*argocd.Application{rootOf(), application(t, moved), application(t, other)})
+			return w.Begin(t.Context(), []*argocd.Application{rootOf(), fixture.Application(t, moved), fixture.Application(t, other)})
 		}, map[string]string{"docs/wiki": manual, "docs/notes": unwritten}},
 		{"the root app is switched on", func() (*status.Report, error) { return w.Change(t.Context(), rootOf(automated...), false) }, map[string]string{"docs/wiki": "handed off"}},
 		{"nothing that matters", func() (*status.Report, error) { return w.Change(t.Context(), rootOf(automated...), false) }, map[string]string{}},
 		{"a new list with nothing new", func() (*status.Report, error) {
-			return w.Begin(t.Context(), []*argocd.Application{rootOf(automated...), application(t, moved), application(t, other)})
+			return w.Begin(t.Context(), []*argocd.Application{rootOf(automated...), fixture.Application(t, moved), fixture.Application(t, other)})
 		}, map[string]string{}},
 		{"the root app is gone", func() (*status.Report, error) { return w.Change(t.Context(), rootOf(), true) },
 			map[string]string{"docs/wiki": "adopted: there is no root app gitops-ns-argocd"}},
-		{"an app is gone", func() (*status.Report, error) { return w.Change(t.Context(), application(t, other), true) },
+		{"an app is gone", func() (*status.Report, error) { return w.Change(t.Context(), fixture.Application(t, other), true) },
 			map[string]string{"docs/notes": "inline: the Application docs-notes is gone"}},
-		{"and stays so", func() (*status.Report, error) { return w.Change(t.Context(), application(t, moved), false) }, map[string]string{}},
+		{"and stays so", func() (*status.Report, error) { return w.Change(t.Context(), fixture.Application(t, moved), false) }, map[string]string{}},
 	} {
 		report, err := step.event()
 		if err != nil {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // commits holds the custom file of each commit. The managed file is the same in all.
@@ -51,18 +51,10 @@ func (s state) application(t *testing.T) *argocd.Application {
 		s.sync = "Unknown"
 		conditions = fmt.Sprintf("{type: ComparisonError, message: %q}", s.failure)
 	}
-	object, err := values.DecodeObject("", fmt.Appendf(nil, `{apiVersion: argoproj.io/v1alpha1, kind: Application,
+	return fixture.Application(t, fmt.Sprintf(`{
   metadata: {name: shop-web, namespace: argocd, generation: %d, annotations: {%s: %q}}, spec: {destination: {namespace: shop}, sources: %s},
   status: {sync: {status: %s, revisions: [c, %s], comparedTo: {sources: %[4]s}}, history: [%[7]s], conditions: [%s]}}`,
 		s.generation, argo.Refreshed, s.record, sources(cmp.Or(s.chart, "v1")), cmp.Or(s.sync, "Synced"), s.commit, s.history, conditions))
-	if err != nil {
-		t.Fatal(err)
-	}
-	a, err := argocd.New(object)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
 }
 
 func TestJudge(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/fieldtypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
 const header = "apiVersion: argoproj.io/v1alpha1\nmetadata: {name: web}\n"
@@ -21,15 +21,6 @@ func application(spec string) string {
 
 func set(generator, spec string) string {
 	return header + "kind: ApplicationSet\nspec: {generators: [" + generator + "], template: {metadata: {}, spec: {project: default, destination: {}, " + spec + "}}}"
-}
-
-func decode(t *testing.T, text string) map[string]any {
-	t.Helper()
-	object, err := values.DecodeObject("object", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return object
 }
 
 // TestArgoFieldTypes in internal/test/e2e holds every field to Argo CD's CRDs.
@@ -59,7 +50,7 @@ func TestProblems(t *testing.T) {
 		"OtherAPI":  {"other projects have Applications too", "apiVersion: app.k8s.io/v1beta1\nkind: Application\nspec: 1", nil},
 	} {
 		var got []string
-		for _, p := range fieldtypes.Problems(decode(t, c.object)) {
+		for _, p := range fieldtypes.Problems(fixture.Tree(t, c.object)) {
 			got = append(got, fmt.Sprintf("%s: %s; %s", p.At, p.Message, p.Next))
 		}
 		if diff := cmp.Diff(c.want, got); diff != "" {
@@ -69,7 +60,7 @@ func TestProblems(t *testing.T) {
 }
 
 func TestNumbers(t *testing.T) {
-	object := decode(t, application(""))
+	object := fixture.Tree(t, application(""))
 	for number, want := range map[any]int{int64(3): 0, 3.0: 0, json.Number("3"): 0, json.Number("3.0"): 0, 3.5: 1, json.Number("3.5"): 1} {
 		kube.NestedMap(object, "spec")["revisionHistoryLimit"] = number
 		if got := fieldtypes.Problems(object); len(got) != want {
@@ -79,7 +70,7 @@ func TestNumbers(t *testing.T) {
 }
 
 func TestWrongTypes(t *testing.T) {
-	object := decode(t, header+"kind: Application\nspec: {sources: [{}"+strings.Repeat(", 1", 500)+"]}")
+	object := fixture.Tree(t, header+"kind: Application\nspec: {sources: [{}"+strings.Repeat(", 1", 500)+"]}")
 	got := fieldtypes.WrongTypes(object)
 	if len(got) != 100 || got[0].At.String() != "spec.sources[1]" {
 		t.Errorf("got %v, want the first 100 numbers and no missing field", got)

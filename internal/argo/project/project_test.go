@@ -5,28 +5,15 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-func decode(t *testing.T, text string) map[string]any {
-	t.Helper()
-	tree, err := values.DecodeObject("test", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return tree
-}
 
 func application(t *testing.T, namespace, destination string) *argocd.Application {
 	t.Helper()
-	a, err := argocd.New(decode(t, "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a, namespace: "+namespace+"},"+
-		" spec: {source: {repoURL: 'https://git.example.test/a/b.git', path: p}, destination: {namespace: shop, "+destination+"}}}"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
+	return fixture.Application(t, "{metadata: {name: a, namespace: "+namespace+"},"+
+		" spec: {source: {repoURL: 'https://git.example.test/a/b.git', path: p}, destination: {namespace: shop, "+destination+"}}}")
 }
 
 const local, anyRepo = "server: 'https://kubernetes.default.svc'", "sourceRepos: ['*'], "
@@ -47,7 +34,7 @@ func TestRefusesApp(t *testing.T) {
 		{anyRepo + "sourceNamespaces: ['te*'], " + anywhere, "team", local, ""},
 	} {
 		var got []string
-		for _, r := range (Project{Namespace: "argocd", Spec: decode(t, "{"+c.spec+"}")}).RefusesApp(application(t, c.namespace, c.destination)) {
+		for _, r := range (Project{Namespace: "argocd", Spec: fixture.Tree(t, "{"+c.spec+"}")}).RefusesApp(application(t, c.namespace, c.destination)) {
 			got = append(got, r.At.String())
 		}
 		if strings.Join(got, " ") != c.want {
@@ -76,7 +63,7 @@ func TestRefusesObject(t *testing.T) {
 		{"namespaceResourceBlacklist: [{group: '', kind: ConfigMap}]", settings, "3.4", "kind"},
 		{"", manifest.ID{Kind: "ConfigMap", Namespace: "db", Name: "a"}, "3.4", "metadata.namespace"},
 	} {
-		p := Project{Spec: decode(t, "{destinations: [{server: '*', namespace: shop}], "+c.rules+"}")}
+		p := Project{Spec: fixture.Tree(t, "{destinations: [{server: '*', namespace: shop}], "+c.rules+"}")}
 		got := ""
 		if r := p.RefusesObject(application(t, "argocd", local), c.id, c.id.Namespace != "", argoversion.MustParse(c.version)); r != nil {
 			got = r.At.String()

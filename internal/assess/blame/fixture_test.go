@@ -7,6 +7,7 @@ import (
 	"testing/fstest"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -56,11 +57,7 @@ func load(t *testing.T, files map[string]string) *chart.Chart {
 
 func parse(t *testing.T, text string) *values.Document {
 	t.Helper()
-	doc, err := values.Parse("custom.yaml", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return doc
+	return fixture.Document(t, "custom.yaml", text)
 }
 
 func newApp(t *testing.T, c *chart.Chart, managed, custom string) blame.App {
@@ -92,11 +89,6 @@ func causes(problems []blame.Problem) (out []string) {
 
 func application(t *testing.T, serverSide bool) *argocd.Application {
 	t.Helper()
-	const text = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, " +
-		"spec: {destination: {namespace: web}, syncPolicy: {syncOptions: [ServerSideApply=%t]}}}"
-	a, err := argocd.New(parse(t, fmt.Sprintf(text, serverSide)).Values)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
+	const text = "{metadata: {name: web}, spec: {destination: {namespace: web}, syncPolicy: {syncOptions: [ServerSideApply=%t]}}}"
+	return fixture.Application(t, fmt.Sprintf(text, serverSide))
 }

@@ -12,8 +12,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const repoRoot = "../../.."
@@ -67,7 +67,7 @@ func renderCharts(t *testing.T, kubeVersion string) *rendered {
 
 // platform renders the Applications of a recorded platform whose charts are in a folder.
 func (r *rendered) platform(t *testing.T, recording, charts string) {
-	list := decodeText(t, readText(t, filepath.Join(recording, "live", "applications.yaml")))
+	list := fixture.Tree(t, readText(t, filepath.Join(recording, "live", "applications.yaml")))
 	for _, app := range kube.Nested[[]any](list, "items") {
 		source := kube.NestedMap(app, "spec", "source")
 		path := kube.NestedString(source, "path")
@@ -85,7 +85,7 @@ func (r *rendered) chart(t *testing.T, folder, path, release, namespace, valuesT
 	if err != nil {
 		t.Fatal(err)
 	}
-	in := chart.Rendering{Release: release, Namespace: namespace, Values: decodeText(t, valuesText), KubeVersion: r.kubeVersion}
+	in := chart.Rendering{Release: release, Namespace: namespace, Values: fixture.Tree(t, valuesText), KubeVersion: r.kubeVersion}
 	documents, err := loaded.Render(t.Context(), in)
 	if err != nil {
 		t.Fatalf("%s: %v", release, err)
@@ -98,7 +98,7 @@ func (r *rendered) chart(t *testing.T, folder, path, release, namespace, valuesT
 }
 
 func (r *rendered) add(t *testing.T, source, namespace, text string) {
-	object := decodeText(t, text)
+	object := fixture.Tree(t, text)
 	objects := []any{object}
 	if items, isList := object["items"].([]any); isList {
 		objects = items
@@ -135,12 +135,4 @@ func readText(t *testing.T, file string) string {
 		t.Fatal(err)
 	}
 	return string(text)
-}
-
-func decodeText(t *testing.T, text string) map[string]any {
-	object, err := values.DecodeObject("document", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return object
 }

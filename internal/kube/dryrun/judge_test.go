@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {argocd.argoproj.io/sync-options: NONE}}, spec: {replicas: 1,
@@ -19,20 +19,7 @@ const deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web
 // edited returns the Deployment with texts replaced, which are given in pairs.
 func edited(t *testing.T, pairs []string) map[string]any {
 	t.Helper()
-	return decode(t, strings.NewReplacer(pairs...).Replace(deployment))
-}
-
-// decode returns nil for an empty text.
-func decode(t *testing.T, text string) map[string]any {
-	t.Helper()
-	if text == "" {
-		return nil
-	}
-	object, err := values.DecodeObject("object", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return object
+	return fixture.Tree(t, strings.NewReplacer(pairs...).Replace(deployment))
 }
 
 func TestAsk(t *testing.T) {
@@ -133,7 +120,7 @@ func TestAskAboutKinds(t *testing.T) {
 		"a misplaced one":              {after: with(app, "automated: {prune: true}", "prune: true"), want: "dropped prune"},
 		"a field of a newer Argo CD":   {after: with(app, "prune", "somethingNew")},
 	} {
-		change := dryrun.Change{Object: decode(t, c.after), Before: decode(t, c.before), Sync: &c.sync, KubeVersion: c.kubeVersion}
+		change := dryrun.Change{Object: fixture.Tree(t, c.after), Before: fixture.Tree(t, c.before), Sync: &c.sync, KubeVersion: c.kubeVersion}
 		if got := strings.Join(summary(dryrun.Ask(t.Context(), &apicheck.Server{}, change, change.Before)), ", "); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -22,7 +23,7 @@ func TestEditsOfAnOverride(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return customedit.Request{Items: []customedit.ItemEdit{{Operation: operation, Path: parsed, Value: typedValue(t, typed), Typed: typed}}}
+		return customedit.Request{Items: []customedit.ItemEdit{{Operation: operation, Path: parsed, Value: fixture.Value(t, typed), Typed: typed}}}
 	}
 	set := func(name, value string) customedit.Request {
 		return customedit.Request{Set: []values.Assignment{{Name: name, Value: value}}}
@@ -99,13 +100,4 @@ func TestEditsOfAnOverride(t *testing.T) {
 			}
 		})
 	}
-}
-
-func typedValue(t *testing.T, text string) any {
-	t.Helper()
-	doc, err := values.Parse("value", []byte("value: "+text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return doc.Values["value"]
 }

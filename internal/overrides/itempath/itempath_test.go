@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -17,15 +18,6 @@ resources:
 - {kind: Secret, metadata: {name: web}}
 - {kind: Route, metadata: {name: web, namespace: other}, spec: {"k=v": 1}}
 `
-
-func decode(t *testing.T) map[string]any {
-	t.Helper()
-	decoded, err := values.DecodeObject("tree", []byte(tree))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return decoded
-}
 
 func TestResolve(t *testing.T) {
 	for text, want := range map[string]string{
@@ -44,7 +36,7 @@ func TestResolve(t *testing.T) {
 		parsed, err := itempath.Parse(text)
 		var resolved values.Path
 		if err == nil {
-			resolved, err = itempath.Resolve(decode(t), parsed)
+			resolved, err = itempath.Resolve(fixture.Tree(t, tree), parsed)
 		}
 		switch {
 		case err != nil && !strings.Contains(err.Error(), want), err == nil && resolved.String() != want:
@@ -56,13 +48,13 @@ func TestResolve(t *testing.T) {
 }
 
 func TestPrintedPathsLeadToTheirLeaves(t *testing.T) {
-	for _, leaf := range itempath.Leaves(decode(t), nil) {
+	for _, leaf := range itempath.Leaves(fixture.Tree(t, tree), nil) {
 		text := itempath.String(leaf.Path)
 		parsed, err := itempath.Parse(text)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if resolved, err := itempath.Resolve(decode(t), parsed); fmt.Sprint(resolved, err) != fmt.Sprint(leaf.At, nil) {
+		if resolved, err := itempath.Resolve(fixture.Tree(t, tree), parsed); fmt.Sprint(resolved, err) != fmt.Sprint(leaf.At, nil) {
 			t.Errorf("%s leads to %s, %v; want %s", text, resolved, err, leaf.At)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -30,25 +31,15 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func must[T any](value T, err error) func(*testing.T) T {
-	return func(t *testing.T) T {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-		return value
-	}
-}
-
 // shop returns the chart of testdata with a custom file, and its objects by their KIND/NAME.
 func shop(t *testing.T, custom string) (keysearch.Release, map[string]manifest.Object) {
 	t.Helper()
-	loaded := must(chart.NewFolder("testdata").Load("shop"))(t)
+	loaded := fixture.Must(chart.NewFolder("testdata").Load("shop"))
 	input := helmtemplate.Input{Chart: loaded, Rendering: chart.Rendering{Release: "shop", KubeVersion: helmtemplate.Kubernetes}}
-	supplied := must(values.Parse("", []byte(custom)))(t).Values
+	supplied := fixture.Must(values.Parse("", []byte(custom))).Values
 	release := keysearch.Release{
 		Release: marker.Release{
-			Supplied: supplied, Effective: must(loaded.Effective(supplied))(t), Render: input.Render, Rendered: must(input.Render(t.Context(), supplied))(t),
+			Supplied: supplied, Effective: fixture.Must(loaded.Effective(supplied)), Render: input.Render, Rendered: fixture.Must(input.Render(t.Context(), supplied)),
 		},
 		Templates: loaded.FilesWith, Subcharts: []values.Path{values.Path{}.Key("cache")},
 		Edited: func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error) {
@@ -62,7 +53,7 @@ func shop(t *testing.T, custom string) (keysearch.Release, map[string]manifest.O
 		},
 	}
 	objects := map[string]manifest.Object{}
-	for _, o := range must(manifest.Objects(release.Rendered))(t) {
+	for _, o := range fixture.Must(manifest.Objects(release.Rendered)) {
 		objects[workload.NameOf(o.ID)] = o
 	}
 	return release, objects
@@ -80,19 +71,19 @@ func wanted(t *testing.T, o manifest.Object, change string) keysearch.Want {
 			words = words[:1]
 		}
 		_, parsed, err := workload.Subcommands()[i].Parse(words[1:], flags)
-		want.After = must(must(parsed, err)(t).Wanted(o))(t)
+		want.After = fixture.Must(fixture.Must(parsed, err).Wanted(o))
 		return want
 	}
 	edit := customedit.ItemEdit{Operation: customedit.Set}
 	if parts := strings.Split(change, "~"); len(parts) == 3 {
-		edit.Path = must(itempath.Parse(parts[0]))(t)
+		edit.Path = fixture.Must(itempath.Parse(parts[0]))
 		edit.Value = strings.Replace(fmt.Sprint(merge.At(o.Tree, edit.Path)), parts[1], parts[2], 1)
 	} else {
 		field, value, _ := itempath.Cut(change)
-		edit.Path = must(itempath.Parse(field))(t)
-		edit.Value = must(values.DecodeObject("", []byte("value: "+value)))(t)["value"]
+		edit.Path = fixture.Must(itempath.Parse(field))
+		edit.Value = fixture.Must(values.DecodeObject("", []byte("value: "+value)))["value"]
 	}
-	want.After = must(edit.Apply(deepcopy.Of(o.Tree)))(t)
+	want.After = fixture.Must(edit.Apply(deepcopy.Of(o.Tree)))
 	return want
 }
 
@@ -192,7 +183,7 @@ func TestFind(t *testing.T) {
 			for target := range strings.FieldsSeq(tc.targets) {
 				wants = append(wants, wanted(t, objects[target], tc.change))
 			}
-			if got := describe(must(release.Find(t.Context(), wants))(t)); got != tc.want {
+			if got := describe(fixture.Must(release.Find(t.Context(), wants))); got != tc.want {
 				t.Errorf("got  %s\nwant %s", got, tc.want)
 			}
 		})
@@ -210,7 +201,7 @@ func TestFindStopsAtItsLimit(t *testing.T) {
 		renders++
 		return nil, chart.ErrRender
 	}
-	result := must(release.Find(t.Context(), []keysearch.Want{wanted(t, objects["deployment/web"], "pod-annotation a=b")}))(t)
+	result := fixture.Must(release.Find(t.Context(), []keysearch.Want{wanted(t, objects["deployment/web"], "pod-annotation a=b")}))
 	if renders != keysearch.MaxRenders || len(result.Edits) > 0 || len(result.Misses) != 1 || !result.Misses[0].Stopped {
 		t.Errorf("got %+v after %d renders; want a miss that says that the search has stopped", result, renders)
 	}
@@ -233,7 +224,7 @@ func TestTrace(t *testing.T) {
 		t.Run(tc.object+" "+tc.field, func(t *testing.T) {
 			t.Parallel()
 			release, objects := shop(t, "")
-			sources, isComplete, err := release.Trace(t.Context(), objects[tc.object], must(itempath.Parse(tc.field))(t))
+			sources, isComplete, err := release.Trace(t.Context(), objects[tc.object], fixture.Must(itempath.Parse(tc.field)))
 			var keys []string
 			for _, source := range sources {
 				key := itempath.String(source.Key)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -57,7 +58,7 @@ func TestSecrets(t *testing.T) {
 	} {
 		a := state.App{
 			ID: web(), Managed: &values.Document{Values: at(tc.managed)}, Custom: &values.Document{},
-			Choices: must(state.Parse(web(), []byte("version: 1\nfollow:\n  "+tc.follow+"\n")))(t),
+			Choices: fixture.Must(state.Parse(web(), []byte("version: 1\nfollow:\n  "+tc.follow+"\n"))),
 		}
 		found := a.Secrets(secret.New())
 		if (len(found) > 0) != tc.isReported || tc.isReported && found[0].Line != 3 || strings.Contains(fmt.Sprint(found), password) {

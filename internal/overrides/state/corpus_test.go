@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -35,12 +36,9 @@ type handEdit struct {
 // TestRealChanges makes edits on the values before real changes of the platform, and compares the followed result with
 // the same edit, made on the value after the change.
 func TestRealChanges(t *testing.T) {
-	const file = "../../../../shared/corpus/changes.json"
-	if _, err := os.Stat(file); err != nil {
-		t.Skip("the recorded platform is not here: ", err)
-	}
+	file := fixture.Corpus(t, "changes.json")
 	var changes []realChange
-	decoder := json.NewDecoder(bytes.NewReader(must(os.ReadFile(file))(t)))
+	decoder := json.NewDecoder(bytes.NewReader(fixture.Must(os.ReadFile(file))))
 	decoder.UseNumber()
 	if err := decoder.Decode(&changes); err != nil {
 		t.Fatal(err)
@@ -50,13 +48,13 @@ func TestRealChanges(t *testing.T) {
 		base, platform := orEmpty(c.Before, c.After), orEmpty(c.After, c.Before)
 		for _, edit := range editsOf(base) {
 			user, _ := edit.make(base)
-			s := follow(t, c.Before, user)
+			s := follow(c.Before, user)
 			first := s.custom
-			got := s.reconcile(t, c.After)
+			got := s.reconcile(c.After)
 			want, hasPlace := edit.make(platform)
 			outcome := "as by hand"
 			if got.State == state.Conflict {
-				merged, _ := s.app(t).Merge(t.Context(), key(), tree.At(s.managed, key()))
+				merged, _ := s.app().Merge(t.Context(), key(), tree.At(s.managed, key()))
 				outcome = "conflict: the platform " + string(merged.Conflicts[0].Cause)
 			}
 			counts[edit.kind+", "+outcome]++
@@ -68,7 +66,7 @@ func TestRealChanges(t *testing.T) {
 			case got.State == state.Conflict && isAppend && hasPlace && !strings.HasSuffix(outcome, string(merge.CommandLine)):
 				t.Errorf("%s %s, %s: %s", c.App, c.Path, edit.kind, got.Why)
 			}
-			back := s.reconcile(t, c.Before)
+			back := s.reconcile(c.Before)
 			keepsLastValue := c.Before == nil && back.State == state.Conflict
 			if !keepsLastValue && !bytes.Equal(s.custom, first) {
 				t.Errorf("%s %s, %s: the reversal does not restore the file", c.App, c.Path, edit.kind)

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -21,17 +22,6 @@ import (
 func web() app.ID { return app.ID{Namespace: "shop", Release: "web"} }
 
 func key() values.Path { return values.Path{}.Key("server").Key("key") }
-
-type fataler interface{ Fatal(...any) }
-
-func must[T any](result T, err error) func(fataler) T {
-	return func(t fataler) T {
-		if err != nil {
-			t.Fatal(err)
-		}
-		return result
-	}
-}
 
 // site is an app with one followed key. Like a repo, it keeps only the texts of its files between two runs.
 type site struct {
@@ -46,12 +36,12 @@ func at(value any) map[string]any {
 	return map[string]any{"server": map[string]any{"key": value}}
 }
 
-func follow(t fataler, managed, override any) *site {
+func follow(managed, override any) *site {
 	const others = "# Mine\nreplicas:   '2' # more readers\nserver:\n  port: 0x50\n"
 	return &site{
 		managed: at(managed), seen: at(managed),
-		custom:  must(state.Rewrite("custom", []byte(others), values.Leaf{Path: key(), Value: override}))(t),
-		choices: must(state.Choices{}.Following(key(), tree.At(at(managed), key()), override).Text())(t),
+		custom:  fixture.Must(state.Rewrite("custom", []byte(others), values.Leaf{Path: key(), Value: override})),
+		choices: fixture.Must(state.Choices{}.Following(key(), tree.At(at(managed), key()), override).Text()),
 	}
 }
 
@@ -59,24 +49,24 @@ func (s *site) Origin(_ context.Context, key values.Path, _ any) state.Origin {
 	return state.Origin{Managed: tree.At(s.seen, key), IsExact: true}
 }
 
-func (s *site) app(t fataler) state.App {
+func (s *site) app() state.App {
 	return state.App{
-		ID: web(), Managed: &values.Document{Values: s.managed}, Custom: must(values.Parse("custom", s.custom))(t),
-		Choices: must(state.Parse(web(), s.choices))(t), Past: s,
+		ID: web(), Managed: &values.Document{Values: s.managed}, Custom: fixture.Must(values.Parse("custom", s.custom)),
+		Choices: fixture.Must(state.Parse(web(), s.choices)), Past: s,
 	}
 }
 
 // reconcile gives the key a new managed value, and returns its override.
-func (s *site) reconcile(t fataler, managed any) state.Override {
-	a := s.app(t)
+func (s *site) reconcile(managed any) state.Override {
+	a := s.app()
 	updates, choices := a.Follow(context.Background(), at(managed))
-	s.custom = must(state.Rewrite("custom", s.custom, updates...))(t)
-	s.choices = must(choices.Update(a.Choices, s.choices))(t)
+	s.custom = fixture.Must(state.Rewrite("custom", s.custom, updates...))
+	s.choices = fixture.Must(choices.Update(a.Choices, s.choices))
 	s.managed = at(managed)
 	if len(updates) > 0 {
 		s.seen = s.managed
 	}
-	all := s.app(t).Overrides(context.Background(), secret.New())
+	all := s.app().Overrides(context.Background(), secret.New())
 	return all[slices.IndexFunc(all, func(o state.Override) bool { return o.Path.Compare(key()) == 0 })]
 }
 
@@ -133,21 +123,21 @@ func TestFollowing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		base := rapid.OneOf(anyList(2), anyList(2), rapid.Just[any]("a: 1\nb:\n  - c\n  - d\n")).Draw(t, "base")
 		user, platform := versionOf(t, base), versionOf(t, base)
-		if got := follow(t, base, base).reconcile(t, platform); got.State != state.Following || !values.Equal(got.Value, platform) {
+		if got := follow(base, base).reconcile(platform); got.State != state.Following || !values.Equal(got.Value, platform) {
 			t.Fatalf("without edits, the override is %s: %v", got.State, got.Value)
 		}
 
-		s := follow(t, base, user)
+		s := follow(base, user)
 		first := *s
-		got := s.reconcile(t, platform)
+		got := s.reconcile(platform)
 		if got.State != state.Following && (got.State != state.Conflict || !bytes.Equal(s.custom, first.custom)) {
 			t.Fatalf("the override is %s, and the file is:\n%s", got.State, s.custom)
 		}
 		second := *s
-		if again := s.reconcile(t, platform); again.State != got.State || !bytes.Equal(s.custom, second.custom) {
+		if again := s.reconcile(platform); again.State != got.State || !bytes.Equal(s.custom, second.custom) {
 			t.Fatalf("a second run makes the override %s, and the file:\n%s", again.State, s.custom)
 		}
-		if back := s.reconcile(t, base); back.State != state.Following || !bytes.Equal(s.custom, first.custom) {
+		if back := s.reconcile(base); back.State != state.Following || !bytes.Equal(s.custom, first.custom) {
 			t.Fatalf("the reversal makes the override %s, and the file:\n%s\nwant:\n%s", back.State, s.custom, first.custom)
 		}
 		if !bytes.Equal(s.choices, first.choices) {
@@ -158,14 +148,14 @@ func TestFollowing(t *testing.T) {
 
 func TestCommentsStayWithTheirItems(t *testing.T) {
 	const file = "server:\r\n  key:\r\n    # the public name\r\n    - \"old\"\r\n    - mine   # until May\r\n"
-	s := follow(t, []any{"old"}, []any{"old", "mine"})
+	s := follow([]any{"old"}, []any{"old", "mine"})
 	s.custom = []byte(file)
-	s.reconcile(t, []any{"first", "old", "last"})
+	s.reconcile([]any{"first", "old", "last"})
 	const want = "server:\r\n  key:\r\n    - first\r\n    # the public name\r\n    - \"old\"\r\n    - last\r\n    - mine   # until May\r\n"
 	if string(s.custom) != want {
 		t.Errorf("got %q, want %q", s.custom, want)
 	}
-	if s.reconcile(t, []any{"old"}); string(s.custom) != file {
+	if s.reconcile([]any{"old"}); string(s.custom) != file {
 		t.Errorf("after the reversal, got %q, want %q", s.custom, file)
 	}
 }

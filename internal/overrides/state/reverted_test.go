@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -29,7 +30,7 @@ func TestNewlyReverted(t *testing.T) {
 		"the resources of other pod": {after: "server: {resources: {limits: {memory: 6Gi}}}"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			parse := func(text string) *values.Document { return must(values.Parse("", []byte(text)))(t) }
+			parse := func(text string) *values.Document { return fixture.Must(values.Parse("", []byte(text))) }
 			a := state.App{ID: app.ID{Namespace: "argocd", Release: "argocd"}, Managed: parse(limits("cpu: '1', memory: 3Gi")), Custom: parse(tc.after)}
 			if got := a.NewlyReverted(state.App{Custom: parse(tc.before)}, &config.Config{}, secret.New()); len(got) != tc.want {
 				t.Errorf("got %v, want %d findings", got, tc.want)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -67,13 +68,13 @@ func TestStatesFromHistory(t *testing.T) {
 				file, text, _ := strings.Cut(step, ": ")
 				repo.Commit(t, map[string]string{files[file]: text + "\n"})
 			}
-			clone := must(gitrepo.Open(repo.Dir, time.Now, gitrepo.WithEnv(repo.Lookup)))(t)
+			clone := fixture.Must(gitrepo.Open(repo.Dir, time.Now, gitrepo.WithEnv(repo.Lookup)))
 			workTree := inventory.Repo{Read: func(file string) ([]byte, error) {
 				text, _, err := clone.ReadFile(file)
 				return text, err
 			}}
 			parsed, _ := workTree.App(web()) // It has no Application.
-			a := must(state.Load(workTree, parsed, clone.FileLog()))(t)
+			a := fixture.Must(state.Load(workTree, parsed, clone.FileLog()))
 			a.Chart = &state.Chart{Without: func() map[string]any { return nil }}
 			got := a.Overrides(t.Context(), secret.New())[0]
 			state, why, _ := strings.Cut(tc.want, " ")

@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -96,7 +97,7 @@ func TestChanges(t *testing.T) {
 				limit = tc.limit
 			}
 			var got []string
-			for _, change := range artifactapps.Changes(id, decode(t, tc.before), decode(t, tc.after), limit) {
+			for _, change := range artifactapps.Changes(id, fixture.Tree(t, tc.before), fixture.Tree(t, tc.after), limit) {
 				got = append(got, change.Text(func(p values.Path) values.Path { return p }))
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
@@ -104,13 +105,4 @@ func TestChanges(t *testing.T) {
 			}
 		})
 	}
-}
-
-func decode(t *testing.T, text string) map[string]any {
-	t.Helper()
-	tree, err := values.DecodeObject("", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return tree
 }

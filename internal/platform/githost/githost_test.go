@@ -5,22 +5,13 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 func application(t *testing.T, name, source string) *argocd.Application {
 	t.Helper()
-	const format = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: argocd}, spec: {source: %s}}"
-	object, err := values.DecodeObject(name, fmt.Appendf(nil, format, name, source))
-	if err != nil {
-		t.Fatal(err)
-	}
-	a, err := argocd.New(object)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
+	return fixture.Application(t, fmt.Sprintf("{metadata: {name: %s, namespace: argocd}, spec: {source: %s}}", name, source))
 }
 
 func TestServing(t *testing.T) {

@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -67,8 +68,8 @@ func pack(name string) []byte {
 	zipped, text := gzip.NewWriter(&out), chartYAML(name, "1.0.0")
 	w := tar.NewWriter(zipped)
 	_ = w.WriteHeader(&tar.Header{Name: name + "/Chart.yaml", Size: int64(len(text)), Mode: 0o600})
-	must(w.Write([]byte(text)))
-	must(0, errors.Join(w.Close(), zipped.Close()))
+	fixture.Must(w.Write([]byte(text)))
+	fixture.Must(0, errors.Join(w.Close(), zipped.Close()))
 	return out.Bytes()
 }
 
@@ -159,7 +160,7 @@ func TestFetchAndCache(t *testing.T) {
 		}
 		server.check(t, false, false)
 		for _, o.Fetch = range []bool{true, false} {
-			got := must(loadChart(t, open(t, o).Work, src))
+			got := fixture.Must(loadChart(t, open(t, o).Work, src))
 			if cached := !o.Fetch && src.Revision == "main"; got.Name() != "web-1.0.0" || got.Note != "" != cached {
 				t.Errorf("got %+v", got)
 			}
@@ -184,7 +185,7 @@ func TestHelmCredentials(t *testing.T) {
 		}
 		server.check(t, false, false)
 		for _, inBase := range []bool{false, true} {
-			must(loadChart(t, open(t, Options{Dir: dir, Fetch: true}).Work, src))
+			fixture.Must(loadChart(t, open(t, Options{Dir: dir, Fetch: true}).Work, src))
 			server.check(t, true, inBase)
 			commit(t, dir, nil)
 		}
@@ -192,7 +193,7 @@ func TestHelmCredentials(t *testing.T) {
 	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
 	r.Trust(index.URL)
 	for _, url := range []string{server.URL, index.URL} {
-		must(loadChart(t, r.Work, chart.Source{RepoURL: url, Chart: "lib", Revision: "1.0.0"}))
+		fixture.Must(loadChart(t, r.Work, chart.Source{RepoURL: url, Chart: "lib", Revision: "1.0.0"}))
 		server.check(t, true, false)
 	}
 	index.check(t, true, true)
@@ -213,7 +214,7 @@ func TestClientCertificateStaysWithTrustedHosts(t *testing.T) {
 	}
 	server, gotServer := start(helmRepository(""))
 	moved, gotMoved := start(redirectTo(server.URL))
-	key := must(x509.MarshalPKCS8PrivateKey(moved.TLS.Certificates[0].PrivateKey))
+	key := fixture.Must(x509.MarshalPKCS8PrivateKey(moved.TLS.Certificates[0].PrivateKey))
 	write(t, user, files{
 		"cert":              string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: moved.Certificate().Raw})),
 		"key":               string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})),
@@ -221,7 +222,7 @@ func TestClientCertificateStaysWithTrustedHosts(t *testing.T) {
 	})
 	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
 	r.Trust(moved.URL)
-	must(loadChart(t, r.Work, chart.Source{RepoURL: moved.URL, Chart: "lib", Revision: "1.0.0"}))
+	fixture.Must(loadChart(t, r.Work, chart.Source{RepoURL: moved.URL, Chart: "lib", Revision: "1.0.0"}))
 	if !gotMoved.Load() || gotServer.Load() {
 		t.Errorf("the trusted host got the certificate: %v; the other: %v", gotMoved.Load(), gotServer.Load())
 	}

@@ -9,17 +9,16 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // build returns the objects of the kustomization in the folder web, as one text.
 func build(t *testing.T, side *Side) (text string, err error) {
 	const manifest = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {source: {repoURL: %q, path: web}}}"
-	app := must(argocd.New(must(values.DecodeObject("app", fmt.Appendf(nil, manifest, ownURL)))))
+	app := fixture.Application(t, fmt.Sprintf(manifest, ownURL))
 	loader := &render.Loader{KubeVersion: "1.34.0", Kustomize: tools.New("")}
-	documents, err := loader.Load(t.Context(), side.Reader(), app, "", must(render.Sources(app))[0]).Render(t.Context(), render.Options{})
+	documents, err := loader.Load(t.Context(), side.Reader(), app, "", fixture.Must(render.Sources(app))[0]).Render(t.Context(), render.Options{})
 	for _, d := range documents {
 		text += d.Text
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -19,13 +20,6 @@ const (
 )
 
 type files = map[string]string
-
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
 
 // home isolates a test from the user's settings.
 func home(t testing.TB) string {
@@ -131,7 +125,7 @@ func TestWorkIsWhatGitWouldCommit(t *testing.T) {
 		t.Errorf("got %v, git committed %v", got.files, want.Base.Tree.files)
 	}
 	for name, want := range (files{"a.txt": "1\n2\n", "link": "22", "in/f": "1"}) {
-		if got := must(r.Work.Tree.ReadFile(name)); string(got) != want {
+		if got := fixture.Must(r.Work.Tree.ReadFile(name)); string(got) != want {
 			t.Errorf("%s = %q", name, got)
 		}
 	}
@@ -151,7 +145,7 @@ func TestChartKeyFollowsInputs(t *testing.T) {
 	for name, same := range map[string]bool{"other": true, "web/charts/lib-1.0.0.tgz": true, "shared/a": false, "lib/x": false, "web/x": false} {
 		write(t, dir, files{name: "changed"})
 		r := open(t, Options{Dir: dir})
-		base, work := must(loadChart(t, r.Base, src)), must(loadChart(t, r.Work, src))
+		base, work := fixture.Must(loadChart(t, r.Base, src)), fixture.Must(loadChart(t, r.Work, src))
 		if base.Key == work.Key != same || base.Chart == work.Chart != same {
 			t.Errorf("%s: the chart is the same: want %v", name, same)
 		}

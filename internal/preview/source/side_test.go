@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -77,7 +78,7 @@ func TestRevisionsOfClones(t *testing.T) {
 	for url, dir := range dirs {
 		first := git(t, dir, "rev-parse", "v1.0.0^{}")
 		for revision, want := range (files{"v1.0.0": "v1.0.0", "1.x": "v1.1.0", "main": "v2.0.0", first: "v1.0.0", first[:8]: "v1.0.0"}) {
-			if got := must(must(r.Work.Files(t.Context(), url, revision)).ReadFile("f")); string(got) != want {
+			if got := fixture.Must(fixture.Must(r.Work.Files(t.Context(), url, revision)).ReadFile("f")); string(got) != want {
 				t.Errorf("%s at %s: got %s", url, revision, got)
 			}
 		}
@@ -131,7 +132,7 @@ func TestChartsFolder(t *testing.T) {
 	}
 	r := open(t, Options{Dir: dir, Charts: charts})
 	db := func(revision string) *chart.Chart {
-		return must(loadChart(t, r.Work, chart.Source{RepoURL: otherURL, Path: "charts/db", Revision: revision})).Chart
+		return fixture.Must(loadChart(t, r.Work, chart.Source{RepoURL: otherURL, Path: "charts/db", Revision: revision})).Chart
 	}
 	if db("v1.0.0") != db("v2.0.0") {
 		t.Error("an unchanged chart was loaded twice")
@@ -219,7 +220,7 @@ func TestNoProgramRuns(t *testing.T) {
 	git(t, dir, "config", "filter.one.required", "true")
 	write(t, dir, files{"f": "2", "g": "2"})
 	r := open(t, Options{Dir: dir})
-	if got := string(must(r.Base.Tree.ReadFile("f"))) + string(must(r.Work.Tree.ReadFile("f"))); got != "12" {
+	if got := string(fixture.Must(r.Base.Tree.ReadFile("f"))) + string(fixture.Must(r.Work.Tree.ReadFile("f"))); got != "12" {
 		t.Errorf("got %s", got)
 	}
 	if _, err := os.Stat(user + "/ran"); err == nil {
@@ -231,7 +232,7 @@ func TestNothingOutsideIsRead(t *testing.T) {
 	home(t)
 	outside := newClone(t, otherURL, files{"Chart.yaml": chartYAML("lib", "1.0.0")})
 	dir := newClone(t, ownURL, nil)
-	up := must(filepath.Rel(dir, outside))
+	up := fixture.Must(filepath.Rel(dir, outside))
 	write(t, dir, files{
 		"absolute": link + outside, "relative": link + up, "git": link + ".git", "loop": link + "loop", "large": strings.Repeat("x", maxFile+1),
 		"linked/Chart.yaml": chartYAML("web", "1.0.0"), "linked/f": link + outside + "/Chart.yaml",
@@ -262,7 +263,7 @@ func TestNothingOutsideIsRead(t *testing.T) {
 		}
 	}
 	r.Trust(outside)
-	must(fs.ReadFile(must(r.Work.Files(t.Context(), outside, "main")), chartFile))
+	fixture.Must(fs.ReadFile(fixture.Must(r.Work.Files(t.Context(), outside, "main")), chartFile))
 	if _, err := r.Work.Files(t.Context(), outside, "--upload-pack=true"); !errors.Is(err, chart.ErrNotFound) {
 		t.Errorf("got %v", err)
 	}
@@ -279,10 +280,10 @@ func BenchmarkRead(b *testing.B) {
 	dir := newClone(b, ownURL, content)
 	write(b, dir, files{"values/1/a": "changed"})
 	for b.Loop() {
-		r := must(Open(b.Context(), Options{Dir: dir, Base: "HEAD"}))
+		r := fixture.Must(Open(b.Context(), Options{Dir: dir, Base: "HEAD"}))
 		for _, side := range []*Side{r.Base, r.Work} {
 			for _, name := range side.Tree.Paths()[:1000] {
-				must(side.Tree.ReadFile(name))
+				fixture.Must(side.Tree.ReadFile(name))
 				side.Tree.Digest("values/" + filepath.Base(name))
 				side.Tree.chartKey("web")
 			}

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/judge"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -71,7 +72,7 @@ func startRecorder(t *testing.T) *recorder {
 				r.failedDiffs.Store(o.GetUID(), true)
 			}
 		}})
-		must(t, err)
+		fixture.Check(t, err)
 		go informer.RunWithContext(t.Context())
 		r.watches[kind] = informer.GetIndexer()
 	}
@@ -82,21 +83,21 @@ func startRecorder(t *testing.T) *recorder {
 func (r *recorder) record(t *testing.T, name, dir string) {
 	origin := filepath.Join(r.dir, name+".git")
 	change, err := judge.New(name, "file://"+origin)
-	must(t, err)
+	fixture.Check(t, err)
 	run := &trial{recorder: r, t: t, change: change}
-	must(t, os.RemoveAll(dir))
-	must(t, os.MkdirAll(dir, 0o755))
-	must(t, os.WriteFile(filepath.Join(dir, rootFile), []byte(change.Root), 0o644))
-	must(t, os.WriteFile(filepath.Join(dir, clustersFile), []byte(change.Clusters), 0o644))
+	fixture.Check(t, os.RemoveAll(dir))
+	fixture.Check(t, os.MkdirAll(dir, 0o755))
+	fixture.Check(t, os.WriteFile(filepath.Join(dir, rootFile), []byte(change.Root), 0o644))
+	fixture.Check(t, os.WriteFile(filepath.Join(dir, clustersFile), []byte(change.Clusters), 0o644))
 	run.git("", "init", "--quiet", "--bare", "--template=", "--initial-branch=main", origin)
 	run.git(history(change), "-C", origin, "fast-import", "--quiet")
 	run.git("", "clone", "--quiet", "--template=", "--branch=change", change.URL, filepath.Join(dir, cloneDir))
-	must(t, os.Symlink(origin, origin+judge.ForeignSuffix))
+	fixture.Check(t, os.Symlink(origin, origin+judge.ForeignSuffix))
 
 	for _, namespace := range change.Namespaces() {
 		meta := metav1.ObjectMeta{Name: namespace, Labels: map[string]string{judge.Label: name}}
 		_, err := r.Client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: meta}, metav1.CreateOptions{})
-		must(t, err)
+		fixture.Check(t, err)
 	}
 	if change.Registry != "" {
 		run.applyRoot(change.Registry)
@@ -115,8 +116,8 @@ func (r *recorder) record(t *testing.T, name, dir string) {
 	}
 
 	data, err := json.MarshalIndent(record, "", "  ")
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(dir, recordFile), data, 0o644))
+	fixture.Check(t, err)
+	fixture.Check(t, os.WriteFile(filepath.Join(dir, recordFile), data, 0o644))
 }
 
 // history returns the input of git fast-import for three commits, each on a branch: the other branch, main and the change.
@@ -146,18 +147,11 @@ func (r *trial) git(input string, args ...string) {
 // applyRoot creates a root as kubectl apply does, so that a root that manages itself can later drop a field.
 func (r *trial) applyRoot(text string) {
 	manifest, err := yaml.YAMLToJSON([]byte(text))
-	must(r.t, err)
+	fixture.Check(r.t, err)
 	root := &unstructured.Unstructured{}
-	must(r.t, root.UnmarshalJSON(manifest))
+	fixture.Check(r.t, root.UnmarshalJSON(manifest))
 	root.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: string(manifest)})
 	root, err = r.apps.Create(r.t.Context(), root, metav1.CreateOptions{})
-	must(r.t, err)
+	fixture.Check(r.t, err)
 	r.awaitWatch(root)
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }

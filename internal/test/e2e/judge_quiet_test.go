@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/judge"
 )
 
@@ -155,7 +156,7 @@ func (r *trial) patchDeclaration(o *unstructured.Unstructured, patch string, sub
 	}
 	patched, err := resource.Patch(r.t.Context(), o.GetName(), types.MergePatchType, []byte(patch), metav1.PatchOptions{}, subresource...)
 	if !apierrors.IsNotFound(err) {
-		must(r.t, err)
+		fixture.Check(r.t, err)
 		r.awaitWatch(patched)
 	}
 }
@@ -180,7 +181,7 @@ func (r *trial) awaitWatch(written *unstructured.Unstructured) {
 func (r *trial) declarations() (objects []*unstructured.Unstructured) {
 	for _, watch := range r.watches {
 		found, err := watch.ByIndex(judge.Label, r.change.Name)
-		must(r.t, err)
+		fixture.Check(r.t, err)
 		for _, o := range found {
 			objects = append(objects, o.(*unstructured.Unstructured))
 		}
@@ -255,7 +256,7 @@ func (r *trial) deployed() (objects []*unstructured.Unstructured) {
 		{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"},
 	} {
 		list, err := r.Dynamic.Resource(resource).List(r.t.Context(), metav1.ListOptions{LabelSelector: judge.Label + "=" + r.change.Name})
-		must(r.t, err)
+		fixture.Check(r.t, err)
 		for i := range list.Items {
 			objects = append(objects, &list.Items[i])
 		}

@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/judge"
 )
 
@@ -99,9 +100,9 @@ func judgedNames(t *testing.T) []string {
 // judgeRecord runs the plugin in the clone that a recorder has left in dir, and fails the test if it is wrong.
 func judgeRecord(t *testing.T, dir string) (*judge.Change, judge.Verdict) {
 	data, err := os.ReadFile(filepath.Join(dir, recordFile))
-	must(t, err)
+	fixture.Check(t, err)
 	record := &judge.Record{}
-	must(t, json.Unmarshal(data, record))
+	fixture.Check(t, json.Unmarshal(data, record))
 	change := record.Change
 	if change.Fixed && !slices.Equal(record.Deleted(), change.Lost) {
 		t.Errorf("Argo CD deleted %q, but the rule says %q\n%s", record.Deleted(), change.Lost, record)
@@ -124,7 +125,7 @@ func judgeRecord(t *testing.T, dir string) (*judge.Change, judge.Verdict) {
 	cmd.Stderr = &stderr
 	err = cmd.Run()
 	if _, exited := errors.AsType[*exec.ExitError](err); !exited {
-		must(t, err)
+		fixture.Check(t, err)
 	}
 
 	verdict := record.Judge(stdout.Bytes(), cmd.ProcessState.ExitCode())

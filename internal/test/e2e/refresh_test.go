@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -53,7 +54,7 @@ spec:
 func TestPushDuringRender(t *testing.T) {
 	inParallel(t)
 	gate := t.TempDir()
-	must(t, os.WriteFile(filepath.Join(gate, "helm"), []byte(gatedHelm), 0o700))
+	fixture.Check(t, os.WriteFile(filepath.Join(gate, "helm"), []byte(gatedHelm), 0o700))
 	p := &platform{argoCD: startArgoCD(t, "PATH="+gate+":"+os.Getenv("ARGOCD_ASSETS")+":"+os.Getenv("PATH"))}
 	p.apps = p.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
 	for name, text := range map[string]string{
@@ -62,8 +63,8 @@ func TestPushDuringRender(t *testing.T) {
 		"values/values.yaml":               "color: red\n",
 		"values/" + applicationFile("web"): strings.ReplaceAll(gatedApp, "DIR", p.dir),
 	} {
-		must(t, os.MkdirAll(filepath.Dir(filepath.Join(p.dir, name)), 0o700))
-		must(t, os.WriteFile(filepath.Join(p.dir, name), []byte(text), 0o600))
+		fixture.Check(t, os.MkdirAll(filepath.Dir(filepath.Join(p.dir, name)), 0o700))
+		fixture.Check(t, os.WriteFile(filepath.Join(p.dir, name), []byte(text), 0o600))
 	}
 	p.run("for repo in charts values; do git init -q -b main $repo; git -C $repo add -A; git -C $repo commit -qm Start; done")
 	p.Install(t, []byte(strings.ReplaceAll(gatedRoot, "DIR", p.dir)))
@@ -98,10 +99,10 @@ func TestPushDuringRender(t *testing.T) {
 	}
 
 	client, err := cluster.New(p.Config)
-	must(t, err)
+	fixture.Check(t, err)
 	repo, err := gitrepo.Open(filepath.Join(p.dir, "values"), time.Now)
-	must(t, err)
+	fixture.Check(t, err)
 	push := rootapp.Push{Cluster: client, Repo: repo, Namespace: "argocd", RootApp: "root", Commit: commit}
-	must(t, rootapp.AwaitApps(t.Context(), push, []string{"web"}, p.patience, nil))
-	must(t, hasColor("blue"))
+	fixture.Check(t, rootapp.AwaitApps(t.Context(), push, []string{"web"}, p.patience, nil))
+	fixture.Check(t, hasColor("blue"))
 }

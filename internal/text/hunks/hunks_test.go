@@ -6,17 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
-
-func decode(t *testing.T, text string) any {
-	t.Helper()
-	tree, err := values.DecodeObject("test", []byte("value: "+text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return tree["value"]
-}
 
 func TestOf(t *testing.T) {
 	const filler = `a\nb\nc\nd\ne\nf\ng\nh\n`
@@ -50,7 +41,7 @@ func TestOf(t *testing.T) {
 			" [name=a] (removed)|-- name: a|-  v: 1| [name=b]:| - name: b|-  v: 1|+  v: 2",
 		},
 	} {
-		got := Of(decode(t, c.before), decode(t, c.after), func(line string) bool { return !strings.Contains(line, "secret") })
+		got := Of(fixture.Value(t, c.before), fixture.Value(t, c.after), func(line string) bool { return !strings.Contains(line, "secret") })
 		if diff := cmp.Diff(strings.Split(c.want, "|"), got); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
