@@ -12,17 +12,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const byteOrderMark = "\ufeff"
 
 // savedName is what messages call the text that the user has saved.
 const savedName = "the text"
@@ -78,7 +76,7 @@ func readDraft(ctx context.Context, repo Repo, name string, path merge.Path) (Ap
 		return App{}, nil, err
 	}
 	if len(path) == 0 {
-		return a, charset.LF(bytes.TrimPrefix(a.editable().Text, []byte(byteOrderMark))), nil
+		return a, charset.LF(bytes.TrimPrefix(a.editable().Text, []byte(charset.ByteOrderMark))), nil
 	}
 	text, err := valueText(ctx, a, path)
 	return a, text, err
@@ -96,9 +94,9 @@ func valueText(ctx context.Context, a App, path merge.Path) ([]byte, error) {
 	}
 	base, yours, platforms := layers.Effective, layers.Effective, layers.Effective
 	for _, c := range conflicts {
-		base = values.Merge(base, state.Nested(c.key, c.Base))
-		yours = values.Merge(yours, state.Nested(c.key, c.Last))
-		platforms = values.Merge(platforms, state.Nested(c.key, c.Managed))
+		base = tree.With(base, c.key, c.Base)
+		yours = tree.With(yours, c.key, c.Last)
+		platforms = tree.With(platforms, c.key, c.Managed)
 	}
 	var sides []string
 	for _, side := range []map[string]any{base, yours, platforms} {
@@ -112,12 +110,12 @@ func valueText(ctx context.Context, a App, path merge.Path) ([]byte, error) {
 }
 
 // documentAt returns a YAML document whose only key is a path, with the value that a tree has there.
-func documentAt(tree map[string]any, path merge.Path) ([]byte, error) {
-	at, err := itempath.Resolve(tree, path)
+func documentAt(root map[string]any, path merge.Path) ([]byte, error) {
+	at, err := itempath.Resolve(root, path)
 	if err != nil {
 		return nil, fmt.Errorf("--path: %w", err)
 	}
-	value, _ := values.Lookup(tree, at) // A new key starts as null.
+	value, _ := values.Lookup(root, at) // A new key starts as null.
 	return values.Marshal(map[string]any{itempath.String(path): value})
 }
 
@@ -135,7 +133,7 @@ func editFromSaved(ctx context.Context, a App, path merge.Path, saved []byte) (c
 		return customedit.Request{}, err
 	}
 	for _, c := range conflicts { // Any saved value answers the conflict, so it has to count as a change even if the app has it.
-		layers.Effective = values.Merge(layers.Effective, state.Nested(c.key, nil))
+		layers.Effective = tree.With(layers.Effective, c.key, nil)
 	}
 	return layers.Replacing(path, value), nil
 }
@@ -177,8 +175,8 @@ func encodedLike(text, other []byte) []byte {
 	if bytes.Contains(other, []byte("\r\n")) {
 		text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
 	}
-	if bytes.HasPrefix(other, []byte(byteOrderMark)) {
-		text = append([]byte(byteOrderMark), text...)
+	if bytes.HasPrefix(other, []byte(charset.ByteOrderMark)) {
+		text = append([]byte(charset.ByteOrderMark), text...)
 	}
 	return text
 }

@@ -123,7 +123,7 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 func firstGap(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
 	for _, id := range slices.SortedFunc(maps.Keys(now), assess.CompareIDs) {
 		for _, changed := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
-			if leavesGap(state.Lookup(old[id].Tree, changed), state.Lookup(now[id].Tree, changed)) {
+			if leavesGap(tree.At(old[id].Tree, changed), tree.At(now[id].Tree, changed)) {
 				return id.Kind, changed
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -58,25 +59,25 @@ func (i *intent) printedMaps(ctx context.Context, key values.Path) []finding.Fin
 }
 
 // addsMap reports whether a leaf puts a map with keys where a tree has none: around the leaf, or among the items of its list.
-func addsMap(tree map[string]any, leaf values.Leaf) bool {
+func addsMap(root map[string]any, leaf values.Leaf) bool {
 	hasMaps := func(value any) bool {
 		items, _ := value.([]any)
 		return slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) == "a map" })
 	}
-	parent, _ := state.Lookup(tree, leaf.Path[:len(leaf.Path)-1]).(map[string]any)
+	parent, _ := tree.At(root, leaf.Path[:len(leaf.Path)-1]).(map[string]any)
 	isInNewMap := len(leaf.Path) > 1 && len(parent) == 0
-	addsMapsToList := hasMaps(leaf.Value) && !hasMaps(state.Lookup(tree, leaf.Path))
+	addsMapsToList := hasMaps(leaf.Value) && !hasMaps(tree.At(root, leaf.Path))
 	return isInNewMap || addsMapsToList
 }
 
 // withDots returns the path at which a tree has a value if some steps are joined by dots, or nil. For the path a.b.c, that
 // can be "a.b".c.
-func withDots(tree map[string]any, path values.Path) values.Path {
+func withDots(root map[string]any, path values.Path) values.Path {
 	var names []string
 	for i, step := range path {
 		names = append(names, step.Key)
 		name := strings.Join(names, ".")
-		value, isSet := tree[name]
+		value, isSet := root[name]
 		inner, _ := value.(map[string]any)
 		if isSet && i == len(path)-1 {
 			return values.Path{}.Key(name)

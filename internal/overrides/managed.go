@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -130,14 +131,14 @@ func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]
 		if !isCovered && !pathKey.HasPrefix(key) {
 			continue
 		}
-		merged, err := loaded.Merge(ctx, key, state.Lookup(loaded.Managed.Values, key))
+		merged, err := loaded.Merge(ctx, key, tree.At(loaded.Managed.Values, key))
 		switch {
 		case err != nil:
 			return nil, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
 		case len(merged.Conflicts) == 0:
-			supplied = values.Merge(supplied, state.Nested(key, merged.Value))
+			supplied = tree.With(supplied, key, merged.Value)
 		case isCovered:
-			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(state.Lookup(supplied, key))})
+			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(tree.At(supplied, key))})
 		}
 	}
 	return supplied, conflicts, nil

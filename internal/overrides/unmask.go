@@ -6,14 +6,12 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-func hasMask(value any) bool { return secret.Texts{redact.Mask}.In(value) }
 
 // unmasker gives each mask in a saved object the value that it has stood for in the editor.
 type unmasker struct {
@@ -41,7 +39,7 @@ func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error)
 	}
 	masksOf := func(value any) int { return strings.Count(phrase.JSON(value), redact.Mask) }
 	switch {
-	case hasMask(draft) && !values.Equal(draft, rendered):
+	case keysearch.HasMask(draft) && !values.Equal(draft, rendered):
 		u.replace(at)
 	case masksOf(saved) > masksOf(draft):
 		return nil, fmt.Errorf("%s has the mask %s, which stands for no value there; keep a masked field as it is, or refer to a Secret", itempath.String(at), redact.Mask)
@@ -100,8 +98,8 @@ func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, er
 	}
 	for i, item := range draft {
 		_, isMap := item.(map[string]any)
-		hasName := isMap && !draftSteps[i].IsIndex && !hasMask(itempath.String(draftSteps[i:i+1]))
-		isMasked := hasMask(item) && !hasMask(rendered[i])
+		hasName := isMap && !draftSteps[i].IsIndex && !keysearch.HasMask(itempath.String(draftSteps[i:i+1]))
+		isMasked := keysearch.HasMask(item) && !keysearch.HasMask(rendered[i])
 		if isMasked && !hasName && !slices.Contains(pairs, i) { // Among equal masks, nothing tells which one has gone.
 			u.replace(slices.Concat(at, merge.Path{{Index: i, IsIndex: true}}))
 		}

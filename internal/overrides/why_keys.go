@@ -7,10 +7,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -93,8 +93,8 @@ func (d keyDescriber) valueInField(source keysearch.Source, value any) any {
 	if err != nil {
 		return value
 	}
-	shownField := state.Lookup(d.masked, at)
-	fieldHasMask := !values.Equal(state.Lookup(d.Object.Tree, at), shownField)
+	shownField := tree.At(d.masked, at)
+	fieldHasMask := !values.Equal(tree.At(d.Object.Tree, at), shownField)
 	spellings := secret.Texts(mask.Spellings(value))
 	isStillShown := len(spellings) == 0 || spellings.In(shownField)
 	if fieldHasMask && !isStillShown {
