@@ -35,7 +35,7 @@ type Draft struct {
 	Object string
 	// Text has LF as its line ending.
 	Text []byte
-	// Conflicts has a finding for each followed key whose conflict stands in the text.
+	// Conflicts has a finding for each followed key in the text that lacks a change of the platform.
 	Conflicts []finding.Finding
 	// Check reads the app again, turns the saved text into an edit, and checks and previews that. The request has no edits.
 	Check func(ctx context.Context, repo Repo, saved []byte, request EditRequest) (*Edits, error)

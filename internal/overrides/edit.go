@@ -48,6 +48,7 @@ type EditResult struct {
 	Changes bool `json:"-"`
 	Sets    bool `json:"-"`
 
+	// before and after are the app on both sides of the edit. Without a chart, they can lack the values of the editable layer.
 	before, after App
 	files         appFiles
 	hidden        hider
@@ -71,11 +72,13 @@ func edit(ctx context.Context, before App, request EditRequest) (*EditResult, er
 		return nil, fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layer.File)
 	}
 	hidden := hideBeforeEdit(ctx, before, request.Request)
+	inGit := generatedTexts(before)
+	before = before.withValues(nil) // A large file does not fit in memory twice, so validate parses it again.
 	after, applied, err := apply(ctx, before, request.Request)
 	if err != nil {
 		return nil, err
 	}
-	hidden, newSecrets := hideAfterEdit(ctx, hidden, before, after, slices.Concat(applied.Paths, applied.Shown, request.Paths()))
+	hidden, newSecrets := hideAfterEdit(ctx, hidden, after, slices.Concat(applied.Paths, applied.Shown, request.Paths()), inGit)
 	if workflow.HasSecret(before.Detector, request.Reason) || hidden.texts.In(request.Reason) {
 		return nil, errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
 	}

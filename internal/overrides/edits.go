@@ -105,17 +105,20 @@ func newEdits(request EditRequest) *Edits {
 	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override}
 }
 
-// editAll checks the edit of each app, and previews all together. Every command that edits comes here.
+// editAll checks the edit of each app, and previews all together. Every command that edits comes here. It empties the list.
 func (r Repo) editAll(ctx context.Context, each []plannedEdit, request EditRequest) (*Edits, error) {
 	edits := newEdits(request)
 	isOfSeveral := len(each) > 1
-	for _, planned := range each {
+	for i := range each {
+		planned := each[i]
+		each[i] = plannedEdit{} // The edit frees the parsed file, unless something else holds it.
+		name := planned.app.Name
 		ownRequest := request
 		ownRequest.Request = planned.request
 		edited, err := r.editOne(ctx, planned.app, ownRequest)
 		switch {
 		case err != nil && isOfSeveral:
-			return nil, fmt.Errorf("%s: %w", planned.app.Name, err)
+			return nil, fmt.Errorf("%s: %w", name, err)
 		case err != nil:
 			return nil, err
 		case len(edited.Unknown) > 0 && isOfSeveral:

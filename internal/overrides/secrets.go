@@ -85,16 +85,15 @@ func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hide
 	return hidden
 }
 
-// hideAfterEdit adds the values at the edited keys that reach a Secret. It also returns the keys of such values that are new
-// and pass the scan: nothing but a warning keeps them out of git.
-func hideAfterEdit(ctx context.Context, hidden hider, before, after App, edited []values.Path) (_ hider, newSecrets []string) {
+// hideAfterEdit adds the values at the edited keys that reach a Secret. It also returns the key of each such value that git
+// lacks and that passes the scan: nothing but a warning keeps it out of git.
+func hideAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)
 	hidden = hidden.with(words, secretvalues.Texts(generated))
 	if len(generated) == 0 || !isKnown {
 		return hidden, nil
 	}
-	inGit := generatedTexts(before)
 	scanned := after.Detector.Texts(after.editable().Values)
 	for _, value := range generated {
 		if !inGit[value.Text()] && !scanned.In(value.Text()) {

@@ -50,7 +50,7 @@ func overrideFindings(ctx context.Context, a App, unread []origin.Key, flags str
 	return loaded.Findings(ctx, a.Detector)
 }
 
-// conflictsAt reports the followed keys at or below a key whose edits conflict with the platform's changes.
+// conflictsAt reports the followed keys at or below a key that have not caught up with the platform.
 func conflictsAt(ctx context.Context, a App, key values.Path) []finding.Finding {
 	if a.platform == nil {
 		return nil

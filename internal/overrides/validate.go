@@ -21,7 +21,8 @@ func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.M
 // validate sets the warnings and errors that the edit adds to the values. An error refuses the edit.
 func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	e.after = e.after.withValues(nil) // The checks parse the text again, and a large file does not fit in memory twice.
-	_, earlier := checkText(ctx, e.before)
+	before, earlier := checkText(ctx, e.before)
+	e.before = before.withoutPositions()
 	known := map[findingKey]bool{}
 	for _, f := range earlier {
 		known[keyOf(f)] = true
