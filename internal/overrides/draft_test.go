@@ -1,0 +1,114 @@
+package overrides
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+)
+
+func TestDraft(t *testing.T) {
+	t.Parallel()
+	const managed = "replicas: 2\nnodeSelector: {pool: a}\nseed: " + generated + "\n"
+	for name, tc := range map[string]struct {
+		custom string
+		// The editor opens an object, or else the app at a path. The user replaces old by now.
+		object, path, old, now string
+		// want is the custom file after the edit. missed is the reason for a field that is not set.
+		want, missed, wantError string
+	}{
+		"the custom file is written as it is saved": {custom: "limit: 3 # Ours.\n", old: "3", now: "4", want: "limit: 4 # Ours.\n"},
+		"it keeps the bytes of Windows":             {custom: "\ufefflimit: 3\r\nbanner: a\r\n", old: "3\nbanner", now: "4\nbanner", want: "\ufefflimit: 4\r\nbanner: a\r\n"},
+
+		"of a map, only the change is written": {path: "metrics", old: "false", now: "true", want: "metrics:\n  enabled: true\n"},
+		"a new key starts as null":             {path: "banner", old: "null", now: "hi", want: "banner: hi\n"},
+		"the path must stay the only key":      {path: "replicas", old: "2", now: "2\nlimit: 1", wantError: "must have replicas as its only key"},
+		"a repeated key would be lost":         {path: "replicas", old: "2", now: "3\nreplicas: 4", wantError: "the text:2: "},
+		"a conflict must be answered":          {path: "replicas", old: "2", now: "2\n>>>>>>> theirs", wantError: "the text:2: a conflict is left"},
+
+		"a field leads to its key":      {object: "deploy/web", old: "pool: a", now: "pool: b", want: "nodeSelector:\n  pool: b\n"},
+		"a masked field is not set":     {object: "deploy/web", old: "'***'", now: "--seed=mine", missed: "its value is a secret"},
+		"the name says which object":    {object: "deploy/web", old: "name: web\nspec", now: "name: other\nspec", wantError: "change them back"},
+		"a Secret is never in the file": {object: "secret/web", wantError: "does not belong in git"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			repo := newFolder(t, platformFiles("shop/web", managed, tc.custom))
+			var edits *Edits
+			draft, err := openDraft(t, repo.Repo, tc.object, tc.path)
+			if err == nil {
+				conceals(t, string(draft.Text), generated)
+				edits, err = draft.Check(t.Context(), repo.Repo, replaced(t, draft.Text, tc.old, tc.now), EditRequest{})
+			}
+			switch {
+			case failsAs(t, err, tc.wantError):
+			case tc.missed != "":
+				same(t, "the reason fits", strings.Contains(edits.Objects.Missed[0].Reason, tc.missed), true)
+				same(t, "the changed apps", edits.Changed(), nil)
+			default:
+				same(t, "the custom file", string(edits.Apps[0].files.editable().after), tc.want)
+			}
+		})
+	}
+}
+
+func TestOutdatedDraft(t *testing.T) {
+	t.Parallel()
+	for _, opened := range []struct{ object, path string }{{}, {path: "replicas"}, {object: "deploy/web"}} {
+		repo := newFolder(t, platformFiles("shop/web", "", "replicas: 2\n"))
+		draft, err := openDraft(t, repo.Repo, opened.object, opened.path)
+		fixture.Check(t, err)
+		fixture.Check(t, os.WriteFile(filepath.Join(repo.Tree.Dir, customFile), []byte("replicas: 3\n"), 0o600))
+		_, err = draft.Check(t.Context(), repo.Repo, replaced(t, draft.Text, "replicas: 2", "replicas: 4"), EditRequest{})
+		if !errors.Is(err, ErrOutdatedDraft) {
+			t.Errorf("%+v: the error is %v", opened, err)
+		}
+	}
+}
+
+func TestDraftOfAFollowedList(t *testing.T) {
+	t.Parallel()
+	env := func(level string) string { return "env:\n- name: LEVEL\n  value: " + level + "\n" }
+	for name, tc := range map[string]struct {
+		newManaged, want string
+	}{
+		"it has the platform's new item": {newManaged: env("info") + "- name: NEW\n", want: env("debug") + "- name: NEW\n"},
+		"a conflict has git's markers":   {newManaged: env("warn"), want: "<<<<<<< yours\n  value: debug\n=======\n  value: warn\n>>>>>>> the platform's\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			repo := newClone(t, platformFiles("shop/web", env("info"), ""))
+			var request customedit.Request
+			request.Add(customedit.ItemEdit{Operation: customedit.Set, Path: fixture.Must(itempath.Parse("env[name=LEVEL].value")), Value: "debug"})
+			_, err := commitEdit(t, repo, request)
+			fixture.Check(t, err)
+			repo.git.Commit(t, map[string]string{managedFile: platformFiles("shop/web", tc.newManaged, "")[managedFile]})
+			draft, err := openDraft(t, repo.Repo, "", "env")
+			fixture.Check(t, err)
+			if !strings.Contains(string(draft.Text), tc.want) {
+				t.Errorf("the text lacks %q:\n%s", tc.want, draft.Text)
+			}
+			same(t, "the findings", remarks(draft.Conflicts), []string{"warning override-conflict env"})
+		})
+	}
+}
+
+func openDraft(t *testing.T, repo Repo, object, path string) (*Draft, error) {
+	if object != "" {
+		return DraftObject(t.Context(), repo, "", object)
+	}
+	return DraftValues(t.Context(), repo, "web", fixture.Must(itempath.Parse(path)))
+}
+
+// replaced replaces a part that a text must have.
+func replaced(t *testing.T, text []byte, old, now string) []byte {
+	t.Helper()
+	if !bytes.Contains(text, []byte(old)) {
+		t.Fatalf("the text lacks %q:\n%s", old, text)
+	}
+	return bytes.Replace(text, []byte(old), []byte(now), 1)
+}

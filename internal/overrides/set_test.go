@@ -1,0 +1,127 @@
+package overrides
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// setRequest returns the request of kubectl apl set with some words.
+func setRequest(t *testing.T, words string, flags workload.Flags) SetRequest {
+	t.Helper()
+	name, arguments, _ := strings.Cut(words, " ")
+	subcommands := workload.Subcommands()
+	subcommand := subcommands[slices.IndexFunc(subcommands, func(s workload.Subcommand) bool { return s.Name == name })]
+	targets, change, err := subcommand.Parse(strings.Fields(arguments), flags)
+	fixture.Check(t, err)
+	return SetRequest{Subcommand: subcommand, Change: change, Targets: targets}
+}
+
+func TestSet(t *testing.T) {
+	t.Parallel()
+	const (
+		withAgent  = "agent: {enabled: true}\n"
+		autoscaled = "autoscaling: {enabled: true}\n"
+	)
+	for name, tc := range map[string]struct {
+		// web and pages are the managed values of shop/web and blog/pages.
+		web, pages string
+		words      string
+		flags      workload.Flags
+		namespace  string
+		keepGoing  bool
+
+		commands, missed, unchanged, passedOver []string
+		wantError                               string
+	}{
+		"a workload by its kind and name": {words: "replicas deploy/web 3", commands: []string{"shop/web --set replicas=3"}},
+		"a workload by a pod":             {words: "replicas pages-6d5f7c9b8-x2x4q 3", commands: []string{"blog/pages --set replicas=3"}},
+		"all apps":                        {words: "replicas 3", commands: []string{"blog/pages --set replicas=3", "shop/web --set replicas=3"}},
+		"all apps of a namespace":         {words: "replicas 3", namespace: "shop", commands: []string{"shop/web --set replicas=3"}},
+		"an item of a list":               {words: "env web A=b", commands: []string{`shop/web --append-json 'env={"name":"A","value":"b"}'`}},
+		"the field is there already":      {words: "replicas deploy/web web 1", unchanged: []string{"deployment/web"}},
+
+		"an app passes over its DaemonSet": {web: withAgent, words: "node-selector web pool=a", commands: []string{"shop/web --set nodeSelector.pool=a"}, passedOver: []string{"daemonset/agent"}},
+		"a named DaemonSet is changed":     {web: withAgent, words: "node-selector ds/agent pool=a", commands: []string{"shop/web --set agent.nodeSelector.pool=a"}},
+
+		"a switch is named":           {web: autoscaled, words: "replicas web 3", missed: []string{"no key reaches it while autoscaling.enabled is true"}},
+		"one miss stops all":          {web: autoscaled, words: "replicas 3", missed: []string{"while autoscaling.enabled"}},
+		"unless the run keeps going":  {web: autoscaled, words: "replicas 3", keepGoing: true, commands: []string{"blog/pages --set replicas=3"}, missed: []string{"while autoscaling.enabled"}},
+		"an app that does not render": {web: "image: {tag: ''}\n", words: "replicas 3", missed: []string{"the tag is needed"}},
+		"the chart has no key":        {words: "pod-annotation web a=b", missed: []string{"the chart has no key for it"}},
+		"the schema refuses the key":  {web: "env: [{name: A}, {name: B}, {name: C}]\n", words: "env web D=d", missed: []string{"the chart's schema refuses env"}},
+		"a secret stays out of git":   {words: "env web DB_PASSWORD=" + generated, missed: []string{"use --from-secret DB_PASSWORD=SECRET/KEY"}},
+		"a secret is not replaced":    {web: "env: [{name: DB_PASSWORD, value: " + generated + "}]\n", words: "env web DB_PASSWORD=", missed: []string{"its value is a secret"}},
+		"a refused app is left out": {
+			web: "resources: {limits: {memory: 1Gi}}\n", words: "resources", flags: workload.Flags{Requests: []string{"memory=2Gi"}}, keepGoing: true,
+			commands: []string{"blog/pages --set resources.requests.memory=2Gi"}, missed: []string{"the app's edit is refused"},
+		},
+
+		"a name of two objects":    {web: withAgent, pages: withAgent, words: "env ds/agent A=b", wantError: "use one of daemonset/agent -n blog (blog/pages), daemonset/agent -n shop (shop/web)"},
+		"the namespace decides":    {web: withAgent, pages: withAgent, words: "node-selector ds/agent a=b", namespace: "blog", commands: []string{"blog/pages --set agent.nodeSelector.a=b"}},
+		"a typo gets a suggestion": {words: "replicas deploy/wbe 3", wantError: "did you mean deployment/web?"},
+		"a missing container":      {words: "env deploy/web A=b", flags: workload.Flags{Container: "side"}, wantError: "it has no container side"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			repo := newFolder(t, platformFiles("shop/web", tc.web, ""), platformFiles("blog/pages", tc.pages, ""))
+			request := setRequest(t, tc.words, tc.flags)
+			request.Namespace = tc.namespace
+			request.KeepGoing = tc.keepGoing
+			edits, err := Set(t.Context(), repo.Repo, request)
+			if failsAs(t, err, tc.wantError) {
+				return
+			}
+			var commands []string
+			for _, command := range edits.Objects.Commands {
+				commands = append(commands, strings.TrimPrefix(command, "kubectl apl values "))
+			}
+			same(t, "the commands", commands, tc.commands)
+			same(t, "the number of changed apps", len(edits.Changed()), len(tc.commands))
+			same(t, "unchanged", objectsNamed(edits.Objects.Unchanged), tc.unchanged)
+			same(t, "passed over", objectsNamed(edits.Objects.PassedOver), tc.passedOver)
+			hasReason := func(missed MissedField, words string) bool { return strings.Contains(missed.Reason, words) }
+			if !slices.EqualFunc(edits.Objects.Missed, tc.missed, hasReason) {
+				t.Errorf("the misses are %+v, want reasons with %q", edits.Objects.Missed, tc.missed)
+			}
+			conceals(t, edits, generated)
+		})
+	}
+}
+
+func objectsNamed(objects []ObjectName) (names []string) {
+	for _, o := range objects {
+		names = append(names, o.Object)
+	}
+	return names
+}
+
+func TestNames(t *testing.T) {
+	t.Parallel()
+	repo := newFolder(t, platformFiles("shop/web", "agent: {enabled: true}\n", ""), platformFiles("blog/pages", "", ""))
+	apps, err := AppsOf(t.Context(), repo.Repo, "", []string{"web", "deployment/pages", "agent-x2x4q", "wbe"})
+	fixture.Check(t, err)
+	same(t, "the apps", apps, []string{"web", "blog/pages", "shop/web", "wbe"})
+	_, err = AppsOf(t.Context(), repo.Repo, "", []string{"deployment/gone"})
+	failsAs(t, err, "no app renders deployment/gone")
+	same(t, "the completion of a kind", CompleteObjects(t.Context(), repo.Repo, "", "deploy/"), []string{"deploy/pages", "deploy/web"})
+	same(t, "the completion of a name", CompleteObjects(t.Context(), repo.Repo, "", "deploy/w"), []string{"deploy/web"})
+}
+
+func TestPlainKind(t *testing.T) {
+	t.Parallel()
+	for document, want := range map[string]manifest.ID{
+		"apiVersion: apps/v1\nkind: Deployment\n":               {Group: "apps", Kind: "Deployment"},
+		"kind: \"Service\" # A comment.\r\napiVersion: v1\r\n":  {Kind: "Service"},
+		"apiVersion: v1\nkind: List\n":                          {},
+		"{apiVersion: v1, kind: Service}":                       {},
+		"apiVersion: v1\nkind: Service\n---\nkind: ConfigMap\n": {},
+	} {
+		got, isPlain := plainKind(document)
+		same(t, document, got, want)
+		same(t, document, isPlain, want.Kind != "")
+	}
+}
