@@ -1,163 +1,93 @@
 package plugin
 
 import (
-	"regexp"
+	"reflect"
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
-const (
-	// usesCluster is the annotation of a command that reads kubectl's connection flags.
-	usesCluster = "kubectl-apl/uses-cluster"
-	// excludesRepo is the annotation of a flag that cannot be used with --repo.
-	excludesRepo = "kubectl-apl/excludes-repo"
-)
-
-var (
-	// commandStart matches the first words of a command in a sentence. Those of kubectl itself need an argument.
-	commandStart = regexp.MustCompile(`\bkubectl (?:apl\b|(?:annotate|apply -f|auth|create|delete|describe|get|logs|patch|scale|wait) )`)
-	// nextWord matches a word of a shell command. It stops at the punctuation of the sentence around that.
-	nextWord = regexp.MustCompile(`^ ?((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\$\([^)]*\)|,\S|[^\s;,()|&'"])+)`)
-	// plainArgument matches a flag, an app, a path, a value or a placeholder. None of these is a word of a sentence.
-	plainArgument = regexp.MustCompile(`^[-'"\d]|[/=]|^[A-Z]{2}`)
-)
-
-// withTarget adds the --repo and the connection flags of this run to each command in a text that takes them. Without
-// them, the advice about one cluster would be typed against the current context, which may be another.
-func (c *command) withTarget(text string) string {
-	inRepo := strings.ReplaceAll(assess.PulledCommit, "git ", c.repo.git(""))
-	text = strings.ReplaceAll(text, assess.PulledCommit, inRepo)
-	var done strings.Builder
-	for {
-		start := commandStart.FindStringIndex(text)
-		if start == nil {
-			return done.String() + text
+// withTarget adds the flags of this run to each command in a piece of advice that takes them. Without them, the advice
+// about one cluster would be typed against the current context, which may be another.
+func (a advisor) withTarget(advice string) string {
+	pullInRepo := strings.ReplaceAll(assess.PulledCommit, "git ", a.repo.git(""))
+	advice = strings.ReplaceAll(advice, assess.PulledCommit, pullInRepo)
+	for _, found := range slices.Backward(findSuggestions(a.root, advice)) {
+		if missing := a.missingFlags(found); len(missing) > 0 {
+			advice = advice[:found.end] + " " + strings.Join(missing, " ") + advice[found.end:]
 		}
-		end, flags := c.missingFlags(text, start[0], start[1])
-		done.WriteString(text[:end])
-		for _, flag := range flags {
-			done.WriteString(" " + flag)
-		}
-		text = text[end:]
 	}
+	return advice
 }
 
-// targetSteps passes the steps of a preview through withTarget, so that they are the same in every format. The preview
-// can be nil.
-func (c *command) targetSteps(previewed *result.Report) {
-	if previewed == nil {
-		return
-	}
-	for i, a := range previewed.Apps {
-		previewed.Apps[i].RetryStep = c.withTarget(a.RetryStep)
-		for _, o := range a.Objects {
-			for at, step := range o.Steps {
-				o.Steps[at] = c.withTarget(step)
+// completeReport adds the flags to the advice of a report, and has each command end its line.
+func (a advisor) completeReport(r *report.Report) {
+	r.EditAdvice(a.withTarget)
+	r.SplitAdvice = func(advice string) []string { return splitAfter(advice, findSuggestions(a.root, advice)) }
+}
+
+// completeData adds the flags to the advice of a result that is printed for scripts. It changes the result in place, so
+// a struct that has advice in a field of its own must be passed by pointer.
+func (a advisor) completeData(data any) { a.completeValue(reflect.ValueOf(data), false) }
+
+// completeValue visits the strings below a value. It enters no map and no interface, since these hold the user's values.
+func (a advisor) completeValue(value reflect.Value, isAdvice bool) {
+	switch value.Kind() {
+	case reflect.String:
+		if isAdvice && value.CanSet() {
+			value.SetString(a.withTarget(value.String()))
+		}
+	case reflect.Pointer:
+		a.completeValue(value.Elem(), isAdvice)
+	case reflect.Slice:
+		for i := range value.Len() {
+			a.completeValue(value.Index(i), isAdvice)
+		}
+	case reflect.Struct:
+		for i := range value.NumField() {
+			if field := value.Type().Field(i); isPrinted(field) {
+				a.completeValue(value.Field(i), holdsAdvice(field))
 			}
 		}
 	}
 }
 
-// missingFlags returns where the command ends whose first words are text[begin:end], and the flags that it lacks.
-func (c *command) missingFlags(text string, begin, end int) (int, []string) {
-	var flags []string
-	if c.connection != nil {
-		flags = c.connection.given()
-	}
-	words, ends := wordsFrom(text, end)
-	count := len(words)
-	if text[begin:end] == "kubectl apl" {
-		var cmd *cobra.Command
-		cmd, count = pluginCommand(c.cmd.Root(), words)
-		if count > 0 && takesValue(cmd, words[count-1]) { // The sentence only names this flag.
-			return end, nil
-		}
-		if cmd.Annotations[usesCluster] == "" {
-			flags = nil
-		}
-		if c.repo.dir != "" && takesRepo(cmd, words) {
-			flags = slices.Insert(flags, 0, strings.TrimSpace(c.repo.args()))
-		}
-	}
-	if count == 0 || slices.Contains(words, "--help") {
-		return end, nil
-	}
-	return ends[count-1], slices.DeleteFunc(flags, func(flag string) bool { return hasFlag(words, flag) })
+// isPrinted reports whether JSON shows a field.
+func isPrinted(field reflect.StructField) bool {
+	isVisible := field.IsExported() || field.Anonymous
+	return isVisible && field.Tag.Get("json") != "-"
 }
 
-// wordsFrom returns the words that follow a position up to the next punctuation or command, and where each ends.
-func wordsFrom(text string, at int) (words []string, ends []int) {
-	for {
-		match := nextWord.FindStringSubmatch(text[at:])
-		if match == nil || match[1] == "kubectl" {
-			return words, ends
-		}
-		at += len(match[0])
-		words = append(words, match[1])
-		ends = append(ends, at)
+// holdsAdvice reports whether the strings of a field are advice. The field's name in JSON decides.
+func holdsAdvice(field reflect.StructField) bool {
+	name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+	if name == "command" {
+		return field.Type.Kind() == reflect.String // A list is the command of a container, which the user has written.
 	}
+	return slices.Contains([]string{"next", "undo", "back", "steps", "retryStep", "commands"}, name)
 }
 
-// pluginCommand returns the command that the first words name, and how many of the words are its command line.
-func pluginCommand(root *cobra.Command, words []string) (cmd *cobra.Command, count int) {
-	cmd = root
-	for ; count < len(words); count++ {
-		children := cmd.Commands()
-		i := slices.IndexFunc(children, func(child *cobra.Command) bool { return child.Name() == words[count] })
-		if i < 0 {
-			break
-		}
-		cmd = children[i]
+// completeMessage adds the flags to the advice in an error or a warning. It leaves the cause alone, which can repeat what
+// the user has typed or written. A kubectl command with flags gets copied, so it ends its line.
+func (a advisor) completeMessage(message string) string {
+	var lines []string
+	for line := range strings.SplitSeq(message, "\n") {
+		cause, advice := cutCause(line, a.typed)
+		advice = a.withTarget(advice)
+		copied := slices.DeleteFunc(findSuggestions(a.root, advice), func(s suggestion) bool { return s.isGit || !s.hasFlags() })
+		lines = append(lines, cause+strings.Join(splitAfter(advice, copied), "\n  "))
 	}
-	if count == 0 {
-		return cmd, 0
-	}
-	isArgument := func(i int) bool { return plainArgument.MatchString(words[i]) || takesValue(cmd, words[i-1]) }
-	for count < len(words) && isArgument(count) {
-		count++
-	}
-	return cmd, count
+	return strings.Join(lines, "\n")
 }
 
-// takesRepo reports whether a command has --repo, and whether that goes with the flags among the words.
-func takesRepo(cmd *cobra.Command, words []string) bool {
-	takes := cmd.Flags().Lookup("repo") != nil
-	cmd.Flags().VisitAll(func(flag *pflag.Flag) {
-		if marked(flag, excludesRepo) && hasFlag(words, "--"+flag.Name) {
-			takes = false
-		}
-	})
-	return takes
-}
-
-// takesValue reports whether a word is a flag of the command that the next word belongs to.
-func takesValue(cmd *cobra.Command, word string) bool {
-	name, isLong := strings.CutPrefix(word, "--")
-	if isLong {
-		flag := cmd.Flag(name)
-		return flag != nil && flag.NoOptDefVal == ""
-	}
-	return len(word) == 2 && word[0] == '-'
-}
-
-// hasFlag reports whether the words set a flag to any value. The flag is given as --name or --name=value.
-func hasFlag(words []string, flag string) bool {
-	name, _, _ := strings.Cut(flag, "=")
-	return slices.ContainsFunc(words, func(word string) bool { return word == name || strings.HasPrefix(word, name+"=") })
-}
-
-// errorWithTarget returns the error with the text of withTarget.
-func (c *command) errorWithTarget(err error) error {
+// completeError returns the error with the text of completeMessage.
+func (a advisor) completeError(err error) error {
 	if err == nil {
 		return nil
 	}
-	text := c.withTarget(err.Error())
+	text := a.completeMessage(err.Error())
 	if text == err.Error() {
 		return err
 	}

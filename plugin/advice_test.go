@@ -1,14 +1,34 @@
 package plugin
 
 import (
+	"context"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
+// advisorOf returns the advisor of a command line, without running the command.
+func advisorOf(t *testing.T, args ...string) advisor {
+	t.Helper()
+	cmd, rest, err := NewCmdRoot(Streams{}, Env{}).Find(args)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := cmd.ParseFlags(rest); err != nil {
+		t.Fatal(err)
+	}
+	cmd.SetContext(context.WithValue(t.Context(), commandLine{}, args))
+	c := command{cmd: cmd}
+	c.repo.dir = c.flagValue("repo")
+	return c.advisor()
+}
+
 func TestAdviceKeepsItsTarget(t *testing.T) {
-	root := NewCmdRoot(Streams{}, Env{})
-	c := command{cmd: root, connection: newConnection(newParentCmd("other", "", newCmdOptions())), repo: repoFlags{dir: "my values"}}
-	*c.connection.flags.Context = "staging"
+	a := advisorOf(t, "why", "--repo", "my values", "--context", "staging")
 	// In each text, <R> stands where --repo is added, and <C> where --context is.
 	cases := map[string]string{
 		"Whole":        "take it back: kubectl apl rollback git/server --push<R><C>",
@@ -35,25 +55,134 @@ func TestAdviceKeepsItsTarget(t *testing.T) {
 		"Pipe":         "kubectl apl webhook manifests --image IMAGE | kubectl apply -f -<C>",
 		"Substitution": "kubectl annotate appinst a retry=$(date +%s)<C>",
 		"NoArgument":   "print it with kubectl get",
+		"BareName":     "kubectl apl handoff apps<C>",
+		"NameAndFlag":  "kubectl apl diff wiki --manifests<R><C>",
+		"Again":        "run kubectl apl collect<R><C> again",
+		"Colon":        "run kubectl apl reconcile<R><C>: Argo CD cannot render the app",
+		"KeyName":      "kubectl apl values a/b --unset kubectl --write<R><C>",
+		"Quotation":    `the app's key "kubectl get pods" is not 'kubectl apl status'; see kubectl get pods<C>`,
+		"Git":          "git push && kubectl apl bootstrap<R><C>",
 		"NextLine":     "see kubectl get pods<C>\nand more",
 	}
 	for name, text := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := c.withTarget(strings.NewReplacer("<R>", "", "<C>", "").Replace(text))
+			got := a.withTarget(strings.NewReplacer("<R>", "", "<C>", "").Replace(text))
 			want := strings.NewReplacer("<R>", " --repo='my values'", "<C>", " --context=staging").Replace(text)
 			if got != want {
+				t.Errorf("got  %s\nwant %s", got, want)
+			}
+			if again := a.withTarget(got); again != got {
+				t.Errorf("a second pass gives %s", again)
+			}
+		})
+	}
+}
+
+func TestAdviceGetsTheFlagsThatItTakes(t *testing.T) {
+	for name, c := range map[string]struct{ run, advice, added string }{
+		"Charts":         {"get --charts core --charts-cache c --fetch", "kubectl apl values a/b", " --charts=core --charts-cache=c --fetch"},
+		"Helmfile":       {"reconcile --helmfile core --offline", "kubectl apl values a/b", " --charts=core --offline"},
+		"NoCharts":       {"get --charts core --offline", "kubectl apl status", ""},
+		"OtherNetwork":   {"validate --charts core --offline", "kubectl apl validate --fetch", " --charts=core"},
+		"Handover":       {"migrate --charts core --offline", "kubectl apl migrate --artifacts --hold", ""},
+		"OtherFolder":    {"schema diff --charts old", "kubectl apl validate", ""},
+		"OtherOffline":   {"chart set --offline", "kubectl apl validate", ""},
+		"Environments":   {"chart set --apps a --tenants b --tenants c", "kubectl apl chart sync", " --apps=a --tenants=b --tenants=c"},
+		"InputTurnedOff": {"chart set --tenants=", "kubectl apl validate", " --tenants=''"},
+		"Password": {"status --server https://ada:warm-kettle-19@cluster.example.test:6443", "check kubectl get --raw /readyz",
+			" --server=https://cluster.example.test:6443"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := advisorOf(t, strings.Fields(c.run)...).withTarget(c.advice)
+			if want := c.advice + c.added; got != want {
 				t.Errorf("got  %s\nwant %s", got, want)
 			}
 		})
 	}
 }
 
-func TestAdviceLeavesOutTheServersPassword(t *testing.T) {
-	root := newParentCmd("other", "", newCmdOptions())
-	c := command{cmd: root, connection: newConnection(root)}
-	*c.connection.flags.APIServer = "https://ada:warm-kettle-19@cluster.example.test:6443"
-	got := c.withTarget("check kubectl get --raw /readyz")
-	if want := "check kubectl get --raw /readyz --server=https://cluster.example.test:6443"; got != want {
-		t.Errorf("got  %s\nwant %s", got, want)
+func TestOnlyTheAdviceOfAMessageGetsFlags(t *testing.T) {
+	a := advisorOf(t, "values", "x; kubectl get pods", "--set=a=y; kubectl get jobs", "--context", "stage")
+	// In each text, <C> stands where --context is added, and <N> where the line breaks.
+	for name, text := range map[string]string{
+		"Cause":      "no such app: kubectl get nodes; see kubectl apl status<C>",
+		"Typed":      "no such app: x; kubectl get pods",
+		"TypedValue": "cannot set y; kubectl get jobs",
+		"Quoted":     `invalid value "z; kubectl get nodes"; correct it`,
+		"EachLine":   "failed; see kubectl get events<C>\nthe hook said: kubectl get nodes",
+		"Prose":      "it is old; first run kubectl apl values a/b --follow c --write<C><N>or --keep",
+		"Git":        "it is behind; run git pull --rebase and retry",
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := a.completeMessage(strings.NewReplacer("<C>", "", "<N>", ", ").Replace(text))
+			if want := strings.NewReplacer("<C>", " --context=stage", "<N>", "\n  ").Replace(text); got != want {
+				t.Errorf("got  %s\nwant %s", got, want)
+			}
+		})
+	}
+}
+
+func TestOnlyTheAdviceOfAResultGetsFlags(t *testing.T) {
+	type container struct {
+		Command []string `json:"command"`
+	}
+	type result struct {
+		Findings  []finding.Finding `json:"findings"`
+		Steps     []string          `json:"steps,omitempty"`
+		Command   string            `json:"command"`
+		Subject   string            `json:"subject"`
+		Value     any               `json:"value"`
+		Container container         `json:"container"`
+	}
+	const owned = "kubectl get pods"
+	with := func(advice string) *result {
+		return &result{
+			Findings: []finding.Finding{{Message: owned, Next: advice}}, Steps: []string{advice}, Command: advice,
+			Subject: owned, Value: map[string]any{"next": owned}, Container: container{[]string{owned}},
+		}
+	}
+	got := with(owned)
+	advisorOf(t, "status", "--context=stage").completeData(got)
+	if diff := cmp.Diff(with(owned+" --context=stage"), got); diff != "" {
+		t.Errorf("(-want +got)\n%s", diff)
+	}
+}
+
+func TestEachFormatOfAReportHasTheSameCommands(t *testing.T) {
+	const owned, advice = "kubectl get nodes", "kubectl get pods, or wait"
+	r := &report.Report{Verdict: owned, Next: []string{advice}, Groups: []report.Group{{
+		Lines: []string{owned}, Diff: []string{"+" + owned}, Header: []string{"WHY", "NEXT"}, Rows: [][]string{{owned, "kubectl get jobs"}},
+		Findings: []finding.Finding{{Rule: "a", Severity: finding.Error, Message: owned, Next: advice}},
+	}}}
+	advisorOf(t, "status", "--context=stage").completeReport(r)
+	page, err := report.HTML(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for format, text := range map[string]string{"text": (&report.Text{}).Render(r), "markdown": report.Markdown(r), "html": page} {
+		for part, want := range map[string]int{"pods --context=stage": 2, "jobs --context=stage": 1, "nodes --context": 0, ", or wait": 0, "or wait": 2} {
+			if got := strings.Count(text, part); got != want {
+				t.Errorf("%s has %q %d times, want %d", format, part, got, want)
+			}
+		}
+	}
+}
+
+func TestACommandEndsItsLine(t *testing.T) {
+	root := NewCmdRoot(Streams{}, Env{})
+	for advice, want := range map[string]string{
+		"kubectl apl values a/b --unset c --write, unless it is meant":       "kubectl apl values a/b --unset c --write\nunless it is meant",
+		"kubectl apl values a/b --write to merge, or kubectl apl edit a/b":   "kubectl apl values a/b --write\nto merge, or kubectl apl edit a/b",
+		"kubectl scale deployment a --replicas=0 (or it returns), then wait": "kubectl scale deployment a --replicas=0\n(or it returns), then wait",
+		"run git fetch and retry":                                  "run git fetch\nand retry",
+		"git -C . revert 5eed && git -C . push; or wait":           "git -C . revert 5eed && git -C . push\nor wait",
+		"kubectl apl values a/b --set 'c=d, or e; f' --write":      "kubectl apl values a/b --set 'c=d, or e; f' --write",
+		"kubectl apl controller manifests | kubectl apply -f -":    "kubectl apl controller manifests | kubectl apply -f -",
+		"remove it (git rm), commit and push":                      "remove it (git rm), commit and push",
+		"a newer kubectl apl may have written the file; update it": "a newer kubectl apl may have written the file; update it",
+	} {
+		if got := strings.Join(splitAfter(advice, findSuggestions(root, advice)), "\n"); got != want {
+			t.Errorf("got  %q\nwant %q", got, want)
+		}
 	}
 }

@@ -68,9 +68,9 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 	case err == nil && plan.Pending() == 0:
 		did = nothingToDo()
 	}
-	did.next = cmp.Or(did.next, o.statusCommand())
+	did.next = cmp.Or(did.next, statusCommand)
 	o.findingsToStderr(plan.Findings)
-	objects := printFunc(func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) })
+	objects := customData{plan, func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) }}
 	return o.finish(o.view().Bootstrap(plan), objects, errors.Is(err, bootstrap.ErrRefused), did)
 }
 

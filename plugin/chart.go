@@ -8,12 +8,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -51,21 +49,6 @@ func (l *dirList) Set(dir string) error {
 		*l = append(*l, dir)
 	}
 	return nil
-}
-
-// inputArgs returns the input flags that the user typed, for a command that is printed as the next step.
-func (o *chartOptions) inputArgs() (args string) {
-	given := map[string][]string{"repo": {o.repo.dir}, "apps": {o.inputs.Apps}, "tenants": o.inputs.Tenants, "defaults": {o.inputs.Defaults}}
-	o.cmd.Flags().Visit(func(f *pflag.Flag) {
-		dirs, isInput := given[f.Name]
-		if isInput && len(dirs) == 0 { // an empty flag turns off the input of .apl.yaml
-			dirs = []string{""}
-		}
-		for _, dir := range dirs {
-			args += " --" + f.Name + " " + phrase.ShellQuote(dir)
-		}
-	})
-	return args
 }
 
 func (f flags) environments(in *environments.Inputs) {

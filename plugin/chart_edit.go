@@ -23,7 +23,6 @@ type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
 // edit plans a change to the environments and commits it. With --check, it exits with code 1 instead of writing.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
-	o.inputs.Args = o.inputArgs()
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
 		return err
@@ -44,7 +43,7 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		did = o.commitPlan(ctx, plan, r)
 	}
 	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
-		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch"+o.inputs.Args)
+		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
 	}
 	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // the Markdown becomes a pull request's text
 		o.printStderr(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -35,10 +36,15 @@ type command struct {
 
 	stagedDir string                    // the folder with a copy of the git index, if --staged is set
 	checkouts map[string]*chartCheckout // by folder
+	// printing is held while a message is completed and printed. Workers warn concurrently, and even reading cobra's commands changes them.
+	printing *sync.Mutex
 }
 
 func newCommand(streams Streams, env Env, connection *connection) command {
-	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*chartCheckout{}}
+	return command{
+		streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone,
+		checkouts: map[string]*chartCheckout{}, printing: &sync.Mutex{},
+	}
 }
 
 // define sets up cmd to fill in unset flags from .apl.yaml and then call run(ctx, args). It returns cmd's flags.
@@ -61,12 +67,14 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 				return err
 			}
 		}
-		return c.errorWithTarget(run(cmd.Context(), args))
+		err := run(cmd.Context(), args)
+		return c.advisor().completeError(err)
 	}
 	return flags{cmd.Flags(), c}
 }
 
-// setConnection gives a defined command its connection, which may be nil. Advice that names it then selects the cluster.
+// setConnection gives a defined command its connection, which may be nil. With a connection, advice that
+// suggests the command gets flags such as --context.
 func (c *command) setConnection(connection *connection) {
 	c.connection = connection
 	if connection == nil {
@@ -107,14 +115,17 @@ func (c *command) view() view.View {
 }
 
 func (c *command) warn(format string, args ...any) {
-	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, "warning: "+escaped(fmt.Sprintf(format, args...))))
+	c.printMessage("warning: " + escaped(fmt.Sprintf(format, args...)))
 }
 
 // logStep prints a change to the cluster immediately, so that the log of a killed run shows its progress.
 func (c *command) logStep(parts ...string) {
-	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, finding.Visible(strings.Join(parts, ": "))))
+	c.printMessage(finding.Visible(strings.Join(parts, ": ")))
 }
 
-func (c *command) statusCommand() string {
-	return "kubectl apl status" + c.repo.args() + c.connection.args()
+func (c *command) printMessage(text string) {
+	c.printing.Lock()
+	defer c.printing.Unlock()
+	text = c.advisor().completeMessage(text)
+	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, text))
 }

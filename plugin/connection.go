@@ -17,7 +17,6 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -119,22 +118,4 @@ func (c *connection) namedNamespace() string {
 		return ""
 	}
 	return *c.flags.Namespace
-}
-
-// args returns the flags that select the cluster, without credentials, to append to a suggested command.
-func (c *connection) args() string {
-	return strings.Join(slices.Insert(c.given(), 0, ""), " ")
-}
-
-// given returns the flags of args, each as --name=value and quoted for a shell.
-func (c *connection) given() (given []string) {
-	f := c.flags
-	names := []string{"kubeconfig", "context", "cluster", "user", "server", "as"}
-	server := strings.Replace(redact.URL(*f.APIServer), redact.Mask+"@", "", 1)
-	for i, value := range []*string{f.KubeConfig, f.Context, f.ClusterName, f.AuthInfoName, &server, f.Impersonate} {
-		if *value != "" {
-			given = append(given, "--"+names[i]+"="+phrase.ShellQuote(*value))
-		}
-	}
-	return given
 }

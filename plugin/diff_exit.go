@@ -17,7 +17,6 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	if previewed.Behind != nil && !o.humanReadable() {
 		o.warn("%s", view.Behind(previewed))
 	}
-	o.targetSteps(previewed)
 	r := o.view().Preview(previewed)
 	r.Subject = fmt.Sprintf("%s: the work tree against %s (%.12s)", filepath.Base(root), o.base.revision, previewed.Base)
 	if failOn != nil {

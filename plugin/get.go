@@ -85,10 +85,10 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 		return o.printOverrides(overrides, template)
 	}
 	var data any = list
-	r := o.view().Apps(list, o.repo.args(), o.renderer(o.streams.Out).Width)
+	r := o.view().Apps(list, o.renderer(o.streams.Out).Width)
 	if len(names) == 1 {
-		data = list.Items[0]
-		r = o.view().App(list.Items[0], o.repo.args())
+		data = &list.Items[0]
+		r = o.view().App(list.Items[0])
 	}
 	switch {
 	case template != nil:

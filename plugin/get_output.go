@@ -65,8 +65,8 @@ func (g *getOutput) template() (printers.ResourcePrinter, error) {
 }
 
 // printWith prints data that has a kind through a printer of kubectl. After an error, it prints nothing.
-func printWith(template printers.ResourcePrinter, data any) printFunc {
-	return func(out io.Writer) error {
+func printWith(template printers.ResourcePrinter, data any) customData {
+	return customData{data, func(out io.Writer) error {
 		object, err := runtime.Decode(unstructured.UnstructuredJSONScheme, []byte(phrase.JSON(data)))
 		if err != nil {
 			return err
@@ -79,7 +79,7 @@ func printWith(template printers.ResourcePrinter, data any) printFunc {
 		}
 		_, err = text.WriteTo(out)
 		return err
-	}
+	}}
 }
 
 // printNames prints namespace/release, which the other commands take.

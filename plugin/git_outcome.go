@@ -78,12 +78,12 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 		did.err = fmt.Errorf("%w; retry with %s", err, c.retry)
 	}
 	if errors.As(err, &workflow.WaitError{}) {
-		next := "run the same command again to keep waiting, or " + c.statusCommand()
+		next := "run the same command again to keep waiting, or " + statusCommand
 		if c.retry != "" {
 			next = "keep waiting with " + c.retry
 		}
 		if errors.Is(err, rootapp.ErrStuck) {
-			next = "see what to do with " + c.statusCommand()
+			next = "see what to do with " + statusCommand
 		}
 		did.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
 		did.partial = true
@@ -109,7 +109,7 @@ func (c *command) withPush(did outcome, branch workflow.Branch, result *gitrepo.
 		did.text += fmt.Sprintf(" Pushed %.10s to %s", result.Commit, branch.Upstream)
 	}
 	if !c.dry() {
-		did.next, did.undo = c.statusCommand(), ""
+		did.next, did.undo = statusCommand, ""
 	}
 	if earlier > 0 {
 		did.text += ", with " + finding.Count(earlier, "earlier commit") + " of this branch"

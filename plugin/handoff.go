@@ -71,7 +71,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	o.options.Component, o.options.Namespace, o.options.Flags = args[0], o.connection.namespace(), o.connection.args()
+	o.options.Component, o.options.Namespace = args[0], o.connection.namespace()
 	plan, err := handoff.New(ctx, client, o.options)
 	if err != nil {
 		return err
@@ -90,7 +90,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	case err == nil && plan.Action == handoff.Done:
 		did = nothingToDo()
 	}
-	did.next = cmp.Or(did.next, o.statusCommand())
+	did.next = cmp.Or(did.next, statusCommand)
 	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), did)
 }
 

@@ -20,14 +20,16 @@ const (
 const shellKubectl = `kubectl() { if [ "$1" = apl ]; then shift; kubectl-apl "$@"; else command kubectl "$@"; fi; }; `
 
 var (
-	adviceLabels = []string{"Next", "Undo", "fix:", "error:"}
-	clauseStart  = regexp.MustCompile(`\n *(?:Next|Undo|fix:)? *|; |, (?:or|then|and) `)
-	wholeCommand = regexp.MustCompile(`(?:^|: |^run |with )((?:kubectl|git) .*?)(?:; or .*|, [a-z]+ .*| to (?:keep|create) .*| \(in CI.*)?$`)
-	firstCommand = regexp.MustCompile(`run (git .*?)(?:, and then |(?:, review the changes)? and retry)`)
-	addedFlags   = regexp.MustCompile(`\b(?:with|add|pass|use) (--[\w-]+(?:=\S+| --[\w-]+)*(?: \S+$| \S+=\S+)?)`)
-	swappedFlag  = regexp.MustCompile(`with (--[\w-]+(?: --[\w-]+)*) in place of (--[\w-]+)`)
-	droppedFlag  = regexp.MustCompile(`same command without (--[\w-]+)`)
-	sameCommand  = regexp.MustCompile(`same command again| and retry`)
+	// sentenceGoesOn matches the line break after a command that is only the first half of a step.
+	sentenceGoesOn = regexp.MustCompile(`\n +and `)
+	adviceLabels   = []string{"Next", "Undo", "fix:", "error:"}
+	clauseStart    = regexp.MustCompile(`\n *(?:Next|Undo|fix:)? *|; |, (?:or|then|and) `)
+	wholeCommand   = regexp.MustCompile(`(?:^|: |^run |with )((?:kubectl|git) .*?)(?:; or .*|, [a-z]+ .*| to (?:keep|create) .*| \(in CI.*)?$`)
+	firstCommand   = regexp.MustCompile(`run (git .*?)(?:,? and then |(?:, review the changes)? and retry)`)
+	addedFlags     = regexp.MustCompile(`\b(?:with|add|pass|use) (--[\w-]+(?:=\S+| --[\w-]+)*(?: \S+$| \S+=\S+)?)`)
+	swappedFlag    = regexp.MustCompile(`with (--[\w-]+(?: --[\w-]+)*) in place of (--[\w-]+)`)
+	droppedFlag    = regexp.MustCompile(`same command without (--[\w-]+)`)
+	sameCommand    = regexp.MustCompile(`same command again| and retry`)
 )
 
 // heed does what the last report advises, and demands an exit code. The advice is the first line with the label Next,
@@ -52,6 +54,7 @@ func heed(ts *testscript.TestScript, neg bool, args []string) {
 
 // findAdvice returns the line with a label, or the clause with a text. It returns "" if the report has none.
 func findAdvice(report, wanted string) string {
+	report = sentenceGoesOn.ReplaceAllString(report, " and ")
 	if slices.Contains(adviceLabels, wanted) {
 		line := regexp.MustCompile(`(?m)^ *` + wanted + ` +.*$`).FindString(report)
 		return strings.TrimSpace(strings.Replace(line, wanted, "", 1))

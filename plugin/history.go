@@ -108,11 +108,11 @@ func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, cl
 	if o.format != printer.Table {
 		most = 100
 	}
-	recent, err := clone.Recent(ctx, repo, most, o.repo.args())
+	recent, err := clone.Recent(ctx, repo, most)
 	if err != nil {
 		return err
 	}
-	return o.finish(o.view().Recent(recent, o.repo.args()), recent, false, outcome{})
+	return o.finish(o.view().Recent(recent), recent, false, outcome{})
 }
 
 // request finds the named app in the work tree or, since a rollback removes its files, in earlier commits.

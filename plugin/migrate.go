@@ -78,6 +78,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.BoolVar(&o.options.WithArtifacts, "with-artifacts", false, "also move the -artifacts releases, as apps")
 	f.BoolVar(&o.all, "all", false, "also commit settings, and artifacts as one file each")
 	f.BoolVar(&o.artifacts, "artifacts", false, "hand the objects of -artifacts Applications over to git, in the cluster")
+	f.mark(excludesCharts, "artifacts")
 	f.BoolVar(&o.handover.HoldOnly, "hold", false, "with --artifacts, before the push: stop auto-sync")
 	f.DurationVar(&o.handover.Timeout, "timeout", adoptTime, "with --wait or --artifacts, how long to wait for Argo CD")
 	f.valuesRepo(&o.options.ValuesRepoURL, &o.options.ValuesRevision)
@@ -233,9 +234,8 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, did outcome) (steps []str
 	}
 	switch {
 	case plan.Backup != "":
-		flags := " --push" + o.repo.args() + o.connection.args()
-		steps = append(steps, "after the push (a revert is not enough): kubectl apl rollback"+flags,
-			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+flags,
+		steps = append(steps, "after the push (a revert is not enough): kubectl apl rollback --push",
+			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+" --push",
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":
 		steps = append(steps, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")

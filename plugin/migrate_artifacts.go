@@ -27,7 +27,7 @@ func (c *command) holdStep() string {
 			text += " --" + name + "=" + phrase.ShellQuote(f.Value.String())
 		}
 	}
-	return text + c.repo.args() + c.connection.args()
+	return text
 }
 
 func (o *migrateOptions) validateHandover() error {

@@ -16,9 +16,10 @@ import (
 )
 
 const (
-	formatHTML = printer.Format("html")
-	runForReal = "run the same command without --dry-run"
-	runAgain   = "fix the errors above, then run the same command again"
+	formatHTML    = printer.Format("html")
+	runForReal    = "run the same command without --dry-run"
+	statusCommand = "kubectl apl status"
+	runAgain      = "fix the errors above, then run the same command again"
 )
 
 // outcome describes the result of applying a plan, for the end of the report.
@@ -34,11 +35,18 @@ type outcome struct {
 // printFunc prints a machine-readable result that is not simply the JSON or YAML of a value.
 type printFunc func(io.Writer) error
 
+// customData is a result with the function that prints it. Unlike a plain printFunc, it lets finish add flags to the advice.
+type customData struct {
+	result any
+	print  printFunc
+}
+
 // finish prints the report, or the data if the format is machine-readable. The returned error determines the exit code.
 // It is errFindings (code 1) if there are findings and nothing failed.
 func (c *command) finish(r *report.Report, data any, findings bool, did outcome) error {
 	c.streams.Quiet()
-	r.Failed, r.Outcome = r.Failed || findings || did.err != nil, phrase.Join(" ", r.Outcome, did.text)
+	r.Failed = r.Failed || findings || did.err != nil
+	r.Outcome = phrase.Join(" ", r.Outcome, did.text)
 	switch {
 	case did.err != nil:
 		r.Verdict, r.Outcome, r.Next = "Stopped by an error. "+r.Verdict, "", nil
@@ -55,19 +63,30 @@ func (c *command) finish(r *report.Report, data any, findings bool, did outcome)
 	case c.humanReadable():
 		err = c.print(r, did.err == nil)
 	case did.err == nil || did.partial:
-		if custom, ok := data.(printFunc); ok {
-			err = custom(c.streams.Out)
-		} else {
-			err = printer.Data(c.streams.Out, c.format, data)
-		}
+		err = c.printData(data)
 		if did.err == nil {
 			c.printStderr(&report.Report{Outcome: did.text})
 		}
 	}
-	if err = errors.Join(did.err, err); err == nil && findings {
+	err = errors.Join(did.err, err)
+	if err == nil && findings {
 		return errFindings
 	}
 	return err
+}
+
+// printData prints a result to standard output, in a machine-readable format.
+func (c *command) printData(data any) error {
+	switch data := data.(type) {
+	case printFunc:
+		return data(c.streams.Out)
+	case customData:
+		c.advisor().completeData(data.result)
+		return data.print(c.streams.Out)
+	default:
+		c.advisor().completeData(data)
+		return printer.Data(c.streams.Out, c.format, data)
+	}
 }
 
 func (c *command) humanReadable() bool {
@@ -78,6 +97,7 @@ func (c *command) humanReadable() bool {
 // print renders a report to standard output.
 func (c *command) print(r *report.Report, mayPage bool) (err error) {
 	c.streams.Quiet()
+	c.advisor().completeReport(r)
 	var text string
 	switch c.format {
 	case printer.Markdown:
@@ -91,7 +111,8 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 			return err
 		}
 	default:
-		if text = c.renderer(c.streams.Out).Render(r); mayPage && c.page(text) {
+		text = c.renderer(c.streams.Out).Render(r)
+		if mayPage && c.page(text) {
 			return nil
 		}
 	}
@@ -116,6 +137,7 @@ func (c *command) commentLimit() (int, error) {
 
 // printStderr renders a report to standard error, which keeps standard output free for data.
 func (c *command) printStderr(r *report.Report) {
+	c.advisor().completeReport(r)
 	fmt.Fprint(c.streams.ErrOut, c.renderer(c.streams.ErrOut).Render(r))
 }
 

@@ -179,7 +179,8 @@ func TestWaitsAreLoggedWithoutATerminal(t *testing.T) {
 	var log strings.Builder
 	var elapsed time.Duration
 	now := func() time.Time { return time.Date(2026, 11, 30, 9, 0, 0, 0, time.UTC).Add(elapsed) }
-	c := &command{streams: Streams{ErrOut: &log}, env: Env{Now: now}}
+	c := newCommand(Streams{ErrOut: &log}, Env{Now: now}, nil)
+	c.cmd = newCmdOptions()
 	progress := c.progress(0)
 	progress("planning", 1, 2)
 	for second := range 70 {

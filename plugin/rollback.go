@@ -112,7 +112,6 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	if err != nil {
 		return err
 	}
-	o.targetSteps(result.Effect)
 	idle, begun := plan.Pending()+len(plan.Files) == 0, false
 	asks := o.push && !o.yes && !o.dry() && !idle && !plan.Refused()
 	if asks {

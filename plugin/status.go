@@ -57,7 +57,7 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	if err := o.excludes("watch", "filename"); err != nil || o.in.RootApp == "" {
 		return cmp.Or(err, errNoRootApp)
 	}
-	o.in.Names, o.in.Namespace, o.in.ClusterFlags = names, o.connection.namespace(), o.connection.args()
+	o.in.Names, o.in.Namespace = names, o.connection.namespace()
 	o.in.Detector, o.in.Progress = secret.New(), func(done, total int) { o.streams.Progress("checking apps", done, total) }
 	o.in.Now = o.env.Now
 	if o.allContexts || o.cmd.Flags().Changed("contexts") {
@@ -92,7 +92,7 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 	if err != nil {
 		return err
 	}
-	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, phrase.ShellQuote(tree.Dir), o.repo.args()
+	o.in.Repo, o.in.RepoDir = &repo, phrase.ShellQuote(tree.Dir)
 	if o.in.Config, err = tree.Config(); err != nil {
 		return err
 	}
@@ -142,13 +142,15 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 func (o *statusOptions) follow(ctx context.Context, client *cluster.Client) error {
 	w, table := appstatus.NewWatch(o.in), o.renderer(o.streams.Out)
 	show := func(result *appstatus.Report, err error) error {
-		switch o.streams.Quiet(); {
-		case err != nil:
-		case o.humanReadable():
-			_, err = io.WriteString(o.streams.Out, table.Continue(o.view().Stages(result.Apps)))
-		default:
-			err = printer.NewStatus(o.streams.Out, o.format, printer.Style{}).Changed(result)
+		o.streams.Quiet()
+		if err != nil {
+			return err
 		}
+		o.advisor().completeData(result)
+		if !o.humanReadable() {
+			return printer.NewStatus(o.streams.Out, o.format, printer.Style{}).Changed(result)
+		}
+		_, err = io.WriteString(o.streams.Out, table.Continue(o.view().Stages(result.Apps)))
 		return err
 	}
 	err := client.Watch(ctx, o.in.Namespace, cluster.Watcher{

@@ -51,8 +51,8 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 			}
 			one := *o
 			one.connection, one.streams = o.connection.forContext(name), Streams{}
-			one.in.ClusterFlags, one.in.Progress = one.connection.args(), nil
-			row := workflow.ClusterStatus{Context: name, Next: one.statusCommand()}
+			one.in.Progress = nil
+			row := workflow.ClusterStatus{Context: name, Next: statusCommand}
 			if o.in.RootApp != argocd.RootApp {
 				row.Next += " --root-app=" + phrase.ShellQuote(o.in.RootApp)
 			}
@@ -66,12 +66,22 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	for i := range fleet.Clusters {
+		o.addContext(&fleet.Clusters[i])
+	}
 	r := o.view().Fleet(fleet)
 	err = o.finish(r, fleet, r.Failed, outcome{})
 	if slices.ContainsFunc(fleet.Clusters, func(c workflow.ClusterStatus) bool { return c.Status == nil }) {
 		return errors.New("not every cluster could be read; the output gives the causes")
 	}
 	return err
+}
+
+// addContext makes the advice about one cluster of a fleet select that cluster's context.
+func (o *statusOptions) addContext(row *workflow.ClusterStatus) {
+	a := o.advisor()
+	a.cluster = append(a.cluster, "--context="+phrase.ShellQuote(row.Context))
+	a.completeData(row)
 }
 
 // readContext checks a context first, because clientcmd takes a missing cluster for localhost:8080, and a missing user

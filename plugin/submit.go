@@ -207,9 +207,9 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outco
 func (o *submitOptions) warnAbout(r *collect.Receipt) {
 	switch r.Judged {
 	case collect.Nobody:
-		o.warn("not validated: apl-webhook is not installed, or in audit mode; kubectl apl collect will validate")
+		o.warn("not validated: apl-webhook is not installed, or in audit mode; the values are validated when they are collected")
 	case collect.Warned:
-		o.warn("apl-webhook only warns here; kubectl apl collect refuses values that break a rule")
+		o.warn("apl-webhook only warns here; values that break a rule are refused when they are collected")
 	}
 	if r.Object.Annotations[submission.BaseAnnotation] == "" && o.dryRun != cluster.DryRunClient {
 		o.warn("the base of these values is unknown, so they can replace only a custom file without values; "+

@@ -28,7 +28,7 @@ func newCmdSuspend(streams Streams, env Env, connection *connection) *cobra.Comm
 		return c.print(&report.Report{
 			Verdict: "Suspended " + id.String() + ": Argo CD neither syncs nor heals it.",
 			Outcome: "It stays so until you resume it, and counts as overdue after " + until.UTC().Format(time.RFC3339) + ".",
-			Undo:    []string{"kubectl apl resume " + id.String() + c.connection.args()},
+			Undo:    []string{"kubectl apl resume " + id.String()},
 		}, true)
 	}
 	f := c.define(run, &cobra.Command{
@@ -66,7 +66,7 @@ func newCmdResume(streams Streams, env Env, connection *connection) *cobra.Comma
 		if err != nil {
 			return err
 		}
-		r := &report.Report{Verdict: "Resumed " + result.App.String() + ".", Next: []string{c.statusCommand()}}
+		r := &report.Report{Verdict: "Resumed " + result.App.String() + ".", Next: []string{statusCommand}}
 		switch {
 		case !result.WasSuspended:
 			r.Verdict = "Nothing to do: " + result.App.String() + " is not suspended."

@@ -37,7 +37,7 @@ func (c *command) getenv(name string) string {
 
 // renderer returns the text renderer for out. On a terminal, it uses colors and the terminal's width.
 func (c *command) renderer(out io.Writer) *report.Text {
-	t := &report.Text{Wide: c.format == printer.Wide, Advice: c.withTarget}
+	t := &report.Text{Wide: c.format == printer.Wide}
 	if width, _ := terminalSize(out); width > 0 {
 		t.Color = c.getenv("NO_COLOR") == "" && c.getenv("TERM") != "dumb"
 		if !t.Wide {

@@ -143,7 +143,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	run.Summary.Objects = result.Objects.Report()
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
 	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), o.known.Age(o.env.Now()))
-	data := printFunc(func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) })
+	data := customData{run, func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) }}
 	return o.finish(r, data, r.Failed, outcome{})
 }
 

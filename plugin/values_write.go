@@ -34,7 +34,6 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
 	o.adviseOnFlags(edits)
-	o.targetSteps(edits.Effect)
 	r := o.view().Edits(edits)
 	if o.preface != "" {
 		r.Groups = slices.Insert(r.Groups, 0, report.Group{Lines: []string{o.preface}})
@@ -130,7 +129,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		edits.Pushed = written.Branch.Upstream.String()
 		did.undo = ""
 		if written.Files > 0 && edits.ChangesValues() {
-			did.undo = history.UndoCommand(written.Pushed.Commit, edits.Changed()) + " --push" + o.repo.args() + o.charts.args()
+			did.undo = history.UndoCommand(written.Pushed.Commit, edits.Changed()) + " --push"
 			if o.allowImmutable {
 				did.undo += " --allow-immutable"
 			}

@@ -99,7 +99,7 @@ func (f *Fleet) unpinCommand(app string) string {
 	if len(f.apps[app].own) > 1 {
 		return ""
 	}
-	return ": kubectl apl chart set " + app + " --unset" + f.Args
+	return ": kubectl apl chart set " + app + " --unset"
 }
 
 // checkCanary warns if a canary's pin has not reached its identity.yaml, or its Application.

@@ -31,7 +31,6 @@ const (
 type Inputs struct {
 	Apps, Defaults string
 	Tenants        []string
-	Args           string // the flags that give another command the same inputs, each after a space
 }
 
 // Empty reports whether no path is set.
@@ -197,7 +196,7 @@ func (f *Fleet) Existing() []*Environment {
 func (f *Fleet) find(id string) (*Environment, error) {
 	switch e := f.byID[id]; {
 	case e == nil:
-		next := cmp.Or(phrase.Suggest(id, slices.Sorted(maps.Keys(f.byID))), "; for each APP/ENV, run kubectl apl chart list"+f.Args)
+		next := cmp.Or(phrase.Suggest(id, slices.Sorted(maps.Keys(f.byID))), "; for each APP/ENV, run kubectl apl chart list")
 		return nil, fmt.Errorf("environment %q not found%s", id, next)
 	case e.editable() == nil:
 		return nil, fmt.Errorf("%s is a Flight environment, and its ApplicationEnvironment was not found in "+

@@ -40,7 +40,7 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 			case b == e.request && !maps.Equal(e.wanted(want, false), want):
 				p.warn(e, e.declared.node, "cicd.yaml names another chart, so chart sync will undo this", "change it there too")
 			case e.Tier == flight && b != e.request && e.declared != nil && !maps.Equal(want, b.own):
-				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync"+f.Args+", with --prune to drop a pin")
+				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync, with --prune to drop a pin")
 			}
 		}
 		p.setBlock(target, b, want)

@@ -91,6 +91,11 @@ func newCause(same []finding.Finding, most int) cause {
 	return c
 }
 
+// repeatsFixes reports whether a cause has the severity and the fixes of the cause above it.
+func (c cause) repeatsFixes(above cause) bool {
+	return len(c.Fixes) > 0 && c.Severity == above.Severity && slices.Equal(c.Fixes, above.Fixes)
+}
+
 func (c cause) meaning() string {
 	rule, _ := rules.Lookup(c.Rule)
 	return cmp.Or(rule.Meaning, c.Rule)

@@ -207,7 +207,12 @@ func (m *markdown) cause(r *Report, c cause) {
 		m.write(fmt.Sprintf("  - and %d more\n", c.More))
 	}
 	for _, fix := range c.Fixes {
-		m.write("  - Fix: " + prose(fix) + "\n")
+		var lines []string
+		for _, line := range r.adviceLines(fix) {
+			lines = append(lines, prose(line))
+		}
+		const lineBreak = "  \n    " // Two spaces break the line, and the indent keeps the next line in the item.
+		m.write("  - Fix: " + strings.Join(lines, lineBreak) + "\n")
 	}
 }
 

@@ -31,6 +31,8 @@ type Report struct {
 	// Excerpt returns the source line of a finding. RuleURL returns the link to a rule's page. Both functions may be nil.
 	Excerpt func(finding.Finding) (line string, ok bool)
 	RuleURL func(id string) string
+	// SplitAdvice returns the lines of a fix or a step, so that no prose follows a command. It may be nil.
+	SplitAdvice func(advice string) []string
 }
 
 // Link leads to the group that has its Anchor. State is a word or two, which also chooses the colour.
@@ -48,6 +50,7 @@ type Group struct {
 	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
 	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
 	Findings []finding.Finding
+	Answers  []Answer // only text shows them
 	Commands []string // commands to paste; only text shows them
 	Undo     []string // how to undo what the group lists; only text shows it
 	Groups   []Group
@@ -80,7 +83,7 @@ func (r *Report) Add(groups ...Group) { r.Groups = append(r.Groups, NonEmpty(gro
 // NonEmpty returns the groups that have content other than a title and a header.
 func NonEmpty(groups ...Group) []Group {
 	return slices.DeleteFunc(slices.Clone(groups), func(g Group) bool {
-		return len(g.Lines)+len(g.Items)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Commands)+len(g.Groups) == 0
+		return len(g.Lines)+len(g.Items)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Answers)+len(g.Commands)+len(g.Groups) == 0
 	})
 }
 
@@ -106,18 +109,23 @@ type Step struct{ Label, Text string }
 
 // Steps returns the closing lines: next steps, undo steps, and a command that explains the first error or warning.
 func (r *Report) Steps() (steps []Step) {
-	for _, text := range r.Next {
-		steps = append(steps, Step{"Next", text})
-	}
-	for _, text := range r.Undo {
-		steps = append(steps, Step{"Undo", text})
-	}
+	steps = append(r.labelled("Next", r.Next), r.labelled("Undo", r.Undo)...)
 	worst := finding.Finding{Severity: finding.Info}
 	for _, g := range r.Groups {
 		worst = slices.MinFunc(append([]finding.Finding{worst}, g.Findings...), bySeverity)
 	}
 	if worst.Rule != "" {
 		steps = append(steps, Step{"Why", "kubectl apl explain " + phrase.ShellQuote(worst.Rule)})
+	}
+	return steps
+}
+
+// labelled returns a step for each line of some advice.
+func (r *Report) labelled(label string, advice []string) (steps []Step) {
+	for _, text := range advice {
+		for _, line := range r.adviceLines(text) {
+			steps = append(steps, Step{label, line})
+		}
 	}
 	return steps
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -19,8 +18,6 @@ type Text struct {
 	Width int  // terminal width in columns; 0 disables cutting and wrapping
 	Color bool // use ANSI colours
 	Wide  bool // list every app and place of a cause
-	// Advice completes the commands in each fix and step before that is wrapped. It may be nil.
-	Advice func(string) string
 
 	out  strings.Builder
 	grid grid // the layout of the last table
@@ -93,12 +90,16 @@ func (t *Text) groups(r *Report, groups []Group) {
 		t.grid = grid{}
 		t.table(indent, g)
 		t.findings(r, g)
+		for _, answer := range g.Answers {
+			t.prose(indent, answer.Problem, false)
+			t.advice(r, indent+"  fix: ", answer.Fix)
+		}
 		for _, command := range g.Commands {
 			t.prose(indent, command, true)
 		}
 		label := "Undo   "
 		for _, text := range g.Undo {
-			t.prose(indent+label, text, true)
+			t.advice(r, indent+label, text)
 			label = spaces(len(label))
 		}
 		t.groups(r, g.Groups)
@@ -126,10 +127,11 @@ func (t *Text) findings(r *Report, g Group) {
 	}
 	all := causes(g.Findings, most)
 	for i, c := range all {
-		if i > 0 && len(c.Fixes) > 0 && c.Severity == all[i-1].Severity && slices.Equal(c.Fixes, all[i-1].Fixes) {
+		if i > 0 && c.repeatsFixes(all[i-1]) {
 			c.Fixes = []string{"as above"}
 		}
-		brief := !t.Wide && (c.Severity == "note" || c.Severity == "warning" && g.Brief && t.Width > 0)
+		isBriefWarning := c.Severity == "warning" && g.Brief && t.Width > 0
+		brief := !t.Wide && (c.Severity == "note" || isBriefWarning)
 		if apps != "" && (brief || c.Apps == "") {
 			t.gap() // otherwise the entry would seem to belong to the app above
 		}
@@ -137,7 +139,7 @@ func (t *Text) findings(r *Report, g Group) {
 			t.brief(c)
 			for _, fix := range c.Fixes {
 				if !g.Brief || strings.Contains(fix, "kubectl ") {
-					t.prose("    next: ", fix, true)
+					t.advice(r, "    next: ", fix)
 				}
 			}
 			apps = ""
@@ -210,19 +212,25 @@ func (t *Text) cause(r *Report, c cause) {
 	for _, fix := range c.Fixes {
 		before, entry, found := strings.Cut(fix, " - {") // put a .apl.yaml entry on its own line, for copying
 		if before != advice {
-			t.prose("    fix: ", before, true)
+			t.advice(r, "    fix: ", before)
 		}
-		if advice = before; found {
+		advice = before
+		if found {
 			t.prose("      - ", "{"+entry, false)
 		}
 	}
 }
 
+// advice prints a label and the lines of a fix or a step, which are aligned after the label.
+func (t *Text) advice(r *Report, label, text string) {
+	for _, line := range r.adviceLines(text) {
+		t.prose(label, line, true)
+		label = spaces(len(label))
+	}
+}
+
 // prose prints a prefix and wrapped text. Continuation lines are indented by the width of the prefix.
 func (t *Text) prose(prefix, text string, commands bool) {
-	if commands && t.Advice != nil {
-		text = t.Advice(text)
-	}
 	for _, line := range wrap(text, t.Width-len(prefix), commands) {
 		if strings.TrimSpace(prefix) == "" {
 			t.line(t.indented(len(prefix), line))

@@ -30,8 +30,8 @@ type RecentEntry struct {
 	Undo string `json:"undo,omitempty"`
 }
 
-// Recent returns up to a number of commits, without merges. The flags are added to each command.
-func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int, flags string) (*Recent, error) {
+// Recent returns up to a number of commits, without merges.
+func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int) (*Recent, error) {
 	commits, err := r.log(ctx, []string{layout.ValuesDir, layout.ApplicationsDir}, "--no-merges", "--max-count="+strconv.Itoa(most))
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int, fl
 		}
 		entry := RecentEntry{Commit: c.describe(app.ID{}, m.text), Apps: phrase.Strings(slices.SortedFunc(maps.Keys(last), app.Compare))}
 		if apps := c.overridden(known); apps != nil {
-			entry.Undo = UndoCommand(c.id, phrase.Strings(apps)) + flags
+			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
 		}
 		recent.Entries = append(recent.Entries, entry)
 	}

@@ -21,7 +21,6 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	target := h.id.String()
 	if dir != "" {
 		git += " -C " + phrase.ShellQuote(dir)
-		target += " --repo=" + phrase.ShellQuote(dir)
 	}
 	flags, note, overwrites := h.undoFlags(changes)
 	staysLocal := overwrites || h.unpushed(n.id)

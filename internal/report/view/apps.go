@@ -17,11 +17,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Apps lists the apps of a values repo. The flags argument is appended to the suggested commands. The width is
-// that of the terminal, or 0.
-func (v View) Apps(list *applist.List, flags string, width int) *report.Report {
+// Apps lists the apps of a values repo. The width is that of the terminal, or 0.
+func (v View) Apps(list *applist.List, width int) *report.Report {
 	if len(list.Items) == 0 {
-		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []string{"kubectl apl migrate --dry-run" + flags}}
+		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []string{"kubectl apl migrate --dry-run"}}
 	}
 	overridden, urgent := 0, 0
 	for _, a := range list.Items {
@@ -34,9 +33,9 @@ func (v View) Apps(list *applist.List, flags string, width int) *report.Report {
 		narrowApps(table, list.Items, width)
 	}
 	r := newReport(phrase.Join(" ", verdict, attention(urgent)), list.Findings(), table)
-	r.Next = []string{"kubectl apl values APP --search TEXT" + flags}
+	r.Next = []string{"kubectl apl values APP --search TEXT"}
 	if urgent > 0 {
-		r.Next = []string{"kubectl apl get --overrides" + flags}
+		r.Next = []string{"kubectl apl get --overrides"}
 	}
 	return r
 }
@@ -106,8 +105,8 @@ func changeDate(a applist.App) string {
 	return a.LastChange.Date.Local().Format(time.DateOnly)
 }
 
-// App shows one app with its files. The flags argument is appended to the suggested commands.
-func (v View) App(a applist.App, flags string) *report.Report {
+// App shows one app with its files.
+func (v View) App(a applist.App) *report.Report {
 	verdict := fmt.Sprintf("%s: chart %s at %s, with %s.", a.App, a.Chart, a.Version, finding.Count(len(a.Overrides), "override"))
 	switch {
 	case a.Findings != nil:
@@ -137,9 +136,9 @@ func (v View) App(a applist.App, flags string) *report.Report {
 		}
 	}
 	r := newReport(phrase.Join(" ", verdict, attention(a.NeedAttention)), a.Findings, facts, files, report.Group{Title: "OVERRIDES", Lines: v.first(a.Overrides, maxRows)})
-	r.Next = []string{"kubectl apl values " + a.App + flags, "kubectl apl history " + a.App + flags}
+	r.Next = []string{"kubectl apl values " + a.App, "kubectl apl history " + a.App}
 	if a.NeedAttention > 0 {
-		r.Next = []string{"kubectl apl get --overrides " + a.App + flags}
+		r.Next = []string{"kubectl apl get --overrides " + a.App}
 	}
 	return r
 }

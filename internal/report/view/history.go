@@ -34,8 +34,8 @@ func (v View) History(h *history.Report) *report.Report {
 	return r
 }
 
-// Recent lists the latest commits of all apps. The flags are added to the next command.
-func (v View) Recent(recent *history.Recent, flags string) *report.Report {
+// Recent lists the latest commits of all apps.
+func (v View) Recent(recent *history.Recent) *report.Report {
 	if len(recent.Entries) == 0 {
 		return &report.Report{Verdict: "No commit changes an app."}
 	}
@@ -47,7 +47,7 @@ func (v View) Recent(recent *history.Recent, flags string) *report.Report {
 		}
 		r.Groups = append(r.Groups, g)
 	}
-	r.Next = []string{"see the values: kubectl apl history " + recent.Entries[0].Apps[0] + flags}
+	r.Next = []string{"see the values: kubectl apl history " + recent.Entries[0].Apps[0]}
 	return r
 }
 

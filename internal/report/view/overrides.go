@@ -70,8 +70,7 @@ func (v View) answers(title string, items []overrides.ListedOverride) report.Gro
 	g := report.Group{Title: title}
 	for _, same := range report.GroupBy(items, func(o overrides.ListedOverride) string { return o.Why + o.Next }) {
 		names := report.Distinct(same, func(o overrides.ListedOverride) string { return o.App + " " + o.Path })
-		g.Line("%s: %s", v.list(names), same[0].Why)
-		g.Line("  fix: %s", same[0].Next)
+		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}
 	return g
 }

@@ -1,0 +1,133 @@
+package plugin
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+const (
+	// usesCluster is the annotation of a command that reads kubectl's connection flags.
+	usesCluster = "kubectl-apl/uses-cluster"
+	// excludesRepo is the annotation of a flag that cannot be used with --repo.
+	excludesRepo = "kubectl-apl/excludes-repo"
+	// excludesCharts is the annotation of a flag that cannot be used with --charts, --fetch and the like.
+	excludesCharts = "kubectl-apl/excludes-charts"
+)
+
+// advisor adds the flags of a run to its advice. It holds each flag as --name or --name=value, quoted for a shell.
+type advisor struct {
+	root *cobra.Command
+	// typed holds the arguments of the run.
+	typed []string
+	repo  repoFlags
+
+	environments, charts, cluster []string
+}
+
+// advisor returns the advisor of this run. What .apl.yaml sets is left out, since the next command reads that file too.
+func (c *command) advisor() advisor {
+	a := advisor{root: c.cmd.Root(), repo: c.repo}
+	if ctx := c.cmd.Context(); ctx != nil {
+		a.typed, _ = ctx.Value(commandLine{}).([]string)
+	}
+	a.environments = typedFlags(c.cmd.Flags(), "apps", "tenants", "defaults")
+	a.charts = typedChartFlags(c.cmd)
+	a.cluster = typedFlags(a.root.PersistentFlags(), "kubeconfig", "context", "cluster", "user", "server", "as")
+	return a
+}
+
+// typedFlags returns the named flags that the user has typed.
+func typedFlags(set *pflag.FlagSet, names ...string) (typed []string) {
+	for _, name := range names {
+		if set.Changed(name) {
+			typed = append(typed, spell(set.Lookup(name))...)
+		}
+	}
+	return typed
+}
+
+// spell returns the words that give a flag its value again, without credentials.
+func spell(flag *pflag.Flag) (words []string) {
+	value := flag.Value.String()
+	if flag.Value.Type() == "bool" && value == "true" {
+		return []string{"--" + flag.Name}
+	}
+	if flag.Name == "server" {
+		value = strings.Replace(redact.URL(value), redact.Mask+"@", "", 1)
+	}
+	values := []string{value}
+	if dirs, isList := flag.Value.(*dirList); isList && len(*dirs) > 0 {
+		values = *dirs
+	}
+	for _, one := range values {
+		words = append(words, "--"+flag.Name+"="+phrase.ShellQuote(one))
+	}
+	return words
+}
+
+// typedChartFlags returns the flags with which another command finds the same charts.
+func typedChartFlags(cmd *cobra.Command) []string {
+	set := cmd.Flags()
+	var typed []string
+	if readsPlatformCharts(cmd) {
+		typed = typedFlags(set, "charts", "charts-cache", "fetch", "offline")
+	}
+	if set.Changed("helmfile") && !set.Changed("charts") { // Both name a checkout of apl-core.
+		checkout := set.Lookup("helmfile").Value.String()
+		typed = slices.Insert(typed, 0, "--charts="+phrase.ShellQuote(checkout))
+	}
+	return typed
+}
+
+// readsPlatformCharts reports whether a command has --charts for a checkout of apl-core. That of schema diff is another folder.
+func readsPlatformCharts(cmd *cobra.Command) bool {
+	flag := cmd.Flags().Lookup("charts")
+	return flag != nil && marked(flag, fromInputs)
+}
+
+// missingFlags returns the flags of the run that a suggested command takes and lacks.
+func (a advisor) missingFlags(s suggestion) []string {
+	var wanted []string
+	switch {
+	case s.isGit, s.isMention, s.sets("--help"):
+		return nil
+	case s.cmd == nil:
+		wanted = slices.Clone(a.cluster)
+	default:
+		wanted = a.pluginFlags(s)
+	}
+	return slices.DeleteFunc(wanted, s.sets)
+}
+
+// pluginFlags returns the flags of the run that a suggested command of the plugin takes.
+func (a advisor) pluginFlags(s suggestion) (wanted []string) {
+	if a.repo.dir != "" && !s.setsMarked(excludesRepo) {
+		wanted = append(wanted, "--repo="+phrase.ShellQuote(a.repo.dir))
+	}
+	wanted = append(wanted, a.environments...)
+	if readsPlatformCharts(s.cmd) && !s.setsMarked(excludesCharts) {
+		wanted = append(wanted, a.charts...)
+	}
+	choosesNetwork := s.sets("--fetch") || s.sets("--offline") // The two exclude each other.
+	wanted = slices.DeleteFunc(wanted, func(word string) bool {
+		name := flagName(word)
+		isNetwork := name == "fetch" || name == "offline"
+		return s.cmd.Flags().Lookup(name) == nil || (isNetwork && choosesNetwork)
+	})
+	if s.cmd.Annotations[usesCluster] != "" {
+		wanted = append(wanted, a.cluster...)
+	}
+	return wanted
+}
+
+// flagName returns "name" for --name and --name=value.
+func flagName(word string) string {
+	name, _, _ := strings.Cut(strings.TrimPrefix(word, "--"), "=")
+	return name
+}

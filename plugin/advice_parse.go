@@ -1,0 +1,206 @@
+package plugin
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+const (
+	// quotation matches quoted text in a sentence, such as a value or a key. A command in there is not advice.
+	quotation = `\B(?:'[^']*'|\\')+|"(?:\\.|[^"\\])*"|` + "`[^`]*`"
+	// The first words of a command. One of kubectl itself needs an argument.
+	pluginStart  = `\bkubectl apl\b`
+	kubectlStart = `\bkubectl (?:annotate|apply -f|auth|create|delete|describe|get|logs|patch|scale|wait) `
+	gitStart     = `\bgit (?:-C\b|(?:add|fetch|log|merge|mv|pull|push|rebase|remote|reset|revert|rm|status)\b)`
+)
+
+var (
+	// commandStart matches a quotation, or else has the first words of a command as its group.
+	commandStart = regexp.MustCompile(quotation + `|(` + pluginStart + `|` + kubectlStart + `|` + gitStart + `)`)
+	// adviceStart matches a quotation, or else has the words that end the cause of an error as its group.
+	adviceStart = regexp.MustCompile(quotation + `|(; |, then check with: |\(see )`)
+	// nextWord matches a word of a shell command. It stops at the punctuation of the sentence around the command.
+	nextWord = regexp.MustCompile(`^ ?(?:([a-z]+): |((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\$\([^)]*\)|,\S|[^\s;,()|&'"])+))`)
+	// plainArgument matches a flag, an app, a path, a value or a placeholder. None of these is a word of a sentence.
+	plainArgument = regexp.MustCompile(`^[-'"\d]|[/=]|^[A-Z]{2}`)
+	// proseWord matches the words with which a sentence goes on after a command.
+	proseWord = regexp.MustCompile(`^(?:after|again|alone|and|first|if|in|of|on|or|then|there|to|with)$`)
+	// shellGoesOn matches what keeps a command from ending its line: a pipe, &&, or a closing parenthesis.
+	shellGoesOn = regexp.MustCompile(`^(?: \|| &&|\))`)
+)
+
+// suggestion is a command in a piece of advice.
+type suggestion struct {
+	end   int            // the position after its last word
+	words []string       // the words after "kubectl apl", "kubectl get" or "git push"
+	cmd   *cobra.Command // nil unless it is a command of the plugin
+	isGit bool
+	// isMention is true if the sentence only names a flag, as in "split it with kubectl apl artifacts -f".
+	isMention bool
+}
+
+// findSuggestions returns the commands in a piece of advice, from left to right.
+func findSuggestions(root *cobra.Command, advice string) (all []suggestion) {
+	for at := 0; ; {
+		start, end := findUnquoted(commandStart, advice[at:])
+		if start < 0 {
+			return all
+		}
+		found := readSuggestion(root, advice, at+start, at+end)
+		isOurName := found.cmd == root // as in "a newer kubectl apl may have written the file"
+		if !isOurName {
+			all = append(all, found)
+		}
+		at = found.end
+	}
+}
+
+// findUnquoted returns the position of the first match of a pattern's group, or -1, -1.
+func findUnquoted(pattern *regexp.Regexp, text string) (start, end int) {
+	for _, match := range pattern.FindAllStringSubmatchIndex(text, -1) {
+		if match[2] >= 0 {
+			return match[2], match[3]
+		}
+	}
+	return -1, -1
+}
+
+// readSuggestion reads the command whose first words are advice[start:end].
+func readSuggestion(root *cobra.Command, advice string, start, end int) suggestion {
+	s := suggestion{end: end, isGit: strings.HasPrefix(advice[start:], "git ")}
+	words, ends := wordsFrom(advice, end)
+	count := len(words)
+	if advice[start:end] == "kubectl apl" {
+		s.cmd, count = pluginCommand(root, words)
+		s.isMention = count > 0 && takesValue(s.cmd, words[count-1])
+	} else if prose := slices.IndexFunc(words, proseWord.MatchString); s.isGit && prose >= 0 {
+		count = prose
+	}
+	s.words = words[:count]
+	if count > 0 {
+		s.end = ends[count-1]
+	}
+	return s
+}
+
+// wordsFrom returns the words that follow a position up to the next punctuation or command, and where each ends.
+func wordsFrom(text string, at int) (words []string, ends []int) {
+	for {
+		match := nextWord.FindStringSubmatch(text[at:])
+		if match == nil {
+			return words, ends
+		}
+		word := match[1] + match[2]
+		wordStart := at + strings.Index(match[0], word)
+		if commandAt, _ := findUnquoted(commandStart, text[wordStart:]); word == "kubectl" && commandAt == 0 {
+			return words, ends
+		}
+		at = wordStart + len(word)
+		words = append(words, word)
+		ends = append(ends, at)
+		if endsWithColon := match[1] != ""; endsWithColon {
+			return words, ends
+		}
+	}
+}
+
+// pluginCommand returns the command that the first words name, and how many of the words are its command line.
+func pluginCommand(root *cobra.Command, words []string) (cmd *cobra.Command, count int) {
+	cmd = root
+	for ; count < len(words); count++ {
+		children := cmd.Commands()
+		i := slices.IndexFunc(children, func(child *cobra.Command) bool { return child.Name() == words[count] })
+		if i < 0 {
+			break
+		}
+		cmd = children[i]
+	}
+	if count == 0 {
+		return cmd, 0
+	}
+	if startsWithName(words[count:]) {
+		count++
+	}
+	isArgument := func(i int) bool { return plainArgument.MatchString(words[i]) || takesValue(cmd, words[i-1]) }
+	for count < len(words) && isArgument(count) {
+		count++
+	}
+	return cmd, count
+}
+
+// startsWithName reports whether the first word after a subcommand is an argument. It is in "diff wiki" and in
+// "diff wiki --manifests", but not in "history lists them" or "collect again".
+func startsWithName(words []string) bool {
+	if len(words) == 0 || proseWord.MatchString(words[0]) {
+		return false
+	}
+	return len(words) == 1 || plainArgument.MatchString(words[1])
+}
+
+// takesValue reports whether a word is a flag of the command that the next word belongs to.
+func takesValue(cmd *cobra.Command, word string) bool {
+	name, isLong := strings.CutPrefix(word, "--")
+	if isLong {
+		flag := cmd.Flag(name)
+		return flag != nil && flag.NoOptDefVal == ""
+	}
+	return len(word) == 2 && word[0] == '-'
+}
+
+// sets reports whether the command sets a flag to any value. The flag is given as --name or --name=value.
+func (s suggestion) sets(flag string) bool {
+	return slices.ContainsFunc(s.words, func(word string) bool {
+		return strings.HasPrefix(word, "--") && flagName(word) == flagName(flag)
+	})
+}
+
+// setsMarked reports whether a command of the plugin sets a flag that has an annotation.
+func (s suggestion) setsMarked(annotation string) (found bool) {
+	s.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+		if marked(flag, annotation) && s.sets("--"+flag.Name) {
+			found = true
+		}
+	})
+	return found
+}
+
+func (s suggestion) hasFlags() bool {
+	return slices.ContainsFunc(s.words, func(word string) bool { return strings.HasPrefix(word, "-") })
+}
+
+// splitAfter breaks advice into lines, so that each of the commands ends one. It drops the punctuation at a break.
+func splitAfter(advice string, commands []suggestion) (lines []string) {
+	start := 0
+	for _, command := range commands {
+		after := advice[command.end:]
+		prose := strings.TrimLeft(after, ",;: ")
+		if prose != "" && !shellGoesOn.MatchString(after) {
+			lines = append(lines, advice[start:command.end])
+			start = len(advice) - len(prose)
+		}
+	}
+	return append(lines, advice[start:])
+}
+
+// cutCause splits a line of an error or a warning into its cause and its advice, as in "cause; advice". It never splits
+// within a quotation, or within a command that the user has typed as an argument.
+func cutCause(line string, typed []string) (cause, advice string) {
+	searched := line
+	for _, argument := range typed {
+		parts := strings.Split(argument, "=") // An error can repeat only the value of --set=key=value.
+		for _, text := range slices.Insert(parts, 0, argument) {
+			if strings.Contains(text, "kubectl ") {
+				searched = strings.ReplaceAll(searched, text, strings.Repeat("_", len(text)))
+			}
+		}
+	}
+	_, end := findUnquoted(adviceStart, searched)
+	if end < 0 {
+		return line, ""
+	}
+	return line[:end], line[end:]
+}
