@@ -90,9 +90,14 @@ func runPlugin(args []string) int {
 		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
 	}
 	self, _ := os.Executable()
-	return plugin.Main(context.Background(), args,
-		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: self})
+	env := plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: self}
+	streams := plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
+	run := func(streams plugin.Streams) int { return plugin.Main(context.Background(), args, streams, env) }
+	isWorker := slices.Equal(args, []string{tools.WorkerArgument})
+	if os.Getenv(checksAdvice) == "" || isWorker || printsYAML.MatchString(strings.Join(args, " ")) {
+		return run(streams)
+	}
+	return runCheckingAdvice(streams, run)
 }
 
 //test:race
@@ -173,6 +178,7 @@ func setup(env *testscript.Env, recorded string) error {
 		{"GIT_PAGER", "cat"},
 		{"LC_ALL", "C"},
 		{"TZ", "UTC"},
+		{checksAdvice, "1"},
 		// A command collects its small heap many times otherwise, which takes a quarter of its CPU time.
 		{"GOGC", "400"},
 		// By default, the race detector adds a second to each command, and changes only an exit code of 0.
