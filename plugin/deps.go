@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -14,23 +13,8 @@ import (
 func (c *command) deps() workflow.Deps {
 	return workflow.Deps{
 		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(), Worker: c.env.Executable,
-		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0), ValuesFlags: c.valuesFlags(), QuietCluster: c.connection.clientWithoutLogin,
+		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0), QuietCluster: c.connection.clientWithoutLogin,
 	}
-}
-
-// valuesFlags returns the flags with which "kubectl apl values" reads the same repo and charts as this command.
-func (c *command) valuesFlags() string {
-	text := c.repo.args()
-	for _, name := range []string{"charts", "helmfile"} { // Both name a checkout of apl-core.
-		if flag := c.cmd.Flag(name); flag != nil && flag.Changed {
-			text += " --charts=" + phrase.ShellQuote(flag.Value.String())
-			break
-		}
-	}
-	if c.has("offline") {
-		text += " --offline"
-	}
-	return text
 }
 
 // platformDeps is like deps, for a command that takes -f and the helmfile flags.

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -45,14 +44,6 @@ func (c *chartFlags) addNetwork(f flags, fetches bool) {
 	}
 }
 
-// args returns --charts if it was typed, to append to a suggested command.
-func (c *chartFlags) args() string {
-	if !c.command.cmd.Flags().Changed("charts") {
-		return ""
-	}
-	return " --charts=" + phrase.ShellQuote(c.dir)
-}
-
 func (c *chartFlags) addCache(f flags) {
 	f.dir(&c.cache, "charts-cache", "folder for fetched charts (default: in the user's cache folder)")
 	f.mark(rare, "charts-cache")
@@ -68,7 +59,8 @@ func (c *chartFlags) store() (*chart.Store, error) {
 		options = append(options, chart.WithFolder(c.dir), chart.WithFolderAt(c.command.checkoutAt(c.dir)))
 	}
 	options = append(options, chart.WithCache(c.cacheDir()))
-	if c.offline || !c.fetch && !c.fetchesByDefault {
+	fetches := c.fetch || c.fetchesByDefault
+	if c.offline || !fetches {
 		options = append(options, chart.WithOffline())
 	}
 	return chart.NewStore(options...), nil

@@ -17,7 +17,7 @@ import (
 
 // readOverrides finds the states of the apps' overrides. Without --overrides, it only counts those that need attention.
 func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List, known facts.Cluster) (*overrides.OverrideList, error) {
-	request := overrides.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
+	request := overrides.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides}
 	for _, a := range apps.Items {
 		if len(a.Overrides) > 0 || a.Files.Overrides != "" {
 			request.Apps = append(request.Apps, a.ID())

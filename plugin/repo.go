@@ -42,14 +42,6 @@ func (r repoFlags) push() string {
 	return "push"
 }
 
-// args returns --repo as it was typed, to append to a suggested command.
-func (r repoFlags) args() string {
-	if r.dir == "" {
-		return ""
-	}
-	return " --repo=" + phrase.ShellQuote(r.dir)
-}
-
 // git returns a git command line for the repo, to suggest to the user.
 func (r repoFlags) git(args string) string {
 	if r.dir == "" {
@@ -109,7 +101,8 @@ func (c *command) openHistory(dir string) (*gitrepo.Repo, error) {
 		}
 		return c.env.Lookup(name)
 	}))
-	if errors.Is(err, gitrepo.ErrNotRepository) || err == nil && clone.Prefix() != "" {
+	isSubfolder := err == nil && clone.Prefix() != ""
+	if errors.Is(err, gitrepo.ErrNotRepository) || isSubfolder {
 		return nil, nil
 	}
 	return clone, err

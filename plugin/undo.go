@@ -117,7 +117,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	undo, err := clone.Undo(ctx, request)
 	if errors.Is(err, history.ErrNoChange) {
 		subject := phrase.Join(" of ", "overrides", strings.Join(names, " and "))
-		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history%s lists its commits", phrase.Join(" ", "no commit", o.commit), subject, o.repo.args())
+		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history lists its commits", phrase.Join(" ", "no commit", o.commit), subject)
 	}
 	return undo, err
 }
@@ -132,7 +132,7 @@ func (o *undoOptions) describe(undo *history.Undo) {
 		o.preface = fmt.Sprintf("Commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID)
 		o.finished = outcome{text: fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID), undo: commandFor(undo.DoneBy)}
 		if !o.push {
-			o.finished.next = history.UndoCommand(undo.Commit.ID, undo.Apps()) + " --push" + o.charts.args()
+			o.finished.next = history.UndoCommand(undo.Commit.ID, undo.Apps()) + " --push"
 		}
 		return
 	}
@@ -160,7 +160,7 @@ func (o *undoOptions) writeFlags() (flags string) {
 	if o.cmd.Flags().Changed("root-app") {
 		flags += " --root-app=" + phrase.ShellQuote(o.rootApp)
 	}
-	return flags + o.charts.args()
+	return flags
 }
 
 // confirm asks about what the user may not expect of an undo.

@@ -220,7 +220,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 		o.identity = fmt.Sprint("values", args, request)
 		return o.override(ctx, repo, args, request)
 	}
-	selected := overrides.ValuesRequest{App: args[0], Path: path, Origin: o.layer, Flags: o.repo.args() + o.charts.args()}
+	selected := overrides.ValuesRequest{App: args[0], Path: path, Origin: o.layer}
 	if o.blame {
 		return o.showBlame(ctx, repo, selected)
 	}
@@ -261,7 +261,7 @@ func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, sele
 	if err != nil {
 		return err
 	}
-	return o.finish(o.view().Blame(result, o.repo.args()), result, false, outcome{})
+	return o.finish(o.view().Blame(result), result, false, outcome{})
 }
 
 // searchKeys searches the named app, or all apps.
@@ -279,5 +279,5 @@ func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, nam
 	if err != nil {
 		return err
 	}
-	return o.finish(o.view().Keys(result, o.repo.args()+o.charts.args()), result, finding.HasError(result.Findings), outcome{})
+	return o.finish(o.view().Keys(result), result, finding.HasError(result.Findings), outcome{})
 }

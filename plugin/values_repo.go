@@ -31,7 +31,7 @@ func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) 
 	}
 	namesCharts := o.has("charts") || o.has("fetch")
 	repo := overrides.Repo{
-		Deps: workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable, ValuesFlags: o.valuesFlags()},
+		Deps: workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable},
 		Tree: tree, Helm: o.helm, Schemas: schemas, Cluster: o.known, Writes: o.apply, Head: o.head(),
 		ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(),
 		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) }),

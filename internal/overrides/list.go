@@ -36,8 +36,6 @@ type ListRequest struct {
 	Cluster facts.Cluster
 	// WarningsOnly finds only which overrides need attention. It leaves out their keys, values and authors.
 	WarningsOnly bool
-	// Flags is appended to the suggested commands.
-	Flags string
 }
 
 // OverrideList has the form of a Kubernetes list, so that kubectl's printers take it. Secrets are masked.
@@ -103,7 +101,6 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) ([]ListedOverride,
 	}
 	a.Source, a.Chart = l.loadChart(ctx, a.Application)
 	loaded.WarningsOnly = l.WarningsOnly
-	loaded.Flags = l.Flags
 	loaded.Chart = chartState(ctx, a, loaded)
 	loaded = withRenderedStates(ctx, loaded, a, nil)
 	if l.WarningsOnly {

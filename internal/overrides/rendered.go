@@ -75,7 +75,7 @@ func (r *renderedApp) shownPath(path merge.Path) string {
 
 // command returns a command of the plugin for the app, such as "kubectl apl values docs/wiki --set a=b".
 func (r *renderedApp) command(name, flags string) string {
-	return "kubectl apl " + name + " " + r.Name + " " + flags + r.repo.Deps.ValuesFlags
+	return "kubectl apl " + name + " " + r.Name + " " + flags
 }
 
 // objects returns the objects of the kinds that pass a test. It parses no document that plainly has another kind.

@@ -36,7 +36,7 @@ func withRenderedStates(ctx context.Context, loaded state.App, a App, unread []o
 
 // overrideFindings reports the overrides that are stale, in conflict, idle or invalid. It leaves out the unread keys, which
 // the report of the values has.
-func overrideFindings(ctx context.Context, a App, unread []origin.Key, flags string) []finding.Finding {
+func overrideFindings(ctx context.Context, a App, unread []origin.Key) []finding.Finding {
 	if a.platform == nil {
 		return nil
 	}
@@ -44,7 +44,6 @@ func overrideFindings(ctx context.Context, a App, unread []origin.Key, flags str
 	if err != nil {
 		return []finding.Finding{state.Unreadable(a.ID, err)}
 	}
-	loaded.Flags = flags
 	loaded = withSecretTrace(ctx, loaded, a)
 	loaded = withRenderedStates(ctx, loaded, a, unread)
 	return loaded.Findings(ctx, a.Detector)

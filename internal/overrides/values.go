@@ -22,8 +22,6 @@ type ValuesRequest struct {
 	Path merge.Path
 	// Origin selects the values that come from one layer, unless it is "".
 	Origin origin.Layer
-	// Flags is appended to the suggested commands.
-	Flags string
 }
 
 // ValueList holds values of an app, and the findings about the overrides among them. Secrets are masked.
@@ -38,7 +36,7 @@ func ListValues(ctx context.Context, repo Repo, request ValuesRequest) (*ValueLi
 	if err != nil {
 		return nil, err
 	}
-	findings := overrideFindings(ctx, selected.app, selected.unread, request.Flags)
+	findings := overrideFindings(ctx, selected.app, selected.unread)
 	findings = slices.DeleteFunc(findings, func(f finding.Finding) bool {
 		key, _ := values.ParsePath(f.Path) // A finding about a whole file has no path.
 		overlaps := key.HasPrefix(selected.path) || selected.path.HasPrefix(key)

@@ -62,7 +62,7 @@ func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.P
 	if err != nil {
 		return err
 	}
-	guard := followGuard{repo: repo, helm: config.Helm, flags: d.ValuesFlags, plan: plan}
+	guard := followGuard{repo: repo, helm: config.Helm, plan: plan}
 	guard.upstream = func(path string) ([]byte, bool, error) { return repo.FileAt(ctx, upstream, path) }
 	for _, file := range files {
 		if id, hasChoices := platform.OverridesOf(file); hasChoices {
@@ -75,7 +75,6 @@ func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.P
 type followGuard struct {
 	repo     *gitrepo.Repo
 	helm     helm.Major
-	flags    string
 	upstream readFile
 	plan     *git.Plan
 }
@@ -103,7 +102,6 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	g.plan.Inputs = append(g.plan.Inputs, layout.ManagedFile(id))
 
 	detector := secret.New()
-	committed.Flags = g.flags
 	planned.Past = committed.Past
 	staysInConflict := map[string]bool{}
 	for _, o := range planned.Overrides(ctx, detector) {

@@ -45,7 +45,7 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 		if canFollow(ctx, a, o) {
 			flag, afterwards = "--follow", ""
 		}
-		answer := fmt.Sprintf("kubectl apl values %s%s %s %s --write", id, r.ValuesFlags, flag, phrase.ShellQuote(key))
+		answer := fmt.Sprintf("kubectl apl values %s %s %s --write", id, flag, phrase.ShellQuote(key))
 		answers = append(answers, answer)
 
 		f := finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: planned.App, File: a.Custom.Name, Path: key,

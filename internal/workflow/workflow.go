@@ -47,8 +47,6 @@ type Deps struct {
 	Namespace string
 	// Worker is the executable that runs Kustomize and Jsonnet for a preview; see tools.New.
 	Worker string
-	// ValuesFlags is appended to a suggested "kubectl apl values", so that it finds the repo and the charts.
-	ValuesFlags string
 
 	// Snapshot reads Applications from files, in place of the cluster's. It is nil if there are no such files.
 	Snapshot func(ctx context.Context) (Snapshot, error)

@@ -3,6 +3,7 @@ package status
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -21,8 +22,11 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 		return
 	}
 	a.WarningsOnly = true
-	a.Flags = r.in.RepoFlags
 	result.overrides = slices.DeleteFunc(a.Findings(ctx, r.in.Detector), func(f finding.Finding) bool { return f.Severity == finding.Info })
+	appArgument := " " + a.ID.String() // Each command for an override names its app, and then has a flag.
+	for i, f := range result.overrides {
+		result.overrides[i].Next = strings.ReplaceAll(f.Next, appArgument+" --", appArgument+r.in.RepoFlags+" --")
+	}
 }
 
 func isConflict(f finding.Finding) bool { return f.Rule == state.RuleConflict }

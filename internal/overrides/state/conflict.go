@@ -14,7 +14,7 @@ import (
 // answers returns the commands that end the conflicts of a key.
 func (j *judge) answers(key values.Path, m Merged) string {
 	_, isDecidable := m.Decided()
-	edit := "kubectl apl edit " + j.ID.String() + j.Flags + " --path " + phrase.ShellQuote(key.String())
+	edit := "kubectl apl edit " + j.ID.String() + " --path " + phrase.ShellQuote(key.String())
 	switch {
 	case m.Has(merge.Dropped):
 		return j.command("--keep", key) + " to keep the last value, or --unset for the chart's default"

@@ -35,7 +35,7 @@ func (j *judge) markInvalid(all []Override) {
 			o.Next = j.command("--unset", j.shownKey(o.Leaf)) + ", or --set a valid value"
 			if invalid.Key == nil {
 				o.State = Unknown
-				o.Next = "kubectl apl validate" + j.Flags
+				o.Next = "kubectl apl validate"
 			}
 		}
 	}

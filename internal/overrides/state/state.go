@@ -66,8 +66,6 @@ type App struct {
 	Trace secretvalues.Tracer
 	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
 	WarningsOnly bool
-	// Flags is appended to the suggested commands.
-	Flags string
 }
 
 // Chart is what an app's chart says about its overrides.
@@ -260,7 +258,7 @@ func (a App) command(flag string, key values.Path) string {
 }
 
 func (a App) commandWith(flag string) string {
-	return "kubectl apl values " + a.ID.String() + a.Flags + " " + flag + " --write"
+	return "kubectl apl values " + a.ID.String() + " " + flag + " --write"
 }
 
 // Findings returns a finding for each override whose state has to be reported.

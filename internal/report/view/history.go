@@ -182,8 +182,8 @@ func changeNote(e history.Entry, c history.Change) string {
 	return strings.Join(notes, ", ")
 }
 
-// Blame lists values with their last changes. The flags argument is appended to the suggested command.
-func (v View) Blame(b *history.Blame, flags string) *report.Report {
+// Blame lists values with their last changes.
+func (v View) Blame(b *history.Blame) *report.Report {
 	table := report.Table("", "PATH", "VALUE", "BY", "DATE", "COMMIT").With(report.Key, report.Prose)
 	if v.Wide {
 		table.Header = append(table.Header, "CAUSE", "WAS", "SUBJECT")
@@ -197,7 +197,7 @@ func (v View) Blame(b *history.Blame, flags string) *report.Report {
 	}
 	counted := tally(leaves, "value", func(l history.BlamedLeaf) string { return string(l.Origin.Layer) })
 	r := newReport(b.App+": showing "+counted, nil, table)
-	r.Next = []string{"kubectl apl history " + b.App + " --path KEY" + flags}
+	r.Next = []string{"kubectl apl history " + b.App + " --path KEY"}
 	return r
 }
 

@@ -14,8 +14,8 @@ import (
 // maxDescription limits the characters of a key's description without -o wide.
 const maxDescription = 300
 
-// Keys lists the keys that a search has found. The flags argument is appended to the suggested command.
-func (v View) Keys(list *editor.KeyList, flags string) *report.Report {
+// Keys lists the keys that a search has found.
+func (v View) Keys(list *editor.KeyList) *report.Report {
 	apps := report.Distinct(list.Keys, func(k editor.Key) string { return k.App })
 	if len(apps) == 0 {
 		r := newReport(fmt.Sprintf("Found no key for %q.", list.Search), list.Findings)
@@ -37,7 +37,7 @@ func (v View) Keys(list *editor.KeyList, flags string) *report.Report {
 		groups = append(groups, g)
 	}
 	r := newReport(fmt.Sprintf("Found %s for %q in %s.", finding.Count(len(list.Keys), "key"), list.Search, where), list.Findings, groups...)
-	r.Next = []string{"kubectl apl values " + name + " --set KEY=VALUE" + flags}
+	r.Next = []string{"kubectl apl values " + name + " --set KEY=VALUE"}
 	return r
 }
 
