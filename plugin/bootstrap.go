@@ -75,7 +75,8 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 }
 
 func (o *bootstrapOptions) input(ctx context.Context) (in bootstrap.Input, err error) {
-	if in.Repo, err = o.openRepo(); err != nil {
+	in.Repo, err = o.openRepo()
+	if err != nil {
 		return in, err
 	}
 	client, err := o.connection.client()
@@ -84,7 +85,8 @@ func (o *bootstrapOptions) input(ctx context.Context) (in bootstrap.Input, err e
 	}
 	in.Cluster, in.Namespace = client, o.connection.namespace()
 	var denied error
-	switch in.Applications, denied, err = client.Everywhere(ctx, in.Namespace, o.deps().Reading); {
+	in.Applications, denied, err = client.Everywhere(ctx, in.Namespace, o.deps().Reading)
+	switch {
 	case errors.Is(err, cluster.ErrNoKind):
 		return in, fmt.Errorf("%w; install Argo CD first", err)
 	case err != nil:

@@ -74,7 +74,8 @@ func (o *chartOptions) addFlags(f flags, edits bool) *cobra.Command {
 }
 
 func readFleet(in environments.Inputs) (*environments.Fleet, error) {
-	if in.Defaults == "" || in.Apps == "" && len(in.Tenants) == 0 {
+	hasRepos := in.Apps != "" || len(in.Tenants) > 0
+	if in.Defaults == "" || !hasRepos {
 		return nil, errors.New("environments need --defaults, and --apps or --tenants; pass them, or set inputs: in .apl.yaml")
 	}
 	return environments.Read(in)
@@ -98,7 +99,8 @@ func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 
 func (o *chartOptions) readCluster(ctx context.Context) (live environments.Cluster, ok bool) {
 	ok = o.withCluster(func(client *cluster.Client) (err error) {
-		if live.Applications, err = client.Applications(ctx, cluster.ListOptions{Namespace: o.connection.namespace()}); err == nil {
+		live.Applications, err = client.Applications(ctx, cluster.ListOptions{Namespace: o.connection.namespace()})
+		if err == nil {
 			live.Projects, err = client.Projects(ctx, o.connection.namespace())
 		}
 		return err
@@ -110,7 +112,8 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store, schemas *schema.Cache) environments.Renderer {
 	served := target.Facts()
 	o.withCluster(func(client *cluster.Client) (err error) {
-		if served, err = target.OrCluster(ctx, client, o.connection.namespace()); err != nil {
+		served, err = target.OrCluster(ctx, client, o.connection.namespace())
+		if err != nil {
 			return err
 		}
 		return o.resolveHelm(ctx, client)

@@ -35,9 +35,10 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		return err
 	}
 	r, did := o.view().ChartPlan(plan), refused()
+	failsCheck := check && len(plan.Changes) > 0
 	switch {
 	case plan.Refused():
-	case check && len(plan.Changes) > 0:
+	case failsCheck:
 		did.next = "run the same command without --check"
 	default:
 		did = o.commitPlan(ctx, plan, r)
@@ -49,7 +50,7 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		o.printStderr(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
 		did, r.Next, r.Undo = outcome{}, nil, nil
 	}
-	return o.finish(r, plan, plan.Refused() || check && len(plan.Changes) > 0, did)
+	return o.finish(r, plan, plan.Refused() || failsCheck, did)
 }
 
 func (o *chartOptions) newSet() *cobra.Command {
@@ -147,7 +148,8 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
 		store, err := o.charts.store()
-		if err = cmp.Or(err, o.excludes("canary", "finish"), target.validate()); err != nil {
+		err = cmp.Or(err, o.excludes("canary", "finish"), target.validate())
+		if err != nil {
 			return err
 		}
 		schemas, err := schemaCache(o.schemaDir)

@@ -62,7 +62,8 @@ func (c *connection) config() (*rest.Config, error) {
 func (c *connection) contexts(names []string, all bool) (api.Config, []string, error) {
 	config, err := c.flags.ToRawKubeConfigLoader().RawConfig()
 	known := slices.Sorted(maps.Keys(config.Contexts))
-	switch names = report.Distinct(names, strings.TrimSpace); {
+	names = report.Distinct(names, strings.TrimSpace)
+	switch {
 	case err != nil:
 		return config, nil, fmt.Errorf("read the kubeconfig: %w", err)
 	case len(known) == 0:

@@ -34,7 +34,8 @@ func snapshot(filenames []string, read func(context.Context, []string) ([]*argoc
 		return nil
 	}
 	return func(ctx context.Context) (s workflow.Snapshot, err error) {
-		if s.Recording, err = recording.Read(filenames...); err == nil {
+		s.Recording, err = recording.Read(filenames...)
+		if err == nil {
 			s.Applications, err = read(ctx, filenames)
 		}
 		return s, err

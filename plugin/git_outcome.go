@@ -94,8 +94,9 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 // withPush adds the push to an outcome. The result argument is nil if nothing was pushed.
 func (c *command) withPush(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
 	earlier := branch.Ahead // commits from before this run, which the push also publishes
+	isUnpushed := result == nil && !c.dry()
 	switch {
-	case !c.push || result == nil && !c.dry():
+	case !c.push || isUnpushed:
 		return did
 	case c.dry():
 		did.text += fmt.Sprintf(" It would be pushed to %s", branch.Upstream)

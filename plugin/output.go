@@ -107,7 +107,8 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 		}
 		text = report.MarkdownWithin(r, limit)
 	case formatHTML:
-		if text, err = report.HTML(r); err != nil {
+		text, err = report.HTML(r)
+		if err != nil {
 			return err
 		}
 	default:

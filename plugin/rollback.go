@@ -113,7 +113,8 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	idle, begun := plan.Pending()+len(plan.Files) == 0, false
-	asks := o.push && !o.yes && !o.dry() && !idle && !plan.Refused()
+	writes := !o.dry() && !idle && !plan.Refused()
+	asks := writes && o.push && !o.yes
 	if asks {
 		if err := o.confirm(ctx, result); err != nil {
 			return fmt.Errorf("%w; nothing was written", err)
@@ -129,7 +130,8 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	}
 	begun = begun || plan.Commit != "" || o.lastPush != nil
 	did, files := o.clusterOutcome(ctx, err, begun, "Restored."), finding.Count(len(plan.Files), "file")
-	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && (!begun || !o.push)
+	isHalfPushed := begun && o.push
+	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && !isHalfPushed
 	switch {
 	case isRefused:
 		did = refused()
@@ -195,15 +197,20 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 		in.Entries = append(in.Entries, entries...)
 		return err
 	})
-	if err != nil || len(in.Entries) == 0 && len(o.filenames) > 0 {
-		return in, cmp.Or(err, errors.New("the input of -f holds no Application; is it the backup?"))
+	if err != nil {
+		return in, err
+	}
+	if len(in.Entries) == 0 && len(o.filenames) > 0 {
+		return in, errors.New("the input of -f holds no Application; is it the backup?")
 	}
 	var repo *gitrepo.Repo
 	if !o.clusterOnly {
-		if repo, err = o.openRepo(); err != nil && !o.push {
+		repo, err = o.openRepo()
+		if err != nil && !o.push {
 			return in, fmt.Errorf("%w; or use --cluster-only", err)
 		}
-		if in.Repo = repo; err == nil && o.push {
+		in.Repo = repo
+		if err == nil && o.push {
 			o.branch, err = o.branchToPush(ctx, repo)
 		}
 		if err != nil {

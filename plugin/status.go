@@ -93,7 +93,8 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 		return err
 	}
 	o.in.Repo, o.in.RepoDir = &repo, phrase.ShellQuote(tree.Dir)
-	if o.in.Config, err = tree.Config(); err != nil {
+	o.in.Config, err = tree.Config()
+	if err != nil {
 		return err
 	}
 	o.in.Comparer = &compare.Comparer{Detector: o.in.Detector}
@@ -123,10 +124,12 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if o.in.ArgoCD, err = client.ArgoCD(ctx, o.in.Namespace); err != nil {
+	o.in.ArgoCD, err = client.ArgoCD(ctx, o.in.Namespace)
+	if err != nil {
 		return err
 	}
-	if o.in.Operator, err = client.Operator(ctx); err != nil {
+	o.in.Operator, err = client.Operator(ctx)
+	if err != nil {
 		return err
 	}
 	o.in.OperatorRound = operator.ReadRound(ctx, client)

@@ -38,7 +38,8 @@ func (o *statusOptions) checkFleetFlags() (err error) {
 // runFleet prints a row for each context. It reads no values repo, because each cluster has its own.
 func (o *statusOptions) runFleet(ctx context.Context) error {
 	config, names, err := o.connection.contexts(o.contexts, o.allContexts)
-	if err = cmp.Or(o.checkFleetFlags(), err); err != nil {
+	err = cmp.Or(o.checkFleetFlags(), err)
+	if err != nil {
 		return err
 	}
 	var oidc sync.Mutex
@@ -57,7 +58,8 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 				row.Next += " --root-app=" + phrase.ShellQuote(o.in.RootApp)
 			}
 			var err error
-			if row.Status, err = one.readContext(ctx, config, name); err != nil {
+			row.Status, err = one.readContext(ctx, config, name)
+			if err != nil {
 				row.Error = redact.Text(err.Error(), user.Token, user.Password) // a server can quote them
 			}
 			return row

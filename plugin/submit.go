@@ -90,7 +90,8 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 		if err != nil {
 			return err
 		}
-		if o.request.Base, err = collect.Base(repo, o.request.App); err != nil {
+		o.request.Base, err = collect.Base(repo, o.request.App)
+		if err != nil {
 			return err
 		}
 	}
@@ -184,7 +185,8 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outco
 			did.text = "Submitted, replacing a pending submission" + submittedBy(receipt.Before) + "."
 		}
 	}
-	failed := receipt.Refused || collected != nil && collected.Commit == ""
+	isRejected := collected != nil && collected.Commit == ""
+	failed := receipt.Refused || isRejected
 	switch {
 	case collected == nil:
 	case failed:

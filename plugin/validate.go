@@ -148,11 +148,13 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 }
 
 func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *repotree.Tree, paths []string) (_ *check.Result, err error) {
-	if in.Files, err = t.Files(ctx); err != nil {
+	in.Files, err = t.Files(ctx)
+	if err != nil {
 		return nil, err
 	}
 	in.Server = o.known.Server(&apicheck.Server{}, true)
-	if in.Select, err = o.selection(ctx, t, paths); err != nil {
+	in.Select, err = o.selection(ctx, t, paths)
+	if err != nil {
 		return nil, err
 	}
 	in.History = o.fileLog(o.configDir()) // With --staged, the tree is a copy.
@@ -162,14 +164,17 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	in.Read, in.Detector = t.Read, secret.New()
 	in.Server = o.known.Server(&apicheck.Server{}, false) // An environment can be on any cluster.
-	if in.Config, err = t.Config(); err != nil {
+	in.Config, err = t.Config()
+	if err != nil {
 		return in, err
 	}
 	in.Config.Helm = o.helm
-	if in.Schemas, err = schemaCache(o.schemaDir); err != nil {
+	in.Schemas, err = schemaCache(o.schemaDir)
+	if err != nil {
 		return in, err
 	}
-	if in.Registry, err = readRegistry(o.releases); err != nil {
+	in.Registry, err = readRegistry(o.releases)
+	if err != nil {
 		return in, err
 	}
 	if o.skipCharts {
@@ -184,7 +189,8 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names []string) (paths []string, err error) {
 	workTree := t
 	if o.staged { // PATH arguments refer to the work tree
-		if workTree, err = repotree.Open(o.configDir()); err != nil {
+		workTree, err = repotree.Open(o.configDir())
+		if err != nil {
 			return nil, err
 		}
 		defer workTree.Close()
@@ -208,7 +214,8 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 			return nil, fmt.Errorf("--changed-since: %s: %w", t.Dir, cmp.Or(err, errors.New("not the root of a git repository")))
 		}
 		watched := slices.AppendSeq([]string{"env", layout.ConfigFile}, maps.Values(t.Links))
-		if changed, err = repo.ChangedSince(ctx, o.changedSince, watched...); err != nil {
+		changed, err = repo.ChangedSince(ctx, o.changedSince, watched...)
+		if err != nil {
 			return nil, fmt.Errorf("--changed-since %s: %w", o.changedSince, err)
 		}
 	}

@@ -218,7 +218,8 @@ func (m *markdown) cause(r *Report, c cause) {
 
 // code returns text as a code span, in which GitHub renders no markup, links or mentions.
 func code(text string) string {
-	if text = phrase.Cut(oneLine(text), maxCode); text == "" {
+	text = phrase.Cut(oneLine(text), maxCode)
+	if text == "" {
 		return ""
 	}
 	fence := "`"

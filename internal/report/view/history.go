@@ -173,7 +173,9 @@ func changeNote(e history.Entry, c history.Change) string {
 	if c.Before != nil && c.After != nil && c.Before.Layer != c.After.Layer {
 		notes[0] = "now " + notes[0]
 	}
-	if c.By != e.Author && len(e.Follows) > 0 && (len(e.Follows) > 1 || e.Follows[0].Earlier) {
+	followsEarlierEdit := len(e.Follows) == 1 && e.Follows[0].Earlier
+	isAuthorUnclear := len(e.Follows) > 1 || followsEarlierEdit
+	if c.By != e.Author && isAuthorUnclear {
 		notes = append(notes, "by "+c.By)
 	}
 	if c.Superseded {
