@@ -185,7 +185,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	plan, did := result.Plan, o.describe(result, err)
-	r := o.view().Migrate(plan)
+	r := o.view().MigrateAfter(plan, view.Move{IsSynced: result.Synced > 0, RestartsArgoCD: result.RestartsArgoCD})
 	if o.options.ListOverrides {
 		made := "Made on " + o.env.Now().Format("2 January 2006, 15:04 UTC-07:00")
 		if len(o.filenames) > 0 {
@@ -234,7 +234,11 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, did outcome) (steps []str
 	}
 	switch {
 	case plan.Backup != "":
-		steps = append(steps, "after the push (a revert is not enough): kubectl apl rollback --push",
+		when := "after the push (a revert is not enough)"
+		if plan.Pushed != nil {
+			when = "a revert is not enough"
+		}
+		steps = append(steps, when+": kubectl apl rollback --push",
 			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+" --push",
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":

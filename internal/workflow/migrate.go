@@ -41,6 +41,8 @@ type MigrateResult struct {
 	Plan *migrate.Plan
 	// RootAppFix is a sentence about the remedy that the run has applied, or that a dry run would apply.
 	RootAppFix string
+	// RestartsArgoCD is true if that remedy restarts Argo CD.
+	RestartsArgoCD bool
 	// OffersFix is true if the root app can stall, and a run with FixRootApp would prevent that.
 	OffersFix bool
 }
@@ -62,7 +64,9 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 		return result, err
 	case request.DryRun:
 		plan.Preflight = slices.DeleteFunc(plan.Preflight, isStallWarning)
-		return m.finish(ctx, plan, "A real run would first "+chosen.action()+".")
+		result, err := m.finish(ctx, plan, "A real run would first "+chosen.action()+".")
+		result.RestartsArgoCD = chosen.restartsArgoCD()
+		return result, err
 	}
 	if err := m.checkWritable(ctx, plan); err != nil {
 		return MigrateResult{}, err
@@ -76,10 +80,12 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 	if err != nil {
 		return MigrateResult{}, fmt.Errorf("plan again after the root app's fix: %w; no app was moved", err)
 	}
-	if chosen.settings != nil {
+	if chosen.restartsArgoCD() {
 		excuseOwnSync(plan)
 	}
-	return m.finish(ctx, plan, done)
+	result, err := m.finish(ctx, plan, done)
+	result.RestartsArgoCD = chosen.restartsArgoCD()
+	return result, err
 }
 
 // migration is one plan of Migrate, with its inputs.

@@ -39,6 +39,9 @@ type remedy struct {
 	settings []byte
 }
 
+// restartsArgoCD reports whether the remedy goes through Argo CD's chart, which restarts the pods for a new argocd-cm.
+func (r *remedy) restartsArgoCD() bool { return r.settings != nil }
+
 // action completes the phrase "This will".
 func (r *remedy) action() string {
 	if r.settings == nil {

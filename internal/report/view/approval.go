@@ -17,7 +17,7 @@ import (
 // to undo them. The plan must be made with ListOverrides. The sentence made says when, and err is the run's error.
 func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *report.Report {
 	v := View{Wide: true}
-	r, warnings := v.planHead(plan)
+	r, warnings := v.planHead(plan, Move{})
 	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan))
 	warnings.Findings = slices.DeleteFunc(warnings.Findings, func(f finding.Finding) bool {
 		return f.Severity == finding.Info && f.App != "" // shown in the app's card

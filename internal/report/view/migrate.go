@@ -16,9 +16,23 @@ import (
 // Name returns an app's identity, or its Application's name in parentheses if it has no identity.
 func Name(a migrate.App) string { return cmp.Or(a.App, "("+a.Application+")") }
 
+// Move is what a run of migrate has done to the cluster since it made its plan.
+type Move struct {
+	// IsSynced is true if the run has waited until the root app and the moved apps were synced.
+	IsSynced bool
+	// RestartsArgoCD is true if --fix-root-app has restarted Argo CD or, in a dry run, would.
+	RestartsArgoCD bool
+}
+
 // Migrate reports a migration plan.
-func (v View) Migrate(plan *migrate.Plan) *report.Report {
-	r, warnings := v.planHead(plan)
+func (v View) Migrate(plan *migrate.Plan) *report.Report { return v.MigrateAfter(plan, Move{}) }
+
+// MigrateAfter reports a migration plan as it stands after a run.
+func (v View) MigrateAfter(plan *migrate.Plan, move Move) *report.Report {
+	if move.IsSynced {
+		plan = afterSync(plan)
+	}
+	r, warnings := v.planHead(plan, move)
 	r.Add(v.apps(plan))
 	changes := report.Table("DIFFERENCES FROM LIVE")
 	for _, a := range plan.Apps {
@@ -27,7 +41,8 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 			lines = nil // the only differences are then the introduced keys
 		}
 		for _, i := range a.Introduced {
-			if v.Wide || i.Effect == migrate.Accepted && a.Action == migrate.Migrate {
+			takesEffect := i.Effect == migrate.Accepted && a.Action == migrate.Migrate
+			if v.Wide || takesEffect {
 				lines = append(lines, fmt.Sprintf("introduced (%s): %s: %s", i.Effect, i.Path, i.Value))
 			}
 		}
@@ -38,7 +53,8 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	r.Add(v.limit(changes))
 	r.Add(v.parts(plan)...)
 	var facts report.Group
-	if v.Wide || plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held()) {
+	showsBasis := plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held())
+	if v.Wide || showsBasis {
 		facts = planFacts(plan)
 		facts.Line(`After the move, a restore of the platform needs one more step; see "Restore a platform" in the manual.`)
 	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
@@ -51,9 +67,27 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	return r
 }
 
+// afterSync returns a copy of a plan without what a successful wait has outdated: the root app exists, and has synced the
+// apps.
+func afterSync(plan *migrate.Plan) *migrate.Plan {
+	synced := *plan
+	synced.RootApp.Note = "It has adopted the Applications."
+	synced.GitOps = slices.Clone(plan.GitOps)
+	for i, a := range synced.GitOps {
+		synced.GitOps[i].Live = a.Live || a.Name == plan.RootApp.Name
+	}
+	synced.Apps = slices.Clone(plan.Apps)
+	for i, a := range synced.Apps {
+		if a.Action == migrate.Migrate {
+			synced.Apps[i].Findings = slices.DeleteFunc(slices.Clone(a.Findings), func(f finding.Finding) bool { return f.Rule == "app-syncing" })
+		}
+	}
+	return &synced
+}
+
 // planHead returns a report with the verdict and the errors. It returns the warnings separately, to be added last.
-func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
-	r := &report.Report{Verdict: planVerdict(plan), Failed: plan.Blocked() || plan.Refused()}
+func (v View) planHead(plan *migrate.Plan, move Move) (*report.Report, report.Group) {
+	r := &report.Report{Verdict: planVerdict(plan, move), Failed: plan.Blocked() || plan.Refused()}
 	findings := slices.Concat(plan.Preflight, plan.Findings)
 	if plan.Artifacts == nil {
 		recommendArtifactApps(findings)
@@ -70,7 +104,8 @@ func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
 					return i.Path + "=" + i.Value
 				}))
 			}
-			if a.Action != migrate.Skipped && (v.Wide || a.Action != migrate.Blocked || f.Severity != finding.Info) {
+			isNoteOfBlocked := a.Action == migrate.Blocked && f.Severity == finding.Info
+			if a.Action != migrate.Skipped && (v.Wide || !isNoteOfBlocked) {
 				findings = append(findings, f)
 			}
 		}
@@ -104,10 +139,40 @@ func recommendArtifactApps(findings []finding.Finding) {
 	}
 }
 
-func planVerdict(plan *migrate.Plan) string {
+func planVerdict(plan *migrate.Plan, move Move) string {
+	text := planCounts(plan, move.IsSynced) + "."
+	nothing := "Nothing that runs changes"
+	if move.RestartsArgoCD {
+		text += " The root app's fix restarts Argo CD."
+		nothing = "Nothing else that runs changes"
+	}
+	results := map[migrate.Result]int{} // counts only migrating apps, whereas plan.Proof includes blocked ones
+	for _, a := range plan.Apps {
+		if a.Action == migrate.Migrate && a.Proof != nil {
+			results[a.Proof.Result]++
+		}
+	}
+	moving := plan.Summary.Migrate
+	proven := fmt.Sprintf("(%d of %d proven equal, Helm %s).", results[migrate.Equal], moving, plan.Helm)
+	switch {
+	case moving == 0:
+		return text
+	case results[migrate.Equal] == moving:
+		return text + " " + nothing + " " + proven
+	case results[migrate.Differs] > 0:
+		return text + " " + changeCauses(plan) + " change " + finding.Count(results[migrate.Differs], "app") + " " + proven
+	}
+	return text + " What runs may change " + proven
+}
+
+// planCounts counts the apps of a plan, as in "6 of 9 apps can move, 3 blocked".
+func planCounts(plan *migrate.Plan, isSynced bool) string {
 	s := plan.Summary
 	verb := "can move"
-	if plan.Commit != "" {
+	switch {
+	case isSynced:
+		verb = "moved and synced"
+	case plan.Commit != "":
 		verb = "committed"
 	}
 	text := fmt.Sprintf("%d of %s %s", s.Migrate, finding.Count(s.Migrate+s.Unchanged+s.Blocked, "app"), verb)
@@ -126,22 +191,7 @@ func planVerdict(plan *migrate.Plan) string {
 	if plan.Refused() {
 		text = "The preflight failed. Otherwise: " + text
 	}
-	results := map[migrate.Result]int{} // counts only migrating apps, whereas plan.Proof includes blocked ones
-	for _, a := range plan.Apps {
-		if a.Action == migrate.Migrate && a.Proof != nil {
-			results[a.Proof.Result]++
-		}
-	}
-	proven := fmt.Sprintf("(%d of %d proven equal, Helm %s).", results[migrate.Equal], s.Migrate, plan.Helm)
-	switch {
-	case s.Migrate == 0:
-		return text + "."
-	case results[migrate.Equal] == s.Migrate:
-		return text + ". Nothing that runs changes " + proven
-	case results[migrate.Differs] > 0:
-		return text + ". " + changeCauses(plan) + " change " + finding.Count(results[migrate.Differs], "app") + " " + proven
-	}
-	return text + ". What runs may change " + proven
+	return text
 }
 
 // changeCauses names what makes the moving apps differ from the live ones.

@@ -54,6 +54,7 @@ func (p *platform) moveApps() {
 	p.check(contains(inClone("kubectl-apl migrate --dry-run"), "--fix-root-app"))
 	moving := inClone("kubectl-apl migrate --push --wait --fix-root-app")
 	p.check(contains(moving, "waiting for Argo CD: "))
+	p.check(contains(moving, " moved and synced"))
 	if advice := regexp.MustCompile(`(?m)^waiting for .*(check that|run kubectl).*`).FindString(moving); advice != "" {
 		p.t.Errorf("a healthy wait gives advice: %s", advice)
 	}
