@@ -41,6 +41,12 @@ var recipePromises = map[string]promise{
 	"The next upgrade":  {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "resources.limits.memory", `^"2Gi"$`},
 }
 
+// recipeLines limits what the recipes for one field or one list item print without --push.
+var recipeLines = map[string]int{
+	"More memory": 14, "No CPU limit": 14, "An annotation with dots": 14,
+	"An environment variable": 20, "A scrape job": 20, "An extra manifest": 20,
+}
+
 // TestRecipes types the commands of docs/guide/recipes.md, one recipe after the other, on the recorded platform.
 func TestRecipes(t *testing.T) {
 	r, _ := realPlatform(t)
@@ -67,6 +73,12 @@ func TestRecipes(t *testing.T) {
 		t.Run(title, func(t *testing.T) {
 			if count := strings.Count(commands, "\n") - strings.Count(commands, "\\\n"); count > 2 {
 				t.Errorf("the recipe has %d commands", count)
+			}
+			if most, isLimited := recipeLines[title]; isLimited {
+				shown := inClone(t, r, strings.ReplaceAll(commands, " --push", ""))
+				if strings.Count(shown, "\n") > most {
+					t.Errorf("the report has more than %d lines:\n%s", most, shown)
+				}
 			}
 			want, charts := recipePromises[title], r.charts
 			if strings.Contains(commands, "--helmfile") {

@@ -29,7 +29,7 @@ func BenchmarkSet(b *testing.B) {
 			for b.Loop() {
 				for range 4 {
 					out, took := cpuOf(b, "../bin/kubectl-apl", set...)
-					if !strings.Contains(string(out), "--set "+known) {
+					if !strings.Contains(string(out), "+ "+tc.key+".limits.memory: 7Gi") {
 						b.Fatalf("want the key %s:\n%s", known, out)
 					}
 					_, withKey := cpuOf(b, "../bin/kubectl-apl", slices.Concat([]string{"values", app, "--set", known}, inRepo)...)

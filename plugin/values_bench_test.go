@@ -30,7 +30,7 @@ func BenchmarkValuesSet(b *testing.B) {
 			for b.Loop() {
 				for range 10 {
 					out, took := cpuOf(b, "../bin/kubectl-apl", "values", name, "--set", edit, "--repo", r.dir, "--charts", charts)
-					if !strings.Contains(string(out), "It changes 1 object") {
+					if !strings.Contains(string(out), "changes 1 object") {
 						b.Fatalf("want one changed object:\n%s", out)
 					}
 					_, before := cpuOf(b, helm, args...)

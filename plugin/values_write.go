@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
@@ -34,30 +33,42 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
 	o.adviseOnFlags(edits)
-	r := o.view().Edits(edits)
-	if o.preface != "" {
-		r.Groups = slices.Insert(r.Groups, 0, report.Group{Lines: []string{o.preface}})
-	}
-	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
-		r = &report.Report{Verdict: "An earlier run has committed this edit."}
-	}
-	r.Verdict = phrase.Join(" ", o.caution, r.Verdict)
+	r := o.editReport(edits)
 	changes := edits.Changed() != nil
+	hasWork := changes || o.isFinishing
 	switch {
 	case edits.MissesFields() && len(edits.Apps) == 0:
 		return o.finish(r, editData(edits), true, outcome{text: "Nothing was written."})
 	case edits.Refused():
 		return o.finish(r, editData(edits), true, o.refusal(edits))
-	case o.push, o.apply && changes, o.apply && o.isFinishing:
+	case o.push, o.apply && hasWork:
 		return o.writeEdit(ctx, edits, r)
-	case changes && o.dry() && (o.asksToPush || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")):
-		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Dry run: nothing was written.", next: runForReal})
-	case changes && o.dry():
-		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"})
 	case changes:
-		return o.finish(r, editData(edits), edits.MissesFields(), outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
+		return o.finish(r, editData(edits), edits.MissesFields(), o.onlyShown())
 	}
 	return o.finish(r, editData(edits), false, o.unchanged(edits))
+}
+
+// editReport returns the report of an edit, with what the command has to say about it in the second line.
+func (o *valuesOptions) editReport(edits *overrides.Edits) *report.Report {
+	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
+		return &report.Report{Verdict: "OK: an earlier run has committed this edit.", Summary: o.caution}
+	}
+	r := o.view().Edits(edits)
+	r.Summary = phrase.Join(" ", o.caution, o.preface)
+	return r
+}
+
+// onlyShown returns the outcome of an edit that would change files, but was not to be written.
+func (o *valuesOptions) onlyShown() outcome {
+	wouldWrite := o.asksToPush || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")
+	switch {
+	case !o.dry():
+		return outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"}
+	case wouldWrite:
+		return outcome{text: "Dry run: nothing was written.", next: runForReal}
+	}
+	return outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"}
 }
 
 // editData returns what -o json prints.
@@ -94,9 +105,11 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r *report.Report) error {
 	first := edits.Apps[0] // Of several apps, none has an unread key.
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
-	isUnread := len(first.Unknown) > 0 && first.Changes && o.streams.interactive() && !o.yes
+	mayAsk := o.streams.interactive() && !o.yes
+	isUnread := len(first.Unknown) > 0 && first.Changes && mayAsk
+	printsFirst := o.push || losesData || isUnread
 	switch {
-	case o.humanReadable() && (o.push || losesData || isUnread):
+	case o.humanReadable() && printsFirst:
 		if err := o.print(r, false); err != nil {
 			return err
 		}
@@ -121,7 +134,10 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 	}
 	for _, a := range edits.Apps {
 		a.Change.Commit = written.Commit
-		a.Change.Written = written.Commit != "" || err == nil && written.Files > 0
+		a.Change.Written = written.Commit != "" || (err == nil && written.Files > 0)
+	}
+	if err != nil { // "OK" must not stand beside the error.
+		r.Verdict = ""
 	}
 	did := o.gitOutcome(written, err)
 	did.partial = true

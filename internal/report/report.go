@@ -22,6 +22,10 @@ type Report struct {
 	Doubtful bool   // marks a verdict that is no failure as incomplete, or as one with warnings
 	Summary  string // a line that follows the verdict; only text shows it
 	Outcome  string // what was written, and where
+	// OutcomeLast makes text show the outcome after the groups, so that the cause of a verdict follows it directly.
+	OutcomeLast bool
+	// Remarks are lines that text shows before such an outcome.
+	Remarks []string
 	// Only HTML shows these three: what the report is about, the sections that a reader must not miss, and a list to jump by.
 	Subject       string
 	Alerts, Index []Link

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -34,13 +35,22 @@ func (t *Text) Render(r *Report) string {
 		t.line(t.paint(style, line))
 	}
 	t.prose("", r.Summary, false)
-	t.prose("", r.Outcome, false)
+	var closing []string
+	if r.OutcomeLast {
+		closing = slices.DeleteFunc(append(slices.Clone(r.Remarks), r.Outcome), func(line string) bool { return line == "" })
+	} else {
+		t.prose("", r.Outcome, false)
+	}
 	t.groups(r, r.Groups)
+	steps := r.Steps()
+	if len(closing)+len(steps) > 0 {
+		t.gap()
+	}
+	for _, line := range closing {
+		t.prose("", line, false)
+	}
 	label := ""
-	for i, step := range r.Steps() {
-		if i == 0 {
-			t.gap()
-		}
+	for _, step := range steps {
 		t.prose(fmt.Sprintf("%-7s", strings.TrimPrefix(step.Label, label)), step.Text, true)
 		label = step.Label
 	}

@@ -12,21 +12,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// missedObjects reports a change of objects for which no edit was checked.
-func (v View) missedObjects(c *overrides.ObjectChange) *report.Report {
-	missed := report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.App + " " + m.Object })
-	r := &report.Report{Failed: true, Verdict: cmp.Or(c.Missed[0].Object, c.Missed[0].App) + " cannot be changed."}
-	if others := len(c.Changed) + len(c.Unchanged); others+len(missed) > 1 {
-		r.Verdict = fmt.Sprintf("%d of %s cannot be changed.", len(missed), finding.Count(others+len(missed), "object"))
+// missedObjects says which of the wanted objects cannot be changed, or how many.
+func missedObjects(c *overrides.ObjectChange) string {
+	missed := len(report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.App + " " + m.Object }))
+	wanted := missed + len(c.Changed) + len(c.Unchanged)
+	if wanted == 1 {
+		return cmp.Or(c.Missed[0].Object, c.Missed[0].App) + " cannot be changed"
 	}
-	r.Add(v.missedFields(c.Missed)...)
-	r.Add(v.passedOver(c), v.platformSettings(c))
+	return fmt.Sprintf("%d of %s cannot be changed", missed, finding.Count(wanted, "object"))
+}
+
+// stepsAfterMiss returns what to do if missed fields have kept an edit from being made.
+func stepsAfterMiss(c *overrides.ObjectChange) (steps []string) {
 	if len(c.Changed) > 0 {
-		r.Next = []string{"add --keep-going to change " + finding.Count(len(c.Changed), "other object")}
+		steps = append(steps, "add --keep-going to change "+finding.Count(len(c.Changed), "other object"))
 	}
 	next := report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.Next })
-	r.Next = append(r.Next, next[:min(len(next), fewNames)]...)
-	return r
+	return append(steps, next[:min(len(next), fewNames)]...)
 }
 
 // missedFields has a group for each cause, which names all its objects.
@@ -41,42 +43,28 @@ func (View) missedFields(missed []overrides.MissedField) (groups []report.Group)
 	return groups
 }
 
-func (v View) passedOver(c *overrides.ObjectChange) (g report.Group) {
-	if c.PassedOver != nil {
-		names := report.Distinct(c.PassedOver, func(o overrides.ObjectName) string { return o.Object })
-		g.Line("Passed over, because a DaemonSet belongs on every node: %s. To change one, name it as the target.", v.list(names))
+// furtherObjects names the objects that an edit treats otherwise than the user may expect.
+func (v View) furtherObjects(edits *overrides.Edits) (g report.Group) {
+	c := edits.Objects
+	if c == nil {
+		return g
 	}
-	return g
-}
-
-func (v View) platformSettings(c *overrides.ObjectChange) (g report.Group) {
-	if c.Settings != nil {
-		g.Line("The platform has a setting for this too: %s.", v.list(c.Settings))
-	}
-	return g
-}
-
-// withObjects adds to the report of an edit which objects it was made for, and the commands that make it by its keys.
-func (v View) withObjects(r *report.Report, c *overrides.ObjectChange, isRefused bool) *report.Report {
 	names := func(objects []overrides.ObjectName) string {
 		return v.list(report.Distinct(objects, func(o overrides.ObjectName) string { return o.Object }))
 	}
-	switch {
-	case isRefused:
-		return r
-	case len(c.Changed) == 0:
-		return &report.Report{Verdict: "Already as wanted: " + names(c.Unchanged) + ".", Groups: report.NonEmpty(v.passedOver(c))}
-	case c.Missed != nil:
-		missed := v.missedObjects(c)
-		r.Verdict = missed.Verdict + " " + r.Verdict
+	if c.PassedOver != nil {
+		g.Line("Passed over, because a DaemonSet belongs on every node: %s. To change one, name it as the target.", names(c.PassedOver))
 	}
-	var remarks report.Group
+	if edits.Refused() {
+		return g
+	}
 	if c.Others != nil {
-		remarks.Line("The same keys also change %s.", names(c.Others))
+		g.Line("The same keys also change %s.", names(c.Others))
 	}
-	r.Groups = slices.Concat(v.missedFields(c.Missed), report.NonEmpty(v.passedOver(c), remarks), r.Groups)
-	r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: c.Commands}, v.platformSettings(c))
-	return r
+	if len(c.Changed) == 0 {
+		g.Line("Already as wanted: %s.", names(c.Unchanged))
+	}
+	return g
 }
 
 // maxFieldValue limits the characters of the value that why is asked about. It has room for an image.

@@ -33,7 +33,9 @@ func (v View) Preview(p *result.Report) *report.Report {
 	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
 	changes, anchors := v.changes(p.Apps)
 	r.Add(changes...)
-	r.Add(v.notCompared(p.Apps, true), v.counted(p), v.overridesVerdict(p.Apps))
+	counted := v.counted(p)
+	counted.Lines = append(counted.Lines, renderedWith(p)...)
+	r.Add(v.notCompared(p.Apps, true), counted, v.overridesVerdict(p.Apps))
 	if !v.Page { // A page shows no commands.
 		r.Add(stepsAfterPush(p.Apps)...)
 	}
@@ -303,7 +305,7 @@ func countIfAny(count int, noun string) string {
 	return finding.Count(count, noun)
 }
 
-// counted reports the differences that are not listed, and how charts were rendered.
+// counted reports the differences that are not listed.
 func (v View) counted(p *result.Report) (g report.Group) {
 	apps := p.Apps
 	var random, relabelled, unchecked, hiddenObjects, hiddenFields int
@@ -329,6 +331,9 @@ func (v View) counted(p *result.Report) (g report.Group) {
 	if relabelled > 0 {
 		g.Line("Only version labels change in %s.", finding.Count(relabelled, "object"))
 	}
+	if checksums := v.countChecksums(apps); checksums > 0 {
+		g.Line("Not shown: %s.", finding.Count(checksums, "changed checksum annotation"))
+	}
 	if names := appNames(apps, func(a result.App) bool { return a.Hooks != nil }); names != nil {
 		g.Line("The sync runs the unchanged hooks of %s again.", v.list(names))
 	}
@@ -338,8 +343,13 @@ func (v View) counted(p *result.Report) (g report.Group) {
 	if names := appNames(apps, func(a result.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
 		g.Line("Not checked for what the API server refuses: %s of %s.", finding.Count(unchecked, "object"), v.list(names))
 	}
-	if slices.ContainsFunc(apps, func(a result.App) bool { return a.Result != result.NotCompared }) {
-		g.Line("Rendered with Helm %s for Kubernetes %s.", p.Helm, p.KubeVersion)
-	}
 	return g
+}
+
+// renderedWith returns a line with the versions of the render, or nil if no app was compared.
+func renderedWith(p *result.Report) []string {
+	if !slices.ContainsFunc(p.Apps, func(a result.App) bool { return a.Result != result.NotCompared }) {
+		return nil
+	}
+	return []string{fmt.Sprintf("Rendered with Helm %s for Kubernetes %s.", p.Helm, p.KubeVersion)}
 }

@@ -215,21 +215,8 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		out = append(out, change{key: key, place: finding.Finding{File: f.File, Line: f.Line}.Place(), cause: text})
 	}
 	var fields, crds []change
-	objects := a.Objects
-	if !v.Wide {
-		objects, _, _ = a.WithoutHidden()
-	}
-	for _, o := range objects {
-		name := objectName(o)
-		switch {
-		case o.RunsOnDeletion:
-			name += " (hook, which the deletion of the Application runs)"
-		case o.Hook:
-			name += " (hook)"
-		}
-		if o.Recreated {
-			name += " (deleted and created again)"
-		}
+	for _, o := range v.shownObjects(a) {
+		name := objectLabel(o)
 		switch {
 		case len(o.Fields) == 0 && o.Change == manifest.Changed && !relabelledOnly(o):
 			out = append(out, change{key: a.Name + name, effect: []string{"  " + name}})
@@ -240,8 +227,9 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
 			crds = append(crds, v.definitionChange(a, o))
 		default:
-			for _, f := range o.Fields {
-				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application && !f.Ignored {
+			isListedItself := o.Kind == "Application" && listed[o.Name] && o.Name != a.Application
+			for _, f := range v.shownFields(o) {
+				if isListedItself && !f.Ignored {
 					continue
 				}
 				fields = append(fields, v.fieldChange(name, f))
@@ -249,6 +237,30 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		}
 	}
 	return slices.Concat(out, fields, crds)
+}
+
+// shownObjects returns the objects of an app. Without Wide, it leaves out what preview.hide has.
+func (v View) shownObjects(a result.App) []result.Object {
+	if v.Wide {
+		return a.Objects
+	}
+	objects, _, _ := a.WithoutHidden()
+	return objects
+}
+
+// objectLabel names an object, and says whether it is a hook or is created again.
+func objectLabel(o result.Object) string {
+	name := objectName(o)
+	switch {
+	case o.RunsOnDeletion:
+		name += " (hook, which the deletion of the Application runs)"
+	case o.Hook:
+		name += " (hook)"
+	}
+	if o.Recreated {
+		name += " (deleted and created again)"
+	}
+	return name
 }
 
 // definitionChange describes a changed CRD, whose fields are many and rarely matter. A page folds them.

@@ -1,16 +1,13 @@
 package view
 
 import (
-	"fmt"
 	"path"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
@@ -18,56 +15,34 @@ import (
 // maxValue limits the characters of a value in a table.
 const maxValue = 40
 
-// Values reports where each value of an app comes from, and the lines that --set changes.
-func (v View) Values(o *origin.Report) *report.Report { return v.ValuesWith(o, nil) }
+// Values reports where each value of an app comes from, with the findings and the lines of the report's change.
+func (v View) Values(o *origin.Report) *report.Report {
+	if o.Change == nil {
+		return v.ValuesWith(o, nil)
+	}
+	r := v.ValuesWith(o, o.Change.Findings)
+	r.Add(report.Group{Title: o.Change.File, Diff: numbered(o.Change.Lines)})
+	return r
+}
 
-// ValuesWith is like Values, and starts with findings about the overrides.
+// ValuesWith reports where each value of an app comes from. It starts with findings about the overrides.
 func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.Report {
+	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
+	groups := append(v.valueTables(o), v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
+	return newReport(verdict, findings, groups...)
+}
+
+// valueTables lists the values of a report and its removed keys, each with its origin.
+func (v View) valueTables(o *origin.Report) []report.Group {
 	table := report.Table("", "PATH", "VALUE", "FROM").With(report.Key, report.Prose)
-	removed := report.Table("REMOVED")
 	for _, l := range o.Values {
 		v.valueRows(&table, l)
 	}
+	removed := report.Table("REMOVED")
 	for _, l := range o.Removed {
 		removed.Line("%s: %s", l.Path, v.history(l))
 	}
-	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
-	var change, judged report.Group
-	if c := o.Change; c != nil {
-		findings = c.Findings
-		change = changedLines(c)
-		if c.Objects != nil {
-			judged.Line("%s", objectCounts(c.Objects))
-		}
-		idle := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
-		switch {
-		case c.Refused:
-			verdict = o.App + ": the override is refused."
-		case len(o.Unknown) > 0:
-			verdict = o.App + ": the override is accepted, but the chart does not use " + o.Unknown[0].Path + "."
-		case idle >= 0:
-			verdict = o.App + ": the override is accepted, but " + findings[idle].Path + " reaches no object."
-		case slices.ContainsFunc(findings, func(f finding.Finding) bool { return f.Rule == check.RuleSchemaMissing }):
-			verdict = o.App + ": the override is accepted, with values that no schema checked."
-		default:
-			verdict = o.App + ": the override is valid."
-		}
-	}
-	return newReport(verdict, findings, change, table, removed, judged,
-		v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
-}
-
-// changedLines lists the lines that an edit changes in a custom file.
-func changedLines(c *origin.Change) report.Group {
-	g := report.Group{Title: c.File}
-	for _, l := range c.Lines {
-		mark := "+"
-		if l.Gone {
-			mark = "-"
-		}
-		g.Diff = append(g.Diff, fmt.Sprintf("%s %3d | %s", mark, l.Number, l.Text))
-	}
-	return g
+	return []report.Group{table, removed}
 }
 
 // valueRows adds a row for a value, or for each item of a list. Only the first row names the origin.

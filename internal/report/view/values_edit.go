@@ -2,13 +2,12 @@ package view
 
 import (
 	"cmp"
-	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -16,183 +15,167 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Edits reports an edit of custom files: its risks first, then its lines and values, and the objects that change.
+// Edits reports an edit of custom files: the verdict, its causes, the changed fields of objects, and the changed lines.
+// The first group of a refused edit has its errors, unless the edit misses a wanted field.
 func (v View) Edits(edits *overrides.Edits) *report.Report {
-	switch {
-	case edits.Objects == nil:
-		return v.editOfKeys(edits)
-	case len(edits.Apps) == 0:
-		return v.missedObjects(edits.Objects)
-	}
-	return v.withObjects(v.editOfKeys(edits), edits.Objects, edits.Refused())
-}
+	effect := cmp.Or(edits.Effect, &result.Report{})
+	found := v.editFindings(edits, effect)
+	wanted := cmp.Or(edits.Objects, &overrides.ObjectChange{})
+	_, risks, isSevere := v.risks(v.withoutObjectRisks(effect.Apps))
 
-func (v View) editOfKeys(edits *overrides.Edits) *report.Report {
-	single := edits.Single()
-	if single == nil {
-		return v.withEffect(v.editOfSeveral(edits), edits)
-	}
-	r := v.Values(single.Report)
-	r.Add(v.choices(single))
-	if !single.Sets && !single.Change.Refused {
-		r.Verdict = single.App + ": the edit is accepted."
-	}
-	return v.withEffect(r, edits)
-}
+	r := &report.Report{Verdict: v.editVerdict(edits, effect, found), OutcomeLast: true}
+	r.Failed = edits.Refused() || isSevere || effect.Uncertain()
+	r.Add(v.missedFields(wanted.Missed)...)
+	r.Add(report.Group{Findings: found.errors})
+	r.Add(risks...)
+	r.Add(v.notCompared(effect.Apps, false), v.changedFiles(effect.Apps), v.assumed(effect.Apps))
+	r.Add(v.unreadKeys(edits)...)
+	r.Add(report.Group{Findings: found.warnings}, v.furtherObjects(edits))
 
-func (v View) choices(a *overrides.EditResult) report.Group {
-	if a.Choices == nil || a.Change.Refused {
-		return report.Group{}
-	}
-	g := report.Group{Title: a.Choices.File}
-	if a.Choices.Followed != nil || a.Choices.Removed == nil {
-		g.Line("Follows the platform: %s.", cmp.Or(v.list(a.Choices.Followed), "no key"))
-	}
-	if a.Choices.Removed != nil {
-		g.Line("Left out of the managed file: %s.", v.list(a.Choices.Removed))
-	}
-	return g
-}
-
-// editOfSeveral lists the lines of each app, and the apps that are left alone.
-func (v View) editOfSeveral(edits *overrides.Edits) *report.Report {
-	var findings []finding.Finding
-	var refusing []string
-	var files []report.Group
+	r.Groups = append(r.Groups, v.editedObjects(effect.Apps)...) // Add would drop a workload that only restarts.
 	for _, a := range edits.Apps {
-		findings = append(findings, a.Change.Findings...)
-		if a.Change.Refused {
-			refusing = append(refusing, a.App)
+		r.Add(v.editedFile(a.Report)...)
+		if a.Sets || v.Wide {
+			r.Add(v.keys("CUSTOM KEYS WITHOUT EFFECT", a.Removable))
 		}
-		files = append(files, changedLines(a.Change), v.choices(a))
 	}
+	r.Add(report.Group{Findings: found.notes}, replacedByHand(effect.Apps))
+	r.Add(stepsAfterPush(effect.Apps)...)
+	if v.Wide && !edits.Refused() {
+		r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: wanted.Commands})
+	}
+	r.Remarks = slices.Concat(v.editRemarks(edits), effect.Notes, v.counted(effect).Lines, found.chartSources)
+	if v.Wide {
+		r.Remarks = append(r.Remarks, renderedWith(effect)...)
+	}
+	if len(edits.Apps) == 0 {
+		r.Next = stepsAfterMiss(wanted)
+	}
+	return r
+}
+
+// sortedFindings holds the findings of an edit by their place in its report.
+type sortedFindings struct {
+	errors, warnings, notes []finding.Finding
+	// chartSources has a sentence for each chart that may not be the one that Argo CD gets.
+	chartSources []string
+}
+
+// editFindings sorts the findings of an edit and its effect. Without Wide, it leaves out what is normal: a value without
+// a schema, and a cached chart of a fixed version.
+func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found sortedFindings) {
+	for _, f := range allFindings(edits, effect) {
+		isSchemaNote := f.Rule == check.RuleSchemaMissing && f.Severity == finding.Info
+		explainsVerdict := f.Rule == dryrun.RuleRefused // It is only a note if the object was invalid before, but the sync still fails.
+		switch {
+		case isSchemaNote && !v.Wide:
+			continue
+		case isAboutChartSource(f):
+			found.chartSources = append(found.chartSources, v.chartSource(f.Message))
+		case f.Severity == finding.Info && !explainsVerdict:
+			found.notes = append(found.notes, f)
+		case f.Severity == finding.Info, f.Severity == finding.Warning:
+			found.warnings = append(found.warnings, f)
+		default:
+			found.errors = append(found.errors, f)
+		}
+	}
+	found.chartSources = report.Distinct(found.chartSources, func(line string) string { return line })
+	return found
+}
+
+// allFindings returns the findings of an edit, and then what its effect adds to them.
+func allFindings(edits *overrides.Edits, effect *result.Report) (all []finding.Finding) {
+	hasRule := map[string]bool{}
+	for _, a := range edits.Apps {
+		for _, f := range a.Change.Findings {
+			hasRule[f.Rule] = true
+			all = append(all, f)
+		}
+	}
+	for _, a := range effect.Apps {
+		for _, f := range a.Findings {
+			if f.Severity == finding.Error || !hasRule[f.Rule] {
+				all = append(all, f)
+			}
+		}
+	}
+	return all
+}
+
+// The preview tells where a chart comes from in findings of one rule, which only their messages tell apart.
+const (
+	ruleInput    = "preview-input"
+	cachedChart  = "offline: using the cached version of "
+	standInChart = "using the files of "
+)
+
+func isAboutChartSource(f finding.Finding) bool {
+	namesSource := strings.HasPrefix(f.Message, cachedChart) || strings.HasPrefix(f.Message, standInChart)
+	return f.Rule == ruleInput && namesSource
+}
+
+// fixedVersion matches the revision in "chart web of URL at v1.2.3: ORIGIN", unless that is a branch or a range.
+var fixedVersion = regexp.MustCompile(` at (refs/tags/\S+|v?\d+(\.\d+)*([-+][\w.+-]+)?): `)
+
+// chartSource returns the message about a chart's source as a sentence, or "" if there is no need to show it.
+func (v View) chartSource(message string) string {
+	source, isCached := strings.CutPrefix(message, cachedChart)
+	switch {
+	case !isCached:
+		return "The preview is " + message + "."
+	case v.Wide:
+		return "From the cache: " + source + "."
+	case fixedVersion.MatchString(source):
+		return ""
+	}
+	return "A chart comes from the cache, and its revision can have moved; --fetch updates it."
+}
+
+// unreadKeys lists the edited keys that a chart does not read, and the apps that are left alone for that.
+func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
 	alone := report.Group{Title: "LEFT ALONE"}
 	for _, key := range edits.LeftAlone {
 		alone.Row(key.App, phrase.Join("; ", "the chart does not read "+key.Path, key.Next))
 	}
-	verdict := "The edit is accepted for " + finding.Count(len(edits.Apps), "app") + "."
-	switch {
-	case refusing != nil:
-		verdict = "The edit is refused for " + v.list(refusing) + "."
-	case len(edits.Apps) == 0:
-		verdict = "The edit fits none of the apps."
+	groups := []report.Group{alone}
+	for _, a := range edits.Apps {
+		groups = append(groups, v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", a.Unknown))
 	}
-	if len(edits.Apps) > 0 && edits.LeftAlone != nil {
-		verdict += " It leaves " + finding.Count(len(edits.LeftAlone), "app") + " alone."
-	}
-	return newReport(verdict, findings, append(files, alone)...)
+	return groups
 }
 
-// withEffect adds the risks and the objects to the report of an edit.
-func (v View) withEffect(r *report.Report, edits *overrides.Edits) *report.Report {
-	effect := edits.Effect
-	if effect == nil {
-		return r
-	}
-	summary, risks, severe := v.risks(effect.Apps)
-	var findings []finding.Finding
-	objects := 0
-	apps := slices.Clone(effect.Apps)
-	for i, a := range apps {
-		findings = append(findings, a.Findings...)
-		objects += len(a.Objects)
-		apps[i].Values = nil // The report has the values and the lines already.
-		apps[i].Files = nil
-	}
-	errs, rest := splitErrors(findings)
-	isUnknown := effect.Uncertain()
-	r.Failed = r.Failed || severe || isUnknown
-	r.Summary = phrase.Join(" ", "It changes "+finding.Count(objects, "object")+".", summary)
-	if isUnknown {
-		r.Summary = phrase.Join(" ", "Its effect on the objects is not fully known.", summary)
-	}
-	changes, _ := v.changes(apps)
-	single := edits.Single()
-	switch danger := Danger(effect); {
-	case danger != "" && single == nil:
-		r.Verdict = "This change " + danger + "."
-	case danger != "":
-		r.Verdict = single.App + ": this change " + danger + "."
-	case single == nil:
-	case !v.Wide && !r.Failed && isHarmless(single, changes):
-		return v.shortEdit(r, single, changes)
-	}
-	if len(apps) == 1 && len(changes) == 1 && single != nil {
-		changes[0].Title = "OBJECTS"
-	}
-	ofEdit := r.Groups
-	r.Groups = nil
-	r.Add(report.Group{Findings: errs})
-	r.Add(risks...)
-	r.Add(v.notCompared(apps, false), v.changedFiles(apps), v.assumed(apps))
-	afterLines := 0
-	for i, g := range ofEdit {
-		if g.Diff != nil {
-			afterLines = i + 1
+// editRemarks returns what an edit notes in overrides.yaml, how its objects were checked, and which settings of the
+// platform do the same.
+func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
+	isPreviewed := edits.Effect != nil && !edits.Effect.Uncertain()
+	for _, a := range edits.Apps {
+		if a.Choices != nil && !a.Change.Refused {
+			lines = append(lines, v.choices(a.Choices)...)
+		}
+		objects := a.Change.Objects
+		if objects == nil {
+			continue
+		}
+		hasUntoldGap := len(objects.Unchecked) > 0 && !isPreviewed // A preview counts the unchecked objects itself.
+		if v.Wide || hasUntoldGap {
+			lines = append(lines, objectCounts(objects))
 		}
 	}
-	r.Add(slices.Insert(ofEdit, afterLines, changes...)...)
-	for _, a := range edits.Apps {
-		rest = slices.DeleteFunc(rest, func(f finding.Finding) bool {
-			return slices.ContainsFunc(a.Change.Findings, func(shown finding.Finding) bool { return shown.Rule == f.Rule })
-		})
+	hasSettings := edits.Objects != nil && edits.Objects.Settings != nil
+	if hasSettings && (v.Wide || edits.MissesFields()) {
+		lines = append(lines, "The platform has a setting for this too: "+v.list(edits.Objects.Settings)+".")
 	}
-	r.Add(report.Group{Findings: rest}, report.Group{Lines: slices.Concat(effect.Notes, v.counted(effect).Lines)})
-	r.Add(replacedByHand(effect.Apps))
-	r.Add(stepsAfterPush(effect.Apps)...)
-	return r
+	return lines
 }
 
-// Danger says the worst that a change does, to follow "this change". It returns "" if nothing is lost or can break.
-func Danger(effect *result.Report) string {
-	switch {
-	case effect.LosesData():
-		return "deletes data"
-	case effect.MayFailSync():
-		return "may not sync"
-	case effect.MayBreak():
-		return "can break what runs"
+// choices describes an edited overrides.yaml.
+func (v View) choices(c *overrides.ChoicesChange) (lines []string) {
+	if c.Followed != nil || c.Removed == nil {
+		lines = append(lines, "Follows the platform: "+cmp.Or(v.list(c.Followed), "no key")+" ("+c.File+").")
 	}
-	return ""
-}
-
-// ruleInput is the rule of a warning about the charts that were used. It says nothing about the edit.
-const ruleInput = "preview-input"
-
-// isHarmless reports whether an edit sets one plain value, has at most a restart as its risk, and gets no remark.
-func isHarmless(a *overrides.EditResult, changes []report.Group) bool {
-	isOneValue := len(a.Values) == 1 && len(a.Removed) == 0 && !state.IsMergeable(a.Values[0].Value)
-	hasRemark := len(a.Unknown)+len(a.Removable)+len(a.NewSecrets)+len(a.Effect.Notes) > 0 || a.Choices != nil
-	if !a.Sets || !isOneValue || hasRemark || len(a.Effect.Apps) != 1 || len(changes) > 1 {
-		return false
+	if c.Removed != nil {
+		lines = append(lines, "Left out of the managed file: "+v.list(c.Removed)+" ("+c.File+").")
 	}
-	app := a.Effect.Apps[0]
-	risks := slices.Clone(app.Risks)
-	for _, o := range app.Objects {
-		risks = append(risks, o.Risks...)
-	}
-	isRisk := func(r assess.Risk) bool { return r.Kind != assess.Restart || r.Condition != "" }
-	isRemark := func(f finding.Finding) bool { return f.Rule != check.RuleSchemaMissing && f.Rule != ruleInput }
-	return !slices.ContainsFunc(risks, isRisk) && !slices.ContainsFunc(slices.Concat(a.Change.Findings, app.Findings), isRemark) && app.Assumptions == nil
-}
-
-// shortEdit reduces the report of a harmless edit to the value and the objects. -o wide has the rest.
-func (v View) shortEdit(r *report.Report, a *overrides.EditResult, changes []report.Group) *report.Report {
-	leaf, app := a.Values[0], a.Effect.Apps[0]
-	origin := strings.ReplaceAll(v.history(leaf), "\n", " ")
-	g := report.Group{Title: fmt.Sprintf("%s: %s (%s)", leaf.Path, v.value(leaf.Value), origin)}
-	for _, f := range app.Findings {
-		g.Line("warning: %s", f.Message)
-	}
-	if changes != nil {
-		g.Lines = append(g.Lines, changes[0].Lines...)
-		g.Diff = changes[0].Diff
-	}
-	if app.Hooks != nil {
-		r.Summary += " Its hooks run again."
-	}
-	if app.Unchecked > 0 {
-		r.Summary += " Not checked for what the API server refuses: " + finding.Count(app.Unchecked, "object") + "."
-	}
-	return &report.Report{Verdict: r.Verdict, Summary: r.Summary, Groups: []report.Group{g}}
+	return lines
 }

@@ -1,0 +1,271 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// editedFile lists the lines that an edit changes in a custom file. A key and its parents take one line, and a copied
+// list or text shows only how it differs. With Wide, it lists the lines as the file has them, and where each value comes from.
+func (v View) editedFile(o *origin.Report) []report.Group {
+	file := report.Group{Title: o.Change.File}
+	if v.Wide {
+		file.Diff = numbered(o.Change.Lines)
+		return append([]report.Group{file}, v.valueTables(o)...)
+	}
+	d := &fileDiff{view: v, leaves: slices.Concat(o.Values, o.Removed), isShown: map[string]bool{}}
+	for _, h := range hunksOf(o.Change.Lines) {
+		d.addHunk(h)
+	}
+	file.Diff = slices.Concat(v.first(d.lines, maxDiffLines), v.first(d.otherValues(), maxValueLines))
+	return []report.Group{file}
+}
+
+// numbered returns changed lines as the file has them, each with its number.
+func numbered(lines []origin.Line) (out []string) {
+	for _, line := range lines {
+		out = append(out, fmt.Sprintf("%s %3d | %s", signOf(line), line.Number, line.Text))
+	}
+	return out
+}
+
+func signOf(line origin.Line) string {
+	if line.Gone {
+		return "-"
+	}
+	return "+"
+}
+
+// fileDiff shortens the changed lines of a custom file. It reads only lines and values whose secrets are masked.
+type fileDiff struct {
+	view    View
+	leaves  []origin.Leaf   // the values at the edited keys, after the edit
+	isShown map[string]bool // has the path of each leaf that the lines show
+	lines   []string
+}
+
+// addHunk adds the lines of a hunk. If only values change, each old line gets the path of its new one.
+func (d *fileDiff) addHunk(h hunk) {
+	if !slices.EqualFunc(h.removed, h.added, d.isSameLeaf) {
+		d.addLines(h.removed, keyPath{})
+		d.addLines(h.added, keyPath{})
+		return
+	}
+	for i, line := range h.added {
+		leaf := d.leafAt(line)
+		d.addKey(h.removed[i:i+1], leaf.Path, "")
+		d.addValue(h.added[i:i+1], *leaf)
+	}
+}
+
+// isSameLeaf reports whether an added line sets a leaf, and a removed line has the same key and indent.
+func (d *fileDiff) isSameLeaf(removed, added origin.Line) bool {
+	oldKey, _, _ := cutKey(removed.Text)
+	newKey, _, _ := cutKey(added.Text)
+	isSameKey := oldKey == newKey && indentOf(removed.Text) == indentOf(added.Text)
+	return isSameKey && d.leafAt(added) != nil
+}
+
+// keyPath is the path of a key, as far as the changed lines show it.
+type keyPath struct {
+	keys values.Path
+	// isWhole is true if the keys start at the top of the file.
+	isWhole bool
+}
+
+// addLines adds neighbouring lines that belong to the map at a path.
+func (d *fileDiff) addLines(lines []origin.Line, parent keyPath) {
+	for len(lines) > 0 {
+		block := firstBlock(lines)
+		lines = lines[len(block):]
+		d.addBlock(block, parent)
+	}
+}
+
+// addBlock adds one key or list item with all that is nested in it.
+func (d *fileDiff) addBlock(block []origin.Line, parent keyPath) {
+	head := block[0]
+	key, _, isKey := cutKey(head.Text)
+	path := keyPath{keys: parent.keys.Key(key), isWhole: parent.isWhole || indentOf(head.Text) == 0}
+	leaf := d.leafAt(head)
+	items := d.itemsIn(block)
+	switch {
+	case isMap(block):
+		d.addLines(block[1:], path)
+	case leaf != nil:
+		d.addValue(block, *leaf)
+	case items != nil:
+		d.addItems(block, items)
+	case isKey && path.isWhole:
+		d.addKey(block, path.keys.String(), d.noteOnRemoval(head, path.keys))
+	case isKey && parent.keys != nil:
+		d.addKey(block, "…"+path.keys.String(), fmt.Sprint("line ", head.Number))
+	default:
+		d.add(numbered(block)...)
+	}
+}
+
+// leafAt returns the leaf whose key stands on an added line, or nil.
+func (d *fileDiff) leafAt(line origin.Line) *origin.Leaf {
+	key, _, isKey := cutKey(line.Text)
+	if !isKey || line.Gone {
+		return nil
+	}
+	for i, leaf := range d.leaves {
+		if isInLines(leaf, line, line) && leaf.Shown[len(leaf.Shown)-1].Key == key {
+			return &d.leaves[i]
+		}
+	}
+	return nil
+}
+
+// isInLines reports whether the custom file sets a leaf in the added lines from first to last.
+func isInLines(leaf origin.Leaf, first, last origin.Line) bool {
+	isInRange := first.Number <= leaf.Origin.Line && leaf.Origin.Line <= last.Number
+	return isInRange && isOfCustomFile(leaf) && !first.Gone
+}
+
+// isOfCustomFile reports whether the custom file has a leaf's own key. A global is also a leaf of each subchart, and a
+// removal in overrides.yaml has no line.
+func isOfCustomFile(leaf origin.Leaf) bool {
+	return leaf.Origin.Layer == origin.Custom && leaf.Origin.Path == "" && leaf.Origin.Line > 0
+}
+
+// addValue adds the block that sets a leaf.
+func (d *fileDiff) addValue(block []origin.Line, leaf origin.Leaf) {
+	d.isShown[leaf.Path] = true
+	differences := differencesOfCopy(leaf)
+	if len(differences) == 0 || len(differences) >= len(block)-1 {
+		d.addKey(block, leaf.Path, d.noteOnOverridden(leaf))
+		return
+	}
+	d.add(withNote("  "+leaf.Path+":", "a copy of "+ownerOf(leaf.Overrides[0].Origin)+", apart from this"))
+	d.add(differences...)
+}
+
+// itemsIn returns the edited list items, and the edited fields of items, that a block adds.
+func (d *fileDiff) itemsIn(block []origin.Line) (items []origin.Leaf) {
+	for _, leaf := range d.leaves {
+		isInList := slices.ContainsFunc(leaf.At, func(step values.Step) bool { return step.IsIndex })
+		if isInList && isInLines(leaf, block[0], block[len(block)-1]) {
+			items = append(items, leaf)
+		}
+	}
+	return items
+}
+
+// addItems adds the edited items in place of their block, which can be a copy of the whole list.
+func (d *fileDiff) addItems(block []origin.Line, items []origin.Leaf) {
+	note := ""
+	if _, _, isList := cutKey(block[0].Text); isList && countItems(block) > len(items) {
+		note = "in a copy of the list"
+	}
+	for _, leaf := range items {
+		d.add(withNote("+ "+leaf.Path+": "+longValue(leaf.Value), note))
+		d.isShown[leaf.Path] = true
+	}
+}
+
+// addKey adds a block with the whole path in place of its key.
+func (d *fileDiff) addKey(block []origin.Line, path, note string) {
+	head := block[0]
+	_, value, _ := cutKey(head.Text)
+	d.add(withNote(phrase.Join(" ", signOf(head), path+":", value), note))
+	indent := strings.Repeat(" ", indentOf(head.Text))
+	for _, line := range block[1:] {
+		d.add(signOf(line) + " " + strings.TrimPrefix(line.Text, indent))
+	}
+}
+
+func (d *fileDiff) add(lines ...string) { d.lines = append(d.lines, lines...) }
+
+// noteOnOverridden names the value that a leaf overrides, or returns "".
+func (d *fileDiff) noteOnOverridden(leaf origin.Leaf) string {
+	if len(leaf.Overrides) == 0 {
+		return ""
+	}
+	return d.whoSets(leaf.Overrides[0].Origin, leaf.Overrides[0].Value)
+}
+
+// noteOnRemoval names the value that applies once a line is removed, or returns "".
+func (d *fileDiff) noteOnRemoval(line origin.Line, path values.Path) string {
+	for _, leaf := range d.leaves {
+		isInherited := leaf.Origin.Layer != origin.Custom
+		if line.Gone && isInherited && leaf.Path == path.String() {
+			d.isShown[leaf.Path] = true
+			return d.whoSets(leaf.Origin, leaf.Value)
+		}
+	}
+	return ""
+}
+
+func (d *fileDiff) whoSets(source origin.Origin, value any) string {
+	if source.Layer == origin.Managed {
+		return "the platform sets " + d.view.value(value)
+	}
+	return "the chart sets " + d.view.value(value)
+}
+
+// otherValues lists the values at the edited keys that no line shows, such as a default that applies again.
+func (d *fileDiff) otherValues() (lines []string) {
+	for _, leaf := range d.leaves {
+		isRemoved := leaf.Value == nil && leaf.Origin.Layer == origin.Custom
+		isCopyOfGlobal := leaf.Origin.Layer == origin.Custom && leaf.Origin.Path != ""
+		if d.isShown[leaf.Path] || isRemoved || isCopyOfGlobal {
+			continue
+		}
+		lines = append(lines, withNote("  "+leaf.Path+": "+d.view.value(leaf.Value), d.view.Origin(leaf.Origin)))
+	}
+	return lines
+}
+
+// differencesOfCopy returns how a list or a text differs from the one that it overrides. It returns nil for other values.
+func differencesOfCopy(leaf origin.Leaf) (lines []string) {
+	if len(leaf.Overrides) == 0 {
+		return nil
+	}
+	original := leaf.Overrides[0].Value
+	if phrase.Type(original) != phrase.Type(leaf.Value) {
+		return nil
+	}
+	if _, isText := original.(string); isText {
+		for _, line := range hunks.Changed(hunks.Of(original, leaf.Value, func(string) bool { return false })) {
+			lines = append(lines, line[:1]+"   "+line[1:])
+		}
+		return lines
+	}
+	for _, c := range merge.Changes(original, leaf.Value) {
+		if !merge.IsAbsent(c.Before) {
+			lines = append(lines, "-   "+itempath.String(c.Path)+": "+longValue(c.Before))
+		}
+		if !merge.IsAbsent(c.After) {
+			lines = append(lines, "+   "+itempath.String(c.Path)+": "+longValue(c.After))
+		}
+	}
+	return lines
+}
+
+func ownerOf(source origin.Origin) string {
+	if source.Layer == origin.Managed {
+		return "the platform's"
+	}
+	return "the chart's"
+}
+
+func longValue(value any) string { return phrase.Cut(phrase.JSON(value), maxLineLength) }
+
+func withNote(line, note string) string {
+	if note == "" {
+		return line
+	}
+	return line + "   (" + note + ")"
+}

@@ -1,0 +1,132 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// editVerdict returns the first line of an edit's report. Its first word follows from the worst thing in the report.
+func (v View) editVerdict(edits *overrides.Edits, effect *result.Report, found sortedFindings) string {
+	if edits.Refused() {
+		return "Refused: " + v.refusal(edits, len(found.errors)) + "."
+	}
+	warning := editWarning(edits, effect, found.warnings)
+	extent := v.extent(edits, effect)
+	switch {
+	case edits.MissesFields() && warning != "":
+		return "Incomplete: " + missedObjects(edits.Objects) + ", and " + warning + ". It " + extent + "."
+	case edits.MissesFields():
+		return "Incomplete: " + missedObjects(edits.Objects) + ". The rest " + extent + "."
+	case warning != "":
+		return "Warning: " + warning + ". It " + extent + "."
+	}
+	return "OK: this " + extent + "."
+}
+
+// refusal says why an edit is refused.
+func (v View) refusal(edits *overrides.Edits, errors int) string {
+	var refusing []string
+	for _, a := range edits.Apps {
+		if a.Change.Refused {
+			refusing = append(refusing, a.App)
+		}
+	}
+	switch {
+	case refusing != nil:
+		return "the edit of " + v.list(refusing) + " has " + finding.Count(errors, "error")
+	case edits.MissesFields():
+		return missedObjects(edits.Objects)
+	}
+	return "the edit fits none of the apps"
+}
+
+// editWarning says the worst about an edit that is not refused. It returns "" if there is nothing to warn of.
+func editWarning(edits *overrides.Edits, effect *result.Report, warnings []finding.Finding) string {
+	unread := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return len(a.Unknown) > 0 })
+	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
+	switch danger := Danger(effect); {
+	case danger != "":
+		return "this change " + danger
+	case effect.Uncertain():
+		return "the effect of this change is not fully known"
+	case len(edits.NewSecrets()) > 0:
+		return "this change puts the value of a Secret into git"
+	case len(edits.LeftAlone) > 0:
+		return "this change leaves " + finding.Count(len(edits.LeftAlone), "app") + " alone"
+	case unread >= 0:
+		return "the chart does not use " + edits.Apps[unread].Unknown[0].Path
+	case idle >= 0:
+		return warnings[idle].Path + " reaches no object"
+	case len(warnings) > 0:
+		rule, _ := rules.Lookup(warnings[0].Rule)
+		return cmp.Or(rule.Meaning, warnings[0].Rule)
+	}
+	return ""
+}
+
+// Danger says the worst that a change does, to follow "this change". It returns "" if nothing is lost or can break.
+func Danger(effect *result.Report) string {
+	switch {
+	case effect.LosesData():
+		return "deletes data"
+	case effect.MayFailSync():
+		return "may not sync"
+	case effect.MayBreak():
+		return "can break what runs"
+	}
+	return ""
+}
+
+// extent counts what an edit does, as in "changes 1 object of shop/web, and restarts 1 workload".
+func (v View) extent(edits *overrides.Edits, effect *result.Report) string {
+	var objects []result.Object
+	for _, a := range effect.Apps {
+		objects = append(objects, a.Objects...)
+	}
+	edited := v.someApps(report.Distinct(edits.Apps, func(a *overrides.EditResult) string { return a.App }))
+	switch {
+	case len(objects) == 0 && effect.Uncertain():
+		return "edits " + edited
+	case len(objects) == 0:
+		return "changes no object of " + edited
+	}
+	changed := v.someApps(appNames(effect.Apps, func(a result.App) bool { return len(a.Objects) > 0 }))
+	parts := []string{"changes " + finding.Count(len(objects), "object") + " of " + changed}
+	if pruned := countWithRisk(objects, assess.Prune, assess.DataLoss); pruned > 0 {
+		parts = append(parts, "prunes "+finding.Count(pruned, "object"))
+	}
+	if restarted := countWithRisk(objects, assess.Restart); restarted > 0 {
+		parts = append(parts, "restarts "+finding.Count(restarted, "workload"))
+	}
+	if last := len(parts) - 1; last > 0 {
+		parts[last] = "and " + parts[last]
+	}
+	return strings.Join(parts, ", ")
+}
+
+// someApps names one app, or counts and names several, as in "2 apps (shop/web, shop/api)".
+func (v View) someApps(names []string) string {
+	if len(names) == 1 {
+		return names[0]
+	}
+	return finding.Count(len(names), "app") + " (" + v.list(names) + ")"
+}
+
+// countWithRisk counts the objects that have a risk of one of the kinds.
+func countWithRisk(objects []result.Object, kinds ...assess.RiskKind) (count int) {
+	for _, o := range objects {
+		if slices.ContainsFunc(o.Risks, func(r assess.Risk) bool { return slices.Contains(kinds, r.Kind) }) {
+			count++
+		}
+	}
+	return count
+}

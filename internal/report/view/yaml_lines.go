@@ -1,0 +1,95 @@
+package view
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+)
+
+// hunk holds neighbouring lines that an edit removes, and the lines that it adds in their place.
+type hunk struct{ removed, added []origin.Line }
+
+// hunksOf splits the changed lines of a file where unchanged ones stand between them.
+func hunksOf(lines []origin.Line) (all []hunk) {
+	growth := 0 // how many lines the file has gained so far
+	end := 0    // the number in the new file of the line after the last hunk
+	for _, line := range lines {
+		number := line.Number
+		if line.Gone {
+			number += growth
+		}
+		if all == nil || number != end {
+			all = append(all, hunk{})
+		}
+		last := &all[len(all)-1]
+		if line.Gone {
+			last.removed = append(last.removed, line)
+			growth--
+			end = number
+		} else {
+			last.added = append(last.added, line)
+			growth++
+			end = number + 1
+		}
+	}
+	return all
+}
+
+// keyLine matches a line of YAML that starts with a key, which may be quoted.
+var keyLine = regexp.MustCompile(`^ *(?:"([^"\\]+)"|'([^']+)'|([\w/][\w./-]*)):(?: +(.*))?$`)
+
+// cutKey splits a line such as "  memory: 2Gi" into its key and the rest.
+func cutKey(line string) (key, value string, isKey bool) {
+	match := keyLine.FindStringSubmatch(line)
+	if match == nil {
+		return "", "", false
+	}
+	return match[1] + match[2] + match[3], match[4], true
+}
+
+func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
+
+func startsItem(line string) bool { return strings.HasPrefix(strings.TrimLeft(line, " ")+" ", "- ") }
+
+// firstBlock returns the first line and the lines that are nested in it. A key's items can have the indent of the key.
+func firstBlock(lines []origin.Line) []origin.Line {
+	head := lines[0].Text
+	_, _, isKey := cutKey(head)
+	if !isKey && !startsItem(head) {
+		return lines[:1]
+	}
+	end := 1
+	for i, line := range lines[1:] {
+		isItemOfKey := isKey && startsItem(line.Text) && indentOf(line.Text) == indentOf(head)
+		switch {
+		case line.Text == "", line.Text == redact.Mask: // Only a later line tells where this one belongs.
+		case isItemOfKey, indentOf(line.Text) > indentOf(head):
+			end = i + 2
+		default:
+			return lines[:end]
+		}
+	}
+	return lines[:end]
+}
+
+// isMap reports whether a block is a key without a value or a comment, with more keys below it.
+func isMap(block []origin.Line) bool {
+	_, value, isKey := cutKey(block[0].Text)
+	if !isKey || value != "" || len(block) == 1 {
+		return false
+	}
+	_, _, hasKeyBelow := cutKey(block[1].Text)
+	return hasKeyBelow
+}
+
+// countItems counts the items of a block that is a key with a list.
+func countItems(block []origin.Line) (count int) {
+	for _, line := range block[1:] {
+		if startsItem(line.Text) && indentOf(line.Text) == indentOf(block[1].Text) {
+			count++
+		}
+	}
+	return count
+}
