@@ -1,0 +1,188 @@
+package assume_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// ownerCase is a change, and the owners that are assumed for it. Each side of an owner lists its ConfigMaps.
+type ownerCase struct {
+	base, change files
+	want         []guess
+	// useless holds what was assumed in vain for a file, because it does not render.
+	useless map[string]string
+}
+
+// sizes lists the ConfigMaps of a node as "name=size", or returns "fails".
+func sizes(t *testing.T, n *graph.Node) string {
+	t.Helper()
+	texts, err := n.Objects(t.Context())
+	if err != nil {
+		return "fails"
+	}
+	objects, err := manifest.Objects(texts)
+	fixture.Check(t, err)
+	var list []string
+	for _, object := range objects {
+		list = append(list, object.ID.Name+"="+kube.NestedString(object.Tree, "data", "size"))
+	}
+	return strings.Join(list, " ")
+}
+
+func testOwners(t *testing.T, cases map[string]ownerCase) {
+	for scenario, tc := range cases {
+		t.Run(scenario, func(t *testing.T) {
+			apps := graphOf(t, tc.base, tc.change)
+			owners, failed := assume.Owners(t.Context(), apps, previewtest.Pairs(t, apps))
+			var got []guess
+			for _, owner := range owners {
+				got = append(got, guess{applies(owner.After), sizes(t, owner.Before), sizes(t, owner.After)})
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("owners (-want +got):\n%s", diff)
+			}
+			useless := map[string]string{}
+			for file, err := range failed {
+				useless[file], _, _ = strings.Cut(err.Error(), " does not render: ")
+			}
+			if diff := cmp.Diff(tc.useless, useless, cmpopts.EquateEmpty()); diff != "" {
+				t.Errorf("useless guesses (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestOwnersOfManifests(t *testing.T) {
+	loose := files{"loose/a.yaml": configMap("a", "1"), "loose/b.yaml": configMap("b", "1")}
+	edit := files{"loose/a.yaml": configMap("a", "2")}
+	testOwners(t, map[string]ownerCase{
+		"a folder is rendered without its unchanged files": {
+			base: loose, change: edit,
+			want: []guess{{"the folder loose", "a=1", "a=2"}},
+		},
+		"the files of a folder share one owner, whatever their names": {
+			base: loose, change: join(edit, files{"loose/{c,d}.yaml": configMap("c", "1")}),
+			want: []guess{{"the folder loose", "a=1", "a=2 c=1"}},
+		},
+		"a removed folder has no objects": {
+			base: loose, change: files{"loose/a.yaml": removed, "loose/b.yaml": removed},
+			want: []guess{{"the folder loose", "a=1 b=1", ""}},
+		},
+		"a manifest that the change breaks fails": {
+			base: loose, change: files{"loose/a.yaml": configMap("a", "2") + "{"},
+			want: []guess{{"the folder loose", "a=1", "fails"}},
+		},
+		"a new manifest that does not render has no owner": {
+			change:  files{"loose/a.json": `{"apiVersion": "v1", "kind": "ConfigMap"}`},
+			useless: map[string]string{"loose/a.json": "the folder loose"},
+		},
+		"a file that a known app reads":       {base: join(loose, files{"app.yaml": app("web", "path: loose")}), change: edit},
+		"a file that a known app passes over": {base: join(loose, files{"app.yaml": app("web", "path: loose, directory: {exclude: a.yaml}")}), change: edit},
+		"a file that the kustomization of its folder passes over": {
+			base: join(loose, files{"loose/kustomization.yaml": "resources: [b.yaml]"}), change: edit,
+		},
+		"a value file far from any chart": {change: files{"envs/values.yaml": "size: 1"}},
+		"an ignored manifest":             {change: files{"examples/a.yaml": configMap("a", "1")}},
+		"an encrypted manifest": {
+			change: files{"loose/a.yaml": configMap("a", "ENC[AES256_GCM,data:YQ,iv:aXY=,tag:dGFn,type:str]") + "sops:\n  mac: ENC[AES256_GCM,data:bWFj,iv:aXY=,tag:dGFn,type:str]\n"},
+		},
+	})
+}
+
+func TestOwnersOfCharts(t *testing.T) {
+	const withDefaults = "the chart Web_App with its default values"
+	web := join(chart("Web_App", "size: 1", configMap("{{ .Release.Name }}", "{{ .Values.size }}")), files{"Web_App/values-prod.yaml": "size: 8"})
+	root := join(chart("apps", "size: 1", app("web", "path: web")+"---\n"+configMap("apps", "{{ .Values.size }}")), files{"web/a.yaml": configMap("a", "1")})
+	testOwners(t, map[string]ownerCase{
+		"a chart gets its defaults, and a release name that Helm takes": {
+			base: web, change: files{"Web_App/values.yaml": "size: 2"},
+			want: []guess{{withDefaults, "web-app=1", "web-app=2"}},
+		},
+		"a changed value file gets an owner of its own": {
+			base: web, change: files{"Web_App/values.yaml": "size: 2", "Web_App/values-prod.yaml": "size: 9"},
+			want: []guess{{"the chart Web_App with values-prod.yaml", "web-app=8", "web-app=9"}, {withDefaults, "web-app=1", "web-app=2"}},
+		},
+		"the values of a subchart belong to the top chart": {
+			base: join(web, chart("Web_App/charts/db", "size: 1", configMap("db", "{{ .Values.size }}"))), change: files{"Web_App/charts/db/values.yaml": "size: 2"},
+			want: []guess{{withDefaults, "db=1 web-app=1", "db=2 web-app=1"}},
+		},
+		"a template that does not parse fails with any values": {
+			base: web, change: files{"Web_App/templates/all.yaml": "{{ .Values.size }"},
+			want: []guess{{withDefaults, "web-app=1", "fails"}},
+		},
+		"a value that the defaults lack is no failure, since the real app may have it": {
+			base: web, change: files{"Web_App/templates/all.yaml": configMap("a", "{{ required `a host` .Values.host }}")},
+			useless: map[string]string{"Web_App/templates/all.yaml": withDefaults},
+		},
+		"a root chart is compared with its defaults already": {base: root, change: files{"apps/values.yaml": "size: 2"}},
+		"a root chart is not compared with another value file yet": {
+			base: root, change: files{"apps/values-prod.yaml": "size: 2"},
+			want: []guess{{"the chart apps with values-prod.yaml", "web= apps=1", "web= apps=2"}},
+		},
+		"the value file of an environment is compared already": {
+			base:   join(root, chart("apps", "", "{{ if .Values.size }}\n"+app("web", "path: web")+"{{ end }}"), files{"apps/values-prod.yaml": "size: 1"}),
+			change: files{"apps/values-prod.yaml": "size: 2"},
+		},
+	})
+}
+
+func TestOwnersOfKustomizations(t *testing.T) {
+	base := files{"cache/base/kustomization.yaml": "resources: [maps/a.yaml]", "cache/base/maps/a.yaml": configMap("a", "1")}
+	overlay := files{"cache/dev/kustomization.yaml": "{resources: [../base], namePrefix: dev-}"}
+	testOwners(t, map[string]ownerCase{
+		"the nearest kustomization that reads the file": {
+			base: join(base, overlay), change: files{"cache/base/maps/a.yaml": configMap("a", "2")},
+			want: []guess{{"the kustomization cache/base", "a=1", "a=2"}},
+		},
+		"a new base is shown only by the new overlay that builds on it": {
+			change: join(base, overlay),
+			want:   []guess{{"the kustomization cache/dev", "", "dev-a=1"}},
+		},
+		"an old base is shown beside its overlay, since other overlays may use it": {
+			base: base, change: join(overlay, files{"cache/base/maps/a.yaml": configMap("a", "2")}),
+			want: []guess{{"the kustomization cache/base", "a=1", "a=2"}, {"the kustomization cache/dev", "", "dev-a=2"}},
+		},
+		"a kustomization that the change breaks fails": {
+			base: base, change: files{"cache/base/kustomization.yaml": "resources: [gone.yaml]"},
+			want: []guess{{"the kustomization cache/base", "a=1", "fails"}},
+		},
+		"a new kustomization that does not build has no owner": {
+			change:  overlay,
+			useless: map[string]string{"cache/dev/kustomization.yaml": "the kustomization cache/dev"},
+		},
+	})
+}
+
+func TestOwnersOfPrograms(t *testing.T) {
+	program := func(name, size string) files {
+		return files{"program/map.jsonnet": `{apiVersion: "v1", kind: "ConfigMap", metadata: {name: ` + name + `}, data: {size: ` + size + `}}`}
+	}
+	testOwners(t, map[string]ownerCase{
+		"an external variable gets a stand-in": {
+			base: program(`std.extVar("stageName")`, `"1"`), change: program(`std.extVar("stageName")`, `"2"`),
+			want: []guess{{"the folder program, with a stand-in for each external variable (stageName)", "stagename=1", "stagename=2"}},
+		},
+		"a library belongs to the nearest folder with a program": {
+			base: join(program(`"a"`, `import "lib/size.libsonnet"`), files{"program/lib/size.libsonnet": `"1"`}), change: files{"program/lib/size.libsonnet": `"2"`},
+			want: []guess{{"the folder program", "a=1", "a=2"}},
+		},
+		"a program that fails may only lack an argument": {
+			base: program(`"a"`, `"1"`), change: program(`"a"`, `error "no size"`),
+			useless: map[string]string{"program/map.jsonnet": "the folder program"},
+		},
+		"a root program is compared already": {
+			base: files{"apps/all.jsonnet": rootProgram(`"shop"`)}, change: files{"apps/all.jsonnet": rootProgram(`"store"`)},
+		},
+		"a library without a program above it": {change: files{"lib/size.libsonnet": `"2"`}},
+	})
+}
