@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -30,13 +31,14 @@ const corpusExceptions = `secrets:
 func migratedCorpus(tb testing.TB) *platformRepo {
 	tb.Helper()
 	dir := fixture.Corpus(tb)
-	repo := preparedCorpus.copy(tb, func() string { return migrateCorpus(tb, dir).dir })
-	return &platformRepo{dir: repo, charts: dir, registry: filepath.Join(dir, "releases.json")}
+	r := &platformRepo{dir: filepath.Join(tb.TempDir(), "values"), charts: dir, registry: filepath.Join(dir, "releases.json")}
+	gittest.Prepare(tb, "the moved corpus", r.dir, func() { migrateCorpus(tb, dir, r) })
+	return r
 }
 
-func migrateCorpus(tb testing.TB, dir string) *platformRepo {
+// migrateCorpus moves the recorded platform of dir into the folder of r.
+func migrateCorpus(tb testing.TB, dir string, r *platformRepo) {
 	tb.Helper()
-	r := &platformRepo{dir: filepath.Join(tb.TempDir(), "values"), charts: dir, registry: filepath.Join(dir, "releases.json")}
 	if err := os.CopyFS(r.dir, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		tb.Fatal(err)
 	}
@@ -53,7 +55,6 @@ func migrateCorpus(tb testing.TB, dir string) *platformRepo {
 	if code, _, errOut := runMain(tb, args...); code != plugin.ExitDone {
 		tb.Fatalf("migrate: exit code %d: %s", code, errOut)
 	}
-	return r
 }
 
 // commitAll makes a git repo of a folder, with one commit.

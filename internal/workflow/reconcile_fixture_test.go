@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -61,21 +62,27 @@ func newSite(t testing.TB, settings, apps files) *site {
 	for name, text := range apps {
 		s.apps[name] = &applied{values: text, revision: "v1.0.0", repo: chartsURL, uid: "1"}
 	}
-	start := files{"env/settings/otomi.yaml": "spec: {version: v1.0.0}\n"}
-	maps.Copy(start, settings)
-	s.server.Commit(t, "Install", start)
+	gittest.Prepare(t, fmt.Sprintf("a site with %q and %q", settings, apps), s.server.Dir, func() { s.install(settings) })
 	s.sync()
-	result, err := workflow.Migrate(t.Context(), s.deps, workflow.MigrateRequest{
-		Write:   workflow.Write{Push: true},
-		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main", WithArtifacts: true},
-	})
-	if err != nil || result.Status != workflow.Committed {
-		t.Fatalf("migrate: %v, %+v", err, result.Plan)
-	}
 	for _, a := range s.apps {
 		a.moved = true
 	}
 	return s
+}
+
+// install commits the settings, and migrates the apps.
+func (s *site) install(settings files) {
+	start := files{"env/settings/otomi.yaml": "spec: {version: v1.0.0}\n"}
+	maps.Copy(start, settings)
+	s.server.Commit(s, "Install", start)
+	s.sync()
+	result, err := workflow.Migrate(s.Context(), s.deps, workflow.MigrateRequest{
+		Write:   workflow.Write{Push: true},
+		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main", WithArtifacts: true},
+	})
+	if err != nil || result.Status != workflow.Committed {
+		s.Fatalf("migrate: %v, %+v", err, result.Plan)
+	}
 }
 
 // chartsIn returns a store that has only v1.0.0 and v2.0.0, and uses no network.

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -36,14 +37,16 @@ func newPlatform(t *testing.T) *platform {
 	p := &platform{T: t, dir: t.TempDir(), values: "replicas: 1"}
 	t.Setenv("HOME", p.dir)
 	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
-	p.write(".gitconfig", "[user]\nname = Test\nemail = test@example.test\n[init]\ndefaultBranch = main\n")
-	p.git(".", "init", "charts")
-	p.write("charts/web/Chart.yaml", "{apiVersion: v2, name: web, version: 1.0.0}\n")
-	p.commit("charts", "Add the chart")
-	p.git(".", "init", "--bare", "remote")
-	p.git(".", "clone", "remote", "other")
-	p.push("env/settings/otomi.yaml", "spec: {version: main}\n")
-	p.git(".", "clone", "remote", "clone")
+	gittest.Prepare(t, "a platform before the move", p.dir, func() {
+		p.write(".gitconfig", "[user]\nname = Test\nemail = test@example.test\n[init]\ndefaultBranch = main\n")
+		p.git(".", "init", "--template=", "charts")
+		p.write("charts/web/Chart.yaml", "{apiVersion: v2, name: web, version: 1.0.0}\n")
+		p.commit("charts", "Add the chart")
+		p.git(".", "init", "--template=", "--bare", "remote")
+		p.git(".", "clone", "--template=", "remote", "other")
+		p.push("env/settings/otomi.yaml", "spec: {version: main}\n")
+		p.git(".", "clone", "--template=", "remote", "clone")
+	})
 	result, err := workflow.Migrate(t.Context(), p.deps(), workflow.MigrateRequest{
 		Write:   workflow.Write{Push: true},
 		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main"},

@@ -119,8 +119,7 @@ func ignore(err, target error) error {
 }
 
 func TestChangedSinceNoRevision(t *testing.T) {
-	r := gittest.New(t)
-	r.Commit(t, map[string]string{"env/a": "1\n"})
+	r := gittest.NewWith(t, map[string]string{"env/a": "1\n"})
 	r.Git(t, "checkout", "-q", "--orphan", "alone")
 	r.Git(t, "commit", "-qm", "No history in common")
 	for _, revision := range []string{"", "nowhere", "--help", "main"} {

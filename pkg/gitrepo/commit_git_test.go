@@ -185,8 +185,7 @@ func TestDelegatedSave(t *testing.T) {
 
 // Case H13: a clone that git made with --filter lacks what it has not needed yet.
 func TestPartialClone(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"env/old.yaml": "1\n", "other/far": "1\n"})
+	repo := gittest.NewWith(t, map[string]string{"env/old.yaml": "1\n", "other/far": "1\n"})
 	setConfig("uploadpack.allowFilter", "true", "uploadpack.allowAnySHA1InWant", "true")(t, repo)
 	repo.Git(t, "clone", "-q", "--filter=tree:0", "--no-checkout", "file://"+repo.Dir, "../clone")
 	repo.Dir = filepath.Join(repo.Env["HOME"], "clone")
@@ -320,8 +319,7 @@ func TestForeignRefusals(t *testing.T) {
 
 // Case H13: a new file outside of the cone is refused by git, and taken back.
 func TestSparseOutside(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a/1": "1", "b/1": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a/1": "1", "b/1": "1"})
 	repo.Git(t, "sparse-checkout", "set", "--cone", "a")
 	for path, want := range map[string]error{"b/1": ErrUnsupported, "b/2": ErrUnsupported} {
 		_, err := openTest(t, repo).Save(context.Background(), changes(map[string]string{path: "2", "a/1": "2"}), "m")
@@ -355,8 +353,7 @@ func untilSlowHook(t *testing.T, repo gittest.Repo) context.Context {
 func TestDelegatedSaveEnds(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel() // it waits
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	hook("pre-commit", slowHook)(t, repo)
 	_, err := openTest(t, repo).Save(untilSlowHook(t, repo), changes(map[string]string{"a": "2"}), "m")
 	wantError(t, "ctx ends it", err, context.Canceled)
@@ -372,8 +369,7 @@ func TestDelegatedSaveEnds(t *testing.T) {
 func TestDelegatedSaveStands(t *testing.T) {
 	for name, script := range map[string]string{"Slow": slowHook, "Killed": "kill -9 $PPID", "Fails": "exit 1"} {
 		t.Run(name, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"a": "1"})
+			repo := gittest.NewWith(t, map[string]string{"a": "1"})
 			hook("post-commit", script)(t, repo)
 			hash, err := openTest(t, repo).Save(untilSlowHook(t, repo), changes(map[string]string{"a": "2", "b": "2"}), "m")
 			if err != nil {
@@ -390,8 +386,7 @@ func TestDelegatedSaveStands(t *testing.T) {
 func TestSaveDetached(t *testing.T) {
 	for name, options := range map[string][]Option{"Own": {WithoutGit(), WithDetached()}, "Git": {WithDetached()}} {
 		t.Run(name, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"a": "1"})
+			repo := gittest.NewWith(t, map[string]string{"a": "1"})
 			if name == "Git" {
 				hook("pre-commit", "exit 0")(t, repo)
 			}
@@ -427,8 +422,7 @@ func TestFindGit(t *testing.T) {
 
 // What is committed while a hook runs is never undone.
 func TestSaveLosesRace(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	hook("pre-commit", `git update-ref HEAD $(git commit-tree -m theirs -p HEAD "HEAD^{tree}")`)(t, repo)
 	_, err := openTest(t, repo).Save(t.Context(), changes(map[string]string{"a": "2"}), "ours")
 	wantError(t, "HEAD moved", err, ErrChanged)
@@ -438,8 +432,7 @@ func TestSaveLosesRace(t *testing.T) {
 
 // A commit that lands just before git commit starts is not in our copy of the index, and must not be reverted.
 func TestSaveDoesNotRevert(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1", "b": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1", "b": "1"})
 	hook("git", `PATH=${PATH#*:}
 case "$*" in *--cleanup*) (unset GIT_INDEX_FILE; echo 2 >b; git commit -qm theirs b) ;; esac
 exec git "$@"`)(t, repo)

@@ -81,8 +81,7 @@ func TestDelete(t *testing.T) {
 	for name, tc := range cases {
 		for _, way := range []string{"Own", "Git"} {
 			t.Run(name+"/"+way, func(t *testing.T) {
-				repo := gittest.New(t)
-				repo.Commit(t, map[string]string{"a/b/c": "1", "a/d": "1", "e": "1"})
+				repo := gittest.NewWith(t, map[string]string{"a/b/c": "1", "a/d": "1", "e": "1"})
 
 				if tc.setup != nil {
 					tc.setup(t, repo)
@@ -108,8 +107,7 @@ func TestDelete(t *testing.T) {
 }
 
 func TestDeleteIsUndone(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a/b/c": "1", "a/d": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a/b/c": "1", "a/d": "1"})
 	before := tree(t, repo.Dir)
 	r := openTest(t, repo, WithoutGit())
 	broken := errors.New("broken")
@@ -127,8 +125,7 @@ func TestDeleteIsUndone(t *testing.T) {
 }
 
 func TestWriteDeletes(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a/b/c": "1", "e": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a/b/c": "1", "e": "1"})
 	if err := openTest(t, repo).Write(context.Background(), append(deletions("a/b/c"), Change{Path: "new", Data: []byte("1")})); err != nil {
 		t.Fatal(err)
 	}

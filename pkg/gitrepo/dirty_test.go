@@ -79,8 +79,7 @@ func testDirty(t *testing.T, way Option) {
 		}, map[string]string{"n": "2"}, []string{"n"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"d/a": "1", "d/b": "1"})
+			repo := gittest.NewWith(t, map[string]string{"d/a": "1", "d/b": "1"})
 			if test.setup != nil {
 				test.setup(t, repo)
 			}

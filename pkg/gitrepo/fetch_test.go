@@ -25,19 +25,24 @@ import (
 // upstream is a repo with two branches, tags of both kinds, and a history.
 func upstream(t *testing.T) (repo gittest.Repo, ids map[string]string) {
 	t.Helper()
-	repo, ids = gittest.New(t), map[string]string{}
-	for _, version := range []string{"1.0.0", "1.2.0", "1.10.0", "2.0.0-rc.1"} {
-		repo.Commit(t, map[string]string{"charts/web/Chart.yaml": "version: " + version + "\n", "docs/" + version: version})
-		repo.Git(t, "tag", "v"+version)
-		ids["v"+version] = strings.TrimSpace(repo.Git(t, "rev-parse", "HEAD"))
+	versions := []string{"1.0.0", "1.2.0", "1.10.0", "2.0.0-rc.1"}
+	repo = gittest.NewPrepared(t, "upstream", func(repo gittest.Repo) {
+		for _, version := range versions {
+			repo.Commit(t, map[string]string{"charts/web/Chart.yaml": "version: " + version + "\n", "docs/" + version: version})
+			repo.Git(t, "tag", "v"+version)
+		}
+		repo.Git(t, "tag", "-a", "-m", "annotated", "named", "v1.2.0")
+		repo.Git(t, "branch", "feature/x", "v1.0.0")
+		repo.Git(t, "tag", "both", "v1.0.0")
+		repo.Git(t, "branch", "both", "v1.2.0")
+		repo.Git(t, "tag", "same", "v1.0.0")
+		repo.Git(t, "branch", "same", "v1.0.0")
+		repo.Git(t, "tag", "blob", "HEAD:charts/web/Chart.yaml")
+	})
+	ids = map[string]string{}
+	for i, commit := range strings.Fields(repo.Git(t, "rev-list", "--reverse", "HEAD")) {
+		ids["v"+versions[i]] = commit
 	}
-	repo.Git(t, "tag", "-a", "-m", "annotated", "named", "v1.2.0")
-	repo.Git(t, "branch", "feature/x", "v1.0.0")
-	repo.Git(t, "tag", "both", "v1.0.0")
-	repo.Git(t, "branch", "both", "v1.2.0")
-	repo.Git(t, "tag", "same", "v1.0.0")
-	repo.Git(t, "branch", "same", "v1.0.0")
-	repo.Git(t, "tag", "blob", "HEAD:charts/web/Chart.yaml")
 	return repo, ids
 }
 
@@ -158,8 +163,7 @@ var errAny = errors.New("any")
 
 // TestFetchCommit fetches commits that no branch names any longer, or that lie behind the tips.
 func TestFetchCommit(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	first := strings.TrimSpace(repo.Git(t, "rev-parse", "HEAD"))
 	repo.Commit(t, map[string]string{"a": "2", "b": "2"})
 	for _, allowed := range []string{"false", "true"} {
@@ -177,8 +181,7 @@ func TestFetchCommit(t *testing.T) {
 
 func TestFetchTree(t *testing.T) {
 	repo := gittest.New(t)
-	other := gittest.New(t)
-	other.Commit(t, map[string]string{"x": "x"})
+	other := gittest.NewWith(t, map[string]string{"x": "x"})
 	repo.Commit(t, map[string]string{"run.sh": "#!/bin/sh\n", "charts/web/values.yaml": "a: 1\n"})
 	repo.Git(t, "update-index", "--chmod=+x", "run.sh")
 	for name, target := range map[string]string{"inside": "charts/web/values.yaml", "folder": "charts", "nowhere": "gone"} {
@@ -265,8 +268,7 @@ func TestFetchBounds(t *testing.T) {
 
 func TestFetchCredentials(t *testing.T) {
 	const password = "warm-kettle-19"
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	url := served(t, repo, func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if user, got, _ := r.BasicAuth(); user != "ann" || got != password {
@@ -319,8 +321,7 @@ func TestFetchCredentials(t *testing.T) {
 
 // TestFetchRedirect shows that credentials do not follow a redirect to another server.
 func TestFetchRedirect(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	var sent []string
 	target := served(t, repo, func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -355,8 +356,7 @@ func TestFetchWithoutAgent(t *testing.T) {
 
 // Case J12: what git reaches by the user's settings is fetched, and stored as it is.
 func TestFetchWithSettings(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1\n"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1\n"})
 	var backend http.Handler
 	plain := served(t, repo, func(h http.Handler) http.Handler { backend = h; return h })
 	secure, empty := httptest.NewTLSServer(backend), httptest.NewServer(http.NotFoundHandler())

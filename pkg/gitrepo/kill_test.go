@@ -94,8 +94,7 @@ func wasKilled(t *testing.T, cmd *exec.Cmd) bool {
 
 func killSetup(t *testing.T, what string) gittest.Repo {
 	t.Helper()
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a/old": "1", "same": "1", "again/x": "1", "elsewhere": "1", "bye/deep/x": "1", "bye/y": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a/old": "1", "same": "1", "again/x": "1", "elsewhere": "1", "bye/deep/x": "1", "bye/y": "1"})
 	repo.Write(t, "top", "two")
 	repo.Write(t, "other", "o")
 	repo.Git(t, "add", "other")

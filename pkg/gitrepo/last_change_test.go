@@ -10,8 +10,7 @@ import (
 )
 
 func TestLastChangeAgreesWithGit(t *testing.T) {
-	r := gittest.New(t)
-	r.Commit(t, map[string]string{"env/first": "1\n", "env/edited": "1\n", "gone/file": "1\n"})
+	r := gittest.NewWith(t, map[string]string{"env/first": "1\n", "env/edited": "1\n", "gone/file": "1\n"})
 	r.Commit(t, map[string]string{"env/edited": "2\n"})
 	r.Git(t, "rm", "-q", "gone/file")
 	r.Git(t, "commit", "-q", "-m", "Remove")

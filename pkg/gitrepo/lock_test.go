@@ -135,8 +135,7 @@ func TestErrorsHoldNoCredentials(t *testing.T) {
 		"Attribute": {"a refusal that quotes a rule", func(t *testing.T, r gittest.Repo) { r.Write(t, ".gitattributes", "a filter=unknown\n") }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"a": "1"})
+			repo := gittest.NewWith(t, map[string]string{"a": "1"})
 			repo.Git(t, "remote", "add", "origin", "https://bot:"+secret+"@127.0.0.1:1/x.git")
 			test.setup(t, repo)
 			r, err := tryOpen(repo, repo.Dir)

@@ -13,8 +13,7 @@ import (
 )
 
 func TestOpenFindsTheWorkTree(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"env/values/x.yaml": "a: 1\n"})
+	repo := gittest.NewWith(t, map[string]string{"env/values/x.yaml": "a: 1\n"})
 	root, err := filepath.EvalSymlinks(repo.Dir)
 	if err != nil {
 		t.Fatal(err)
@@ -124,8 +123,7 @@ func TestOpenBareByConfig(t *testing.T) {
 
 // A copied folder of git worktree add is not one of its own: git would move the original's branch, and not its files.
 func TestOpenRefusesACopiedWorktree(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	home := repo.Env["HOME"]
 	repo.Git(t, "worktree", "add", "-q", "-b", "side", "../linked")
 	if err := os.CopyFS(filepath.Join(home, "copy"), os.DirFS(filepath.Join(home, "linked"))); err != nil {
@@ -240,8 +238,7 @@ func testSaveInEveryForm(t *testing.T, way Option) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"a/1": "1", "b/1": "1"})
+			repo := gittest.NewWith(t, map[string]string{"a/1": "1", "b/1": "1"})
 			repo = test.setup(t, repo)
 			r := openTest(t, repo, way)
 			before := repo.Git(t, "rev-parse", "HEAD")
@@ -265,8 +262,7 @@ func errorText(err error) string {
 }
 
 func TestHeadIsNotTakenForUnborn(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	repo.Git(t, "pack-refs", "--all", "--no-prune") // what is packed is soon of an older time
 	repo.Commit(t, map[string]string{"a": "2"})
 	r := openTest(t, repo)

@@ -16,8 +16,7 @@ func TestOfOthers(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("only the superuser can give files away")
 	}
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	err := filepath.WalkDir(repo.Dir, func(path string, _ fs.DirEntry, err error) error {
 		if err != nil {
 			return err

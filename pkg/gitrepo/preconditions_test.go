@@ -26,8 +26,7 @@ type readyCase struct {
 // run checks that Ready and Save find what is expected, and that Save then leaves everything as it was.
 func (test readyCase) run(t *testing.T, options ...Option) {
 	t.Helper()
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"readme": "1\n"})
+	repo := gittest.NewWith(t, map[string]string{"readme": "1\n"})
 	if test.setup != nil {
 		test.setup(t, repo)
 	}
@@ -368,8 +367,7 @@ func TestReadyNotAFile(t *testing.T) {
 			commit(t, r, "link")
 		}, want: ErrNotAFile, says: "symbolic link at link"},
 		"Submodule": {reason: "a submodule that is not checked out", path: "sub/x", setup: func(t *testing.T, r gittest.Repo) {
-			other := gittest.New(t)
-			other.Commit(t, map[string]string{"a": "1"})
+			other := gittest.NewWith(t, map[string]string{"a": "1"})
 			r.Git(t, "-c", "protocol.file.allow=always", "submodule", "add", "-q", other.Dir, "sub")
 			commit(t, r, "sub")
 		}, want: ErrNotAFile, says: "submodule at sub"},
@@ -400,8 +398,7 @@ func TestReadyNotAFile(t *testing.T) {
 }
 
 func TestReadyReportsAll(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{".gitignore": "*.custom.yaml\n", ".gitattributes": "*.custom.yaml filter=enc\n"})
+	repo := gittest.NewWith(t, map[string]string{".gitignore": "*.custom.yaml\n", ".gitattributes": "*.custom.yaml filter=enc\n"})
 	repo.Git(t, "checkout", "-q", "--detach")
 	repo.Git(t, "config", "commit.gpgsign", "true")
 	delete(repo.Env, "GIT_AUTHOR_NAME")

@@ -29,21 +29,25 @@ type remote struct {
 
 func newRemote(t *testing.T) remote {
 	t.Helper()
-	seed := gittest.New(t)
-	seed.Commit(t, map[string]string{"env/a": "1\n", "other/b": "1\n", "other/run": "1\n"})
-	home := seed.Env["HOME"]
-	bare := filepath.Join(home, "bare.git")
-	seed.Git(t, "clone", "-q", "--bare", ".", bare)
-	seed.Git(t, "clone", "-q", "file://"+bare, "../clone")
-	seed.Dir = filepath.Join(home, "clone")
-	return remote{seed, bare}
+	bareBeside := func(r gittest.Repo) string { return filepath.Join(r.Env["HOME"], "bare.git") }
+	clone := gittest.NewPrepared(t, "a clone and its remote", func(seed gittest.Repo) {
+		seed.Commit(t, map[string]string{"env/a": "1\n", "other/b": "1\n", "other/run": "1\n"})
+		seed.Git(t, "clone", "-q", "--template=", "--bare", ".", bareBeside(seed))
+		seed.Git(t, "clone", "-q", "--template=", "file://"+bareBeside(seed), "../clone")
+		for _, hooks := range []string{"bare.git/hooks", "clone/.git/hooks"} {
+			run(t, seed.Env["HOME"], "mkdir", hooks)
+		}
+		run(t, seed.Env["HOME"], "rm", "-rf", seed.Dir)
+	})
+	clone.Dir = filepath.Join(clone.Env["HOME"], "clone")
+	return remote{clone, bareBeside(clone)}
 }
 
 // others commits files from another clone and pushes them.
 func (r remote) others(t *testing.T, files map[string]string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "others")
-	r.Git(t, "clone", "-q", "file://"+r.bare, dir)
+	r.Git(t, "clone", "-q", "--template=", "file://"+r.bare, dir)
 	other := r.Repo
 	other.Dir = dir
 	other.Env = map[string]string{}

@@ -35,8 +35,7 @@ func testSaveOnUnbornBranch(t *testing.T, way Option) {
 func TestSaveOverEmptyFolder(t *testing.T) { bothWays(t, testSaveOverEmptyFolder) }
 
 func testSaveOverEmptyFolder(t *testing.T, way Option) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	repo.Git(t, "pack-refs", "--all", "--prune")
 	if err := os.Mkdir(filepath.Join(repo.Dir, ".git/refs/heads/main"), 0o755); err != nil {
 		t.Fatal(err)
@@ -60,8 +59,7 @@ func TestSaveTwice(t *testing.T) {
 func TestSaveCommit(t *testing.T) { bothWays(t, testSaveCommit) }
 
 func testSaveCommit(t *testing.T, way Option) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1"})
 	r := openTest(t, repo, way)
 	save(t, r, map[string]string{"b": "1"})
 	diff(t, "people, times and message are those of the environment and the clock",
@@ -89,8 +87,7 @@ func testSaveWithoutReflog(t *testing.T, way Option) {
 func TestSaveLeavesOthersAlone(t *testing.T) { bothWays(t, testSaveLeavesOthersAlone) }
 
 func testSaveLeavesOthersAlone(t *testing.T, way Option) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a/staged": "1", "a/changed": "1", "a/both": "1", "gone": "1", "unstaged-gone": "1", "a/ours": "1", "moved": "long enough to be seen as moved\n"})
+	repo := gittest.NewWith(t, map[string]string{"a/staged": "1", "a/changed": "1", "a/both": "1", "gone": "1", "unstaged-gone": "1", "a/ours": "1", "moved": "long enough to be seen as moved\n"})
 	repo.Write(t, "a/staged", "2")
 	repo.Write(t, "a/both", "2")
 	repo.Write(t, "new", "n")
@@ -132,8 +129,7 @@ func withoutLines(text string, paths ...string) []string {
 func TestSaveKeepsModes(t *testing.T) { bothWays(t, testSaveKeepsModes) }
 
 func testSaveKeepsModes(t *testing.T, way Option) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"run": "1", "plain": "1", "staged": "1"})
+	repo := gittest.NewWith(t, map[string]string{"run": "1", "plain": "1", "staged": "1"})
 	if err := os.Chmod(filepath.Join(repo.Dir, "run"), 0o750); err != nil {
 		t.Fatal(err)
 	}
@@ -167,8 +163,7 @@ func testSaveKeepsModes(t *testing.T, way Option) {
 func TestWriteThenCommit(t *testing.T) { bothWays(t, testWriteThenCommit) }
 
 func testWriteThenCommit(t *testing.T, way Option) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a": "1", "kept": "1"})
+	repo := gittest.NewWith(t, map[string]string{"a": "1", "kept": "1"})
 	repo.Git(t, "update-index", "--assume-unchanged", "kept")
 	repo.Git(t, "update-index", "--assume-unchanged", "a")
 	r := openTest(t, repo, way)
@@ -230,8 +225,7 @@ func testSaveMeetsOthers(t *testing.T, way Option) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"a": "1"})
+			repo := gittest.NewWith(t, map[string]string{"a": "1"})
 			r := openTest(t, repo, way)
 			r.step = func(step string) error {
 				if step != test.step {
@@ -275,8 +269,7 @@ func TestSaveOfWhatWasRead(t *testing.T) {
 	} {
 		for _, how := range []string{"Save", "Write"} {
 			t.Run(name+" "+how, func(t *testing.T) {
-				repo := gittest.New(t)
-				repo.Commit(t, map[string]string{"there": "1", "gone": "1", "unread": "1"})
+				repo := gittest.NewWith(t, map[string]string{"there": "1", "gone": "1", "unread": "1"})
 				r := openTest(t, repo)
 				for _, path := range []string{"there", "new", "gone"} {
 					if _, _, err := r.ReadFile(path); err != nil {

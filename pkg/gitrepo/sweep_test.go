@@ -20,8 +20,7 @@ func TestSweep(t *testing.T) {
 		},
 	} {
 		t.Run(how, func(t *testing.T) {
-			repo := gittest.New(t)
-			repo.Commit(t, map[string]string{"tracked": "1"})
+			repo := gittest.NewWith(t, map[string]string{"tracked": "1"})
 			stays := []string{
 				"other/" + name,                               // a folder that is not written to
 				".kubectl-apl-ABC.tmp",                        // too short

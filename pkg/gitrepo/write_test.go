@@ -71,8 +71,7 @@ func TestUnsafePaths(t *testing.T) {
 }
 
 func TestReadFile(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"a/b": "1", ".gitattributes": "x text\n"})
+	repo := gittest.NewWith(t, map[string]string{"a/b": "1", ".gitattributes": "x text\n"})
 	repo.Write(t, "a/b", "2")
 	if err := os.Symlink("a", filepath.Join(repo.Dir, "link")); err != nil {
 		t.Fatal(err)
@@ -107,8 +106,7 @@ func TestReadFile(t *testing.T) {
 }
 
 func TestWrite(t *testing.T) {
-	repo := gittest.New(t)
-	repo.Commit(t, map[string]string{"same": "1", "read-only": "1"})
+	repo := gittest.NewWith(t, map[string]string{"same": "1", "read-only": "1"})
 	if err := os.Chmod(filepath.Join(repo.Dir, "read-only"), 0o444); err != nil {
 		t.Fatal(err)
 	}

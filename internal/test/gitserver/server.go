@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -73,15 +74,7 @@ func Start(t testing.TB, o Options) *Server {
 	s := &Server{Dir: filepath.Join(root, "values.git"), Branch: cmp.Or(o.Branch, "main"), options: o}
 	s.backend = &cgi.Handler{Path: git, Args: []string{"http-backend"}, Stderr: io.Discard,
 		Env: append(environ(), "GIT_PROJECT_ROOT="+root, "GIT_HTTP_EXPORT_ALL=1")}
-	s.Git(t, "init", "--quiet", "--bare", "--template=", "--initial-branch="+s.Branch)
-	s.Git(t, "config", "http.receivepack", "true")
-	s.Git(t, "config", "receive.fsckObjects", "true")
-	s.Git(t, "config", "receive.autogc", "false")
-	s.Git(t, "config", "core.looseCompression", "0") // A client hears nothing while git compresses a large push.
-	hooks := filepath.Join(s.Dir, "hooks")
-	if err := cmp.Or(os.MkdirAll(hooks, 0o755), os.WriteFile(hooks+"/pre-receive", []byte(preReceive), 0o755)); err != nil {
-		t.Fatal(err)
-	}
+	gittest.Prepare(t, "an empty server with the branch "+s.Branch, s.Dir, func() { s.create(t) })
 	s.Up(t)
 	s.URL, s.options.Address = s.listening.URL+"/values.git", s.listening.Listener.Addr().String()
 	if o.TLS {
@@ -94,6 +87,20 @@ func Start(t testing.TB, o Options) *Server {
 		}
 	})
 	return s
+}
+
+// create makes the bare repository.
+func (s *Server) create(t testing.TB) {
+	t.Helper()
+	s.Git(t, "init", "--quiet", "--bare", "--template=", "--initial-branch="+s.Branch)
+	s.Git(t, "config", "http.receivepack", "true")
+	s.Git(t, "config", "receive.fsckObjects", "true")
+	s.Git(t, "config", "receive.autogc", "false")
+	s.Git(t, "config", "core.looseCompression", "0") // A client hears nothing while git compresses a large push.
+	hooks := filepath.Join(s.Dir, "hooks")
+	if err := cmp.Or(os.MkdirAll(hooks, 0o755), os.WriteFile(hooks+"/pre-receive", []byte(preReceive), 0o755)); err != nil {
+		t.Fatal(err)
+	}
 }
 
 // Down closes the port and all connections, and waits for running requests. A hook must not call it.

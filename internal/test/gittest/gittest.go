@@ -32,8 +32,33 @@ type Repo struct {
 // New returns an empty repository whose branch is main.
 func New(t Dirs, initOptions ...string) Repo {
 	t.Helper()
+	r := inNewHome(t)
+	Prepare(t, fmt.Sprintf("git init %q", initOptions), r.Dir, func() { r.create(t, initOptions) })
+	return r
+}
+
+// NewWith returns a repository whose branch main has one commit, with the given files.
+func NewWith(t Dirs, files map[string]string) Repo {
+	t.Helper()
+	return NewPrepared(t, fmt.Sprintf("git commit %q", files), func(r Repo) { r.Commit(t, files) })
+}
+
+// NewPrepared returns a new repository as fill has left it. Only the first call with a key runs fill; see Prepare.
+// Whatever fill puts beside the repository in its HOME, such as a remote, is copied too.
+func NewPrepared(t Dirs, key string, fill func(Repo)) Repo {
+	t.Helper()
+	r := inNewHome(t)
+	Prepare(t, key, r.Env["HOME"], func() {
+		r.create(t, nil)
+		fill(r)
+	})
+	return r
+}
+
+// inNewHome returns a Repo whose folder does not exist yet. It lies below HOME, so git's user files are not in the work tree.
+func inNewHome(t Dirs) Repo {
 	home := t.TempDir()
-	r := Repo{Dir: filepath.Join(home, "repo"), Env: map[string]string{
+	return Repo{Dir: filepath.Join(home, "repo"), Env: map[string]string{
 		"HOME":                home,
 		"PATH":                os.Getenv("PATH"),
 		"GIT_CONFIG_NOSYSTEM": "1",
@@ -43,12 +68,21 @@ func New(t Dirs, initOptions ...string) Repo {
 		"GIT_COMMITTER_NAME":  "Cid Committer",
 		"GIT_COMMITTER_EMAIL": "cid@example.com",
 	}}
-	// Keep the repository apart from HOME, so that git's user files are not in the work tree.
+}
+
+// create runs git init. It removes the samples of hooks, which would be most of the files of each copy.
+func (r Repo) create(t T, initOptions []string) {
+	t.Helper()
 	if err := os.Mkdir(r.Dir, 0o755); err != nil {
 		t.Fatalf("make repo: %v", err)
 	}
 	r.Git(t, append([]string{"init", "-q", "-b", "main"}, initOptions...)...)
-	return r
+	samples, _ := filepath.Glob(filepath.Join(r.Dir, ".git", "hooks", "*.sample")) // After an error, the samples stay.
+	for _, sample := range samples {
+		if err := os.Remove(sample); err != nil {
+			t.Fatalf("make repo: %v", err)
+		}
+	}
 }
 
 // Lookup is the repo's environment in the form of os.LookupEnv.
@@ -123,5 +157,5 @@ func (r Repo) Commit(t T, files map[string]string) {
 		r.Write(t, path, data)
 	}
 	r.Git(t, "add", "-A", "--force")
-	r.Git(t, "commit", "-q", "--allow-empty", "-m", "commit")
+	r.Git(t, "-c", "maintenance.auto=false", "commit", "-q", "--allow-empty", "-m", "commit")
 }
