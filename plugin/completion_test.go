@@ -93,7 +93,7 @@ func TestCompletionDoesNotWait(t *testing.T) {
 	defer close(done)
 	started := time.Now()
 	var out, errOut bytes.Buffer
-	code := plugin.Main(t.Context(), []string{"__complete", "migrate", "--server", server.URL, "--token", "t", ""},
+	code := runInProcess(t.Context(), []string{"__complete", "migrate", "--server", server.URL, "--token", "t", ""},
 		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
 		plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	if code != plugin.ExitDone || out.String() != ":4\n" {

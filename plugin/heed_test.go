@@ -10,11 +10,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// The variables in which exits keeps its program and arguments, and what that has printed.
-const (
-	lastCommand = "LAST_COMMAND"
-	lastReport  = "LAST_REPORT"
-)
+// lastRun is the last command of exits, with its output. It is not kept in variables of the script, because a change of
+// the environment restarts the shared process.
+type lastRun struct {
+	command []string
+	report  string
+}
+
+// lastRunKey finds a script's lastRun among its values.
+type lastRunKey struct{}
+
+func lastRunOf(ts *testscript.TestScript) *lastRun { return ts.Value(lastRunKey{}).(*lastRun) }
 
 // shellKubectl lets a shell run kubectl apl without the start of a second process.
 const shellKubectl = `kubectl() { if [ "$1" = apl ]; then shift; kubectl-apl "$@"; else command kubectl "$@"; fi; }; `
@@ -37,7 +43,8 @@ var (
 // it is printed, or the last command of exits with other flags. More arguments are added, such as a short timeout.
 func heed(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) >= 2, "heed CODE LABEL|TEXT [FLAG...]")
-	advice := findAdvice(ts.Getenv(lastReport), args[1])
+	last := lastRunOf(ts)
+	advice := findAdvice(last.report, args[1])
 	if advice == "" {
 		ts.Fatalf("the last report has no advice %s", args[1])
 	}
@@ -45,7 +52,7 @@ func heed(ts *testscript.TestScript, neg bool, args []string) {
 	if found := firstCommand.FindStringSubmatch(advice); found != nil {
 		ts.Check(ts.Exec("sh", "-c", found[1]))
 	}
-	command := typed(advice, strings.Split(ts.Getenv(lastCommand), "\n"), args[2:])
+	command := typed(advice, last.command, args[2:])
 	if command == nil {
 		ts.Fatalf("this advice cannot be typed: %s", advice)
 	}

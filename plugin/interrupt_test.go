@@ -46,7 +46,7 @@ func TestInterruptedPush(t *testing.T) {
 		"GIT_AUTHOR_NAME": "Ada", "GIT_AUTHOR_EMAIL": "ada@example.test", "GIT_COMMITTER_NAME": "Ada", "GIT_COMMITTER_EMAIL": "ada@example.test",
 	}
 	var errOut strings.Builder
-	code := plugin.Main(ctx, []string{
+	code := runInProcess(ctx, []string{
 		"migrate", "docs/wiki", "-f", filepath.Join(platform, "live"), "--releases", filepath.Join(platform, "releases.json"),
 		"--managed", filepath.Join(platform, "managed"), "--charts", platform, "--repo", repo, "--backup=none", "--push",
 	}, plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &errOut}, plugin.Env{

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
@@ -139,11 +140,12 @@ func TestNoCommandShowsASecret(t *testing.T) {
 			commit()
 			plant(secrets[1])
 			commit()
+			apl := newCommandRunner(t)
 			for _, command := range commandsFor(p, secrets[2]) {
-				searchOutputs(t, repo.Dir, command, secrets)
+				searchOutputs(t, apl, repo.Dir, command, secrets)
 			}
 			if p.file == shopManaged {
-				searchReconcile(t, repo, strings.ReplaceAll(p.text, "SECRET", secrets[2]), secrets)
+				searchReconcile(t, apl, repo, strings.ReplaceAll(p.text, "SECRET", secrets[2]), secrets)
 			}
 		})
 	}
@@ -166,7 +168,7 @@ func managedFile(t *testing.T, text string) string {
 
 // searchReconcile lets the platform write other managed values. The controller's Events and state have the findings of
 // the same plan.
-func searchReconcile(t *testing.T, repo gittest.Repo, managed string, secrets []string) {
+func searchReconcile(t *testing.T, apl commandRunner, repo gittest.Repo, managed string, secrets []string) {
 	t.Helper()
 	moved, _ := os.ReadFile(filepath.Join(repo.Dir, shopApp))
 	const source = "%s  source: {repoURL: 'https://git.example.test/core.git', path: charts/shop, targetRevision: v1.0.0, helm: {releaseName: shop, values: %q}}\n"
@@ -177,7 +179,7 @@ func searchReconcile(t *testing.T, repo gittest.Repo, managed string, secrets []
 	repo.Git(t, "config", "user.name", "Tester")
 	repo.Git(t, "config", "user.email", "tester@example.test")
 	for _, command := range []string{"status", "reconcile --dry-run --offline", "reconcile --dry-run --offline CHARTS", "reconcile --offline"} {
-		searchOutputs(t, repo.Dir, command+" -f "+live, secrets)
+		searchOutputs(t, apl, repo.Dir, command+" -f "+live, secrets)
 	}
 	message := repo.Git(t, "log", "-1", "--format=%B")
 	showsSecret := slices.ContainsFunc(secrets, func(secret string) bool { return holds(message, secret) })
@@ -224,7 +226,7 @@ func commandsFor(p planting, typed string) []string {
 }
 
 // searchOutputs runs a command in each format that it takes.
-func searchOutputs(t *testing.T, dir, command string, secrets []string) {
+func searchOutputs(t *testing.T, apl commandRunner, dir, command string, secrets []string) {
 	t.Helper()
 	args := strings.Fields(strings.ReplaceAll(command, "CHARTS", "--charts "+filepath.Join(dir, "core")))
 	formats := []string{""}
@@ -236,7 +238,7 @@ func searchOutputs(t *testing.T, dir, command string, secrets []string) {
 		if format != "" {
 			flags = append(flags, "-o", format)
 		}
-		code, out, errOut := runMain(t, slices.Concat(args, flags)...)
+		code, out, errOut := apl(slices.Concat(args, flags)...)
 		if code == plugin.ExitFailed && format == "wide" && out == "" {
 			t.Errorf("%s fails: %s", command, errOut)
 		}
@@ -250,9 +252,15 @@ func searchOutputs(t *testing.T, dir, command string, secrets []string) {
 	}
 }
 
+// knownFormats holds the results of formatsOf, by command.
+var knownFormats sync.Map
+
 // formatsOf returns the values of -o that the shell completes for a command.
 func formatsOf(t *testing.T, command string) (formats []string) {
 	t.Helper()
+	if known, ok := knownFormats.Load(command); ok {
+		return known.([]string)
+	}
 	_, out, _ := runMain(t, "__complete", command, "-o", "")
 	for line := range strings.Lines(out) {
 		if format := strings.Fields(line)[0]; !strings.ContainsAny(format, ":=") {
@@ -262,5 +270,6 @@ func formatsOf(t *testing.T, command string) (formats []string) {
 	if !slices.Contains(formats, "wide") {
 		t.Fatalf("%s has the formats %q", command, formats)
 	}
+	knownFormats.Store(command, formats)
 	return formats
 }

@@ -133,7 +133,7 @@ func newEditSite(t *testing.T) *editSite {
 	}
 	s.env = append(core.Environ(), "CHARTS="+core.Dir, "INPUTS="+inputs.Dir, "KUBECONFIG="+filepath.Join(inputs.Dir, "kubeconfig"),
 		"GIT_AUTHOR_NAME=Ada", "GIT_AUTHOR_EMAIL=ada@example.test", "GIT_COMMITTER_NAME=Ada", "GIT_COMMITTER_EMAIL=ada@example.test",
-		`KUBE_EDITOR=sed -i.old s/replicas:.1/replicas:\ 4/`, "TMPDIR="+t.TempDir())
+		`KUBE_EDITOR=sed -i.old s/replicas:.1/replicas:\ 4/`, "TMPDIR="+t.TempDir(), "GOGC=400")
 	if err := os.MkdirAll(filepath.Join(s.dir, "values", "env"), 0o755); err != nil {
 		t.Fatal(err)
 	}

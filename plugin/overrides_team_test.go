@@ -25,6 +25,7 @@ type team struct {
 	main   gittest.Repo
 	people [2]gittest.Repo
 	charts string
+	apl    commandRunner
 	// log holds what has been done, for the message of a failure.
 	log []string
 }
@@ -39,7 +40,7 @@ func newTeam(t *testing.T) *team {
 	})
 	core.Git(t, "remote", "add", "origin", "https://git.example.test/core.git")
 	core.Git(t, "tag", "v1")
-	m := &team{t: t, main: newNamedRepo(t), charts: core.Dir}
+	m := &team{t: t, main: newNamedRepo(t), charts: core.Dir, apl: newCommandRunner(t)}
 	m.main.Commit(t, map[string]string{"env/.keep": ""})
 	m.mustRun(m.main, "migrate", "-f", m.live(firstPlatform()), "--backup", "none",
 		"--values-repo-url", "https://git.example.test/values.git", "--values-revision", "main")
@@ -51,10 +52,11 @@ func newTeam(t *testing.T) *team {
 
 func newNamedRepo(t *testing.T) gittest.Repo {
 	t.Helper()
-	repo := gittest.New(t)
-	repo.Git(t, "config", "user.name", "Tester")
-	repo.Git(t, "config", "user.email", "tester@example.test")
-	return repo
+	return gittest.NewPrepared(t, "a repo with a user", func(repo gittest.Repo) {
+		repo.Git(t, "config", "user.name", "Tester")
+		repo.Git(t, "config", "user.email", "tester@example.test")
+		repo.Git(t, "config", "maintenance.auto", "false") // Each commit and fetch would start one more process.
+	})
 }
 
 func (m *team) fail(format string, args ...any) {
@@ -77,7 +79,7 @@ func (m *team) run(repo gittest.Repo, args ...string) (code int, out string) {
 		text, _ := cmd.Output() // The exit code tells.
 		code, out = cmd.ProcessState.ExitCode(), string(text)
 	} else {
-		code, out, errOut = runMain(m.t, all...)
+		code, out, errOut = m.apl(all...)
 	}
 	if args[0] != "get" {
 		m.log = append(m.log, fmt.Sprintf("%s: exit %d %.200s", strings.Join(args, " "), code, strings.TrimSpace(errOut)))

@@ -1,12 +1,31 @@
 package plugin_test
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
+
+// runInProcess is like plugin.Main, but keeps the command from tuning the garbage collector. A command's memory limit is
+// meant for one run. With the heap of many tests, it would make the collector run all the time.
+func runInProcess(ctx context.Context, args []string, streams plugin.Streams, env plugin.Env) int {
+	const limitForAllTests = 2 << 30
+	debug.SetMemoryLimit(limitForAllTests)
+	lookup := env.Lookup
+	env.Lookup = func(name string) (string, bool) {
+		if name == "GOGC" || name == "GOMEMLIMIT" {
+			return os.Getenv(name), true
+		}
+		return lookup(name)
+	}
+	return plugin.Main(ctx, args, streams, env)
+}
 
 // gitRepo makes a platform's values repo a git repository with one commit.
 func gitRepo(t *testing.T, platform, repo string) {

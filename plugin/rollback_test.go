@@ -81,7 +81,7 @@ func actors(t *testing.T, c *testcluster.Cluster) map[string]func(ts *testscript
 			log := &interrupting{interrupt: cancel}
 			env := plugin.Env{Now: time.Now, Lookup: func(name string) (string, bool) { return ts.Getenv(name), ts.Getenv(name) != "" }}
 			args = append(args, "--kubeconfig", ts.Getenv("KUBECONFIG"))
-			if code := plugin.Main(ctx, args[1:], plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: log}, env); code != plugin.ExitFailed {
+			if code := runInProcess(ctx, args[1:], plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: log}, env); code != plugin.ExitFailed {
 				ts.Fatalf("it ended with %d:\n%s", code, log.text.String())
 			}
 			ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(log.text.String()), 0o600))

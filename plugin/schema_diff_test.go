@@ -65,7 +65,7 @@ func TestSchemaDiffOfARepository(t *testing.T) {
 	run := func(args ...string) (code int, out, errOut string) {
 		var stdout, stderr bytes.Buffer
 		env := plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now}
-		code = plugin.Main(context.Background(), append([]string{"schema", "diff", "--chart-repo", server.URL, "--charts-cache", cache}, args...),
+		code = runInProcess(context.Background(), append([]string{"schema", "diff", "--chart-repo", server.URL, "--charts-cache", cache}, args...),
 			plugin.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr}, env)
 		return code, stdout.String(), stderr.String()
 	}

@@ -24,7 +24,7 @@ import (
 func publish(t *testing.T, args ...string) (code int, output string) {
 	t.Helper()
 	var out, errOut bytes.Buffer
-	code = plugin.Main(context.Background(), append([]string{"schema", "publish"}, args...),
+	code = runInProcess(context.Background(), append([]string{"schema", "publish"}, args...),
 		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
 		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-test"})
 	return code, out.String() + errOut.String()

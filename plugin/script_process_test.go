@@ -1,57 +1,27 @@
 package plugin_test
 
 import (
-	"context"
-	"encoding/gob"
 	"errors"
-	"io"
-	"math"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// Most of a command's CPU time goes to starting the program, and to the tables that libraries build on first use. So the
-// commands of one script share a process, for as long as the environment stays the same. No two scripts share one.
+// The commands of one script share a process, for as long as the environment stays the same. No two scripts share one.
 
-// sharedProgram is the name under which the test binary runs one command after the other.
-const sharedProgram = "kubectl-apl-shared"
-
-// givesInput matches a script that feeds a command. testscript gives that input only to a process that it starts.
-var givesInput = regexp.MustCompile(`(?m)^(\[.*\] )?(stdin|ttyin) `)
-
-// sharedCommand is one run of kubectl-apl. The answer is its exit code.
-type sharedCommand struct {
-	Dir  string
-	Args []string
-}
-
-// outcome is the result of a command.
-type outcome struct {
-	code        int
-	out, errOut string
-}
-
-// sharedProcess runs the commands of one script. Its output goes to files, so that a script also sees what a library
-// or a child process prints.
-type sharedProcess struct {
-	cmd            *exec.Cmd // nil until the first command
-	commands       *gob.Encoder
-	codes          *gob.Decoder
-	stdout, stderr *os.File
-	files          []*os.File // They are closed when the process stops.
-}
+// usesTerminal matches a script that types into a terminal. testscript gives one only to a process that it starts.
+var usesTerminal = regexp.MustCompile(`(?m)^(\[.*\] )?ttyin `)
 
 // sharedProcessKey finds a script's sharedProcess among its values.
 type sharedProcessKey struct{}
 
-// shareProcess gives the script that is being set up a sharedProcess, unless it feeds a command. The script is one of
+// shareProcess gives the script that is being set up a sharedProcess, unless it uses a terminal. The script is one of
 // the given files.
 func shareProcess(env *testscript.Env, scripts []string) error {
 	name := strings.TrimPrefix(filepath.Base(env.WorkDir), "script-") + ".txtar"
@@ -60,7 +30,7 @@ func shareProcess(env *testscript.Env, scripts []string) error {
 		return errors.New("no script is named " + name)
 	}
 	text, err := os.ReadFile(scripts[index])
-	if err != nil || givesInput.Match(text) {
+	if err != nil || usesTerminal.Match(text) {
 		return err
 	}
 	process := &sharedProcess{}
@@ -72,9 +42,29 @@ func shareProcess(env *testscript.Env, scripts []string) error {
 // runInScript runs a program, and makes its output the script's stdout and stderr.
 func runInScript(ts *testscript.TestScript, program string, args []string) outcome {
 	process, shares := ts.Value(sharedProcessKey{}).(*sharedProcess)
-	if shares && program == "kubectl-apl" {
-		return process.run(ts, args)
+	if !shares || program != "kubectl-apl" {
+		return runAlone(ts, program, args)
 	}
+	env, input := takeInputs(ts)
+	if input != "" { // The shared process cannot get a second standard input.
+		return runWithInput(ts, input, program, args)
+	}
+	result, err := process.run(env, sharedCommand{Dir: ts.MkAbs("."), Args: args, StartsWorkers: true})
+	fmt.Fprint(ts.Stdout(), result.out)
+	fmt.Fprint(ts.Stderr(), result.errOut)
+	ts.Check(err)
+	return result
+}
+
+// runWithInput runs a program in a new process, and pipes a text into it.
+func runWithInput(ts *testscript.TestScript, input, program string, args []string) outcome {
+	file := tempFile(ts)
+	ts.Check(os.WriteFile(file, []byte(input), 0o600))
+	return runAlone(ts, "/bin/sh", slices.Concat([]string{"-c", `/bin/cat "$0" | "$@"`, file, program}, args))
+}
+
+// runAlone runs a program in a new process.
+func runAlone(ts *testscript.TestScript, program string, args []string) outcome {
 	err := ts.Exec(program, args...)
 	result := outcome{out: ts.ReadFile("stdout"), errOut: ts.ReadFile("stderr")}
 	if exit, exited := errors.AsType[*exec.ExitError](err); exited {
@@ -85,105 +75,20 @@ func runInScript(ts *testscript.TestScript, program string, args []string) outco
 	return result
 }
 
-func (p *sharedProcess) run(ts *testscript.TestScript, args []string) outcome {
-	env := scriptEnvironment(ts)
-	if p.cmd == nil || !slices.Equal(p.cmd.Env, env) { // Go and libraries read some variables only once.
-		p.stop()
-		p.start(ts, env)
-	}
-	var result outcome
-	err := p.commands.Encode(sharedCommand{Dir: ts.MkAbs("."), Args: args})
-	if err == nil {
-		err = p.codes.Decode(&result.code)
-	}
-	result.out = drain(ts, p.stdout, ts.Stdout())
-	result.errOut = drain(ts, p.stderr, ts.Stderr())
-	if err != nil {
-		p.stop()
-		ts.Fatalf("kubectl-apl has died: %v", err)
-	}
-	return result
+// takeInputs returns the script's variables without PWD, and the text that the step stdin has set for the next command.
+// testscript gives both only to a process that it starts, and would log them if that process printed them.
+func takeInputs(ts *testscript.TestScript) (env []string, input string) {
+	envFile, inputFile := tempFile(ts), tempFile(ts)
+	ts.Check(ts.Exec("/bin/sh", "-ec", `/bin/cat >"$1"; exec /usr/bin/env -u PWD -0 >"$0"`, envFile, inputFile))
+	env = strings.FieldsFunc(ts.ReadFile(envFile), func(r rune) bool { return r == 0 })
+	return env, ts.ReadFile(inputFile)
 }
 
-func (p *sharedProcess) start(ts *testscript.TestScript, env []string) {
-	commands, commandWriter, err := os.Pipe()
+// tempFile returns the path of an empty file outside the script's folder. The file is removed when the script ends.
+func tempFile(ts *testscript.TestScript) string {
+	file, err := os.CreateTemp("", "script")
 	ts.Check(err)
-	codeReader, codes, err := os.Pipe()
-	ts.Check(err)
-	p.commands = gob.NewEncoder(commandWriter)
-	p.codes = gob.NewDecoder(codeReader)
-	p.stdout = unnamedFile(ts)
-	p.stderr = unnamedFile(ts)
-	p.files = []*os.File{commandWriter, codeReader, p.stdout, p.stderr}
-
-	cmd := exec.CommandContext(context.Background(), sharedProgram)
-	cmd.Env = env
-	cmd.Stdin = strings.NewReader("")
-	cmd.Stdout = p.stdout
-	cmd.Stderr = p.stderr
-	cmd.ExtraFiles = []*os.File{commands, codes}
-	ts.Check(cmd.Start())
-	p.cmd = cmd
-	ts.Check(errors.Join(commands.Close(), codes.Close()))
-}
-
-func (p *sharedProcess) stop() {
-	if p.cmd == nil {
-		return
-	}
-	_ = p.cmd.Process.Kill() // It may have died.
-	_ = p.cmd.Wait()
-	for _, file := range p.files {
-		_ = file.Close()
-	}
-	p.cmd = nil
-}
-
-// serveCommands is the other end of a sharedProcess.
-func serveCommands() {
-	commands := gob.NewDecoder(os.NewFile(3, "commands"))
-	codes := gob.NewEncoder(os.NewFile(4, "codes"))
-	syscall.CloseOnExec(3)
-	syscall.CloseOnExec(4)
-	for {
-		var command sharedCommand
-		if commands.Decode(&command) != nil {
-			return // The test has ended.
-		}
-		if err := errors.Join(os.Chdir(command.Dir), os.Setenv("PWD", command.Dir)); err != nil {
-			panic(err)
-		}
-		if codes.Encode(runPlugin(command.Args)) != nil {
-			return
-		}
-	}
-}
-
-// scriptEnvironment returns the script's variables, without PWD. testscript has no function that lists them, and it
-// would log them if they were printed.
-func scriptEnvironment(ts *testscript.TestScript) []string {
-	file, err := os.CreateTemp("", "environment")
-	ts.Check(err)
-	defer func() { ts.Check(errors.Join(file.Close(), os.Remove(file.Name()))) }()
-	ts.Check(ts.Exec("/bin/sh", "-c", `exec /usr/bin/env -u PWD -0 >"$0"`, file.Name()))
-	return strings.FieldsFunc(ts.ReadFile(file.Name()), func(r rune) bool { return r == 0 })
-}
-
-// unnamedFile returns a temporary file that is gone once it is closed.
-func unnamedFile(ts *testscript.TestScript) *os.File {
-	file, err := os.CreateTemp("", "output")
-	ts.Check(err)
-	ts.Check(os.Remove(file.Name()))
-	return file
-}
-
-// drain copies a file to a writer, empties the file, and returns the text. The process shares the file's offset.
-func drain(ts *testscript.TestScript, file *os.File, to io.Writer) string {
-	var text strings.Builder
-	_, err := io.Copy(io.MultiWriter(&text, to), io.NewSectionReader(file, 0, math.MaxInt64))
-	ts.Check(err)
-	ts.Check(file.Truncate(0))
-	_, err = file.Seek(0, io.SeekStart)
-	ts.Check(err)
-	return text.String()
+	ts.Check(file.Close())
+	ts.Defer(func() { _ = os.Remove(file.Name()) }) // The system cleans up what is left.
+	return file.Name()
 }

@@ -85,12 +85,17 @@ func TestMain(m *testing.M) {
 
 // runPlugin runs a command on the streams and in the environment of this process, and returns its exit code.
 func runPlugin(args []string) int {
+	self, _ := os.Executable()
+	return runPluginWith(self, args)
+}
+
+// runPluginWith takes the program that runs Kustomize and Jsonnet. If that is "", they run in this process.
+func runPluginWith(worker string, args []string) int {
 	built := &debug.BuildInfo{ // go test writes none
 		Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "5eed"}, {Key: "vcs.time", Value: "2026-10-05T09:00:00Z"}, {Key: "vcs.modified", Value: "true"}},
 		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
 	}
-	self, _ := os.Executable()
-	env := plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: self}
+	env := plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: worker}
 	streams := plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	run := func(streams plugin.Streams) int { return plugin.Main(context.Background(), args, streams, env) }
 	isWorker := slices.Equal(args, []string{tools.WorkerArgument})
@@ -186,6 +191,7 @@ func setup(env *testscript.Env, recorded string) error {
 	} {
 		env.Setenv(v[0], v[1])
 	}
+	env.Values[lastRunKey{}] = &lastRun{}
 	return nil
 }
 
@@ -211,9 +217,8 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) >= 2, "exits CODE PROGRAM [ARG...]")
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
-	ts.Setenv(lastCommand, strings.Join(args[1:], "\n"))
 	got := runInScript(ts, args[1], args[2:])
-	ts.Setenv(lastReport, got.out+got.errOut)
+	*lastRunOf(ts) = lastRun{command: slices.Clone(args[1:]), report: got.out + got.errOut}
 	if got.code != want {
 		ts.Fatalf("exit code %d, want %d", got.code, want)
 	}

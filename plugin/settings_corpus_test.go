@@ -38,7 +38,7 @@ func TestSettingsOfCorpus(t *testing.T) {
 	migrate := func(want int, args ...string) string {
 		t.Helper()
 		var out, errOut bytes.Buffer
-		code := plugin.Main(context.Background(), append([]string{"settings", "migrate", "--repo", dir, "--releases", filepath.Join(corpus, "releases.json")}, args...),
+		code := runInProcess(context.Background(), append([]string{"settings", "migrate", "--repo", dir, "--releases", filepath.Join(corpus, "releases.json")}, args...),
 			plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
 			plugin.Env{Now: time.Now, Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
 		if code != want {

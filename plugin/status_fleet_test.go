@@ -243,7 +243,7 @@ func TestFleetInterruptedPrintsNoVerdict(t *testing.T) {
 	f.add("healthy", oneApp("healthy", "Healthy"))
 	f.add("hangs", func(w http.ResponseWriter, r *http.Request) { interrupt(); hangs(w, r) })
 	var out, errOut bytes.Buffer
-	code := plugin.Main(ctx, []string{"status", "--all-contexts", "--request-timeout=24h", "--kubeconfig", f.write()},
+	code := runInProcess(ctx, []string{"status", "--all-contexts", "--request-timeout=24h", "--kubeconfig", f.write()},
 		plugin.Streams{In: io.MultiReader(), Out: &out, ErrOut: &errOut},
 		plugin.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
 	if code != plugin.ExitFailed || out.Len() > 0 || errOut.String() != "error: interrupted\n" {

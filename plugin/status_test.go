@@ -54,7 +54,7 @@ func testStatusWatch(t *testing.T, c *testcluster.Cluster) {
 	defer interrupt()
 	out, ended := &heard{}, make(chan int)
 	go func() {
-		ended <- plugin.Main(ctx, []string{"status", "--watch", "--kubeconfig", c.Kubeconfig(t)}, plugin.Streams{In: strings.NewReader(""), Out: out, ErrOut: io.Discard},
+		ended <- runInProcess(ctx, []string{"status", "--watch", "--kubeconfig", c.Kubeconfig(t)}, plugin.Streams{In: strings.NewReader(""), Out: out, ErrOut: io.Discard},
 			plugin.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
 	}()
 	out.wait(t, `^docs/wiki +inline +-/- +- +- +-$`)

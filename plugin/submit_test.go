@@ -82,7 +82,7 @@ func testNoSubmissions(t *testing.T, c *testcluster.Cluster) {
 		t.Fatal(err)
 	}
 	var out, errOut bytes.Buffer
-	code := plugin.Main(t.Context(), []string{"submit", "docs/wiki", "-f", file, "--kubeconfig", c.Kubeconfig(t)},
+	code := runInProcess(t.Context(), []string{"submit", "docs/wiki", "-f", file, "--kubeconfig", c.Kubeconfig(t)},
 		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}, plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	if want := "error: namespace apl-submissions not found; install apl-webhook"; code != plugin.ExitFailed || !strings.HasPrefix(errOut.String(), want) {
 		t.Errorf("got %d: %s%s", code, out.String(), errOut.String())

@@ -61,7 +61,8 @@ func terminal(ts *testscript.TestScript, neg bool, args []string) {
 
 func scriptOnTerminal(ts *testscript.TestScript, columns, rows int, args []string) string {
 	cmd := exec.CommandContext(context.Background(), "kubectl-apl", args...)
-	cmd.Dir, cmd.Env = ts.MkAbs("."), scriptEnvironment(ts)
+	cmd.Dir = ts.MkAbs(".")
+	cmd.Env, _ = takeInputs(ts)
 	out, err := onTerminal(cmd, columns, rows)
 	ts.Check(err)
 	return out

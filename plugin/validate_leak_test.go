@@ -19,7 +19,7 @@ func TestValidateLeaksNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	base := migratedPlatform(t)
+	base := platformToValidate(t)
 	for name, custom := range map[string]string{
 		"Value":    "db:\n  password: " + string(quoted) + "\n",
 		"Schema":   "autoscaling:\n  maxReplicas: " + string(quoted) + "\n  password: " + string(quoted) + "\n",

@@ -58,7 +58,8 @@ type edit func(t *testing.T, r *platformRepo)
 // TestEachRule breaks each rule by one edit of a values repo that is clean, and expects that finding at its place, and no other. The
 // notes that the repo has anyway are not looked at.
 func TestEachRule(t *testing.T) {
-	base := migratedPlatform(t)
+	base := platformToValidate(t)
+	findingsOfBase := map[string][]finding.Finding{} // by the arguments of validate
 	// These need a history or an app of Argo CD, and the scripts overrides.txtar and overrides_reverted.txtar have them.
 	covered := map[string]bool{"custom-hides-update": true, "override-conflict": true, "override-unknown": true, "override-reverted": true}
 	defer func() {
@@ -374,8 +375,12 @@ func TestEachRule(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			covered[tc.rule] = true
+			flags := strings.Join(tc.args, " ")
+			if _, isKnown := findingsOfBase[flags]; !isKnown {
+				findingsOfBase[flags] = base.validate(t, tc.args...)
+			}
+			before := findingsOfBase[flags]
 			r := base.copy(t)
-			before := r.validate(t, tc.args...)
 			tc.edit(t, r)
 			var added []finding.Finding
 			for _, f := range r.validate(t, tc.args...) {
@@ -478,6 +483,15 @@ func migratedPlatform(t *testing.T) *platformRepo {
 	return r
 }
 
+// platformToValidate is like migratedPlatform, but without the many overrides of telemetry. Each run of validate would
+// spend most of its time on finding out which of them are idle.
+func platformToValidate(t *testing.T) *platformRepo {
+	t.Helper()
+	r := migratedPlatform(t)
+	put("env/values/observe/telemetry/values.custom.yaml", "{}\n")(t, r)
+	return r
+}
+
 // copy returns a repo of its own.
 func (r *platformRepo) copy(t *testing.T) *platformRepo {
 	t.Helper()
@@ -504,7 +518,7 @@ func runMain(t testing.TB, args ...string) (code int, out, errOut string) {
 	t.Helper()
 	env := quietEnv(t)
 	var stdout, stderr bytes.Buffer
-	code = plugin.Main(t.Context(), args, plugin.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
+	code = runInProcess(t.Context(), args, plugin.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
 		plugin.Env{Now: time.Now, Version: "v0.0.0-test", Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
 	return code, stdout.String(), stderr.String()
 }

@@ -159,7 +159,7 @@ func (s verdictSite) writeCustomFiles(t *testing.T, changes []objectChange) {
 func (s verdictSite) apl(t *testing.T, args ...string) (code int, stdout []byte, stderr string) {
 	var out, errOut bytes.Buffer
 	streams := plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}
-	code = plugin.Main(t.Context(), append(args, "--repo", s.Dir), streams, plugin.Env{Lookup: s.Lookup, Now: time.Now})
+	code = runInProcess(t.Context(), append(args, "--repo", s.Dir), streams, plugin.Env{Lookup: s.Lookup, Now: time.Now})
 	return code, out.Bytes(), errOut.String()
 }
 
