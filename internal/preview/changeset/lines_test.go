@@ -25,6 +25,7 @@ func TestDescribe(t *testing.T) {
 		"a line that becomes two":              {text, "a\nB\nB\nc\nD\n", manifest.Changed, lines{{From: 2, To: 3}, {From: 5, To: 5}}, nil},
 		"removed lines count in the base":      {text, "x\na\nd\n", manifest.Changed, lines{{From: 1, To: 1}}, lines{{From: 2, To: 3}}},
 		"edited lines count in the work tree":  {text, "c\nD\n", manifest.Changed, lines{{From: 2, To: 2}}, lines{{From: 1, To: 2}}},
+		"a removed line after an edited one":   {text, "A\nb\nd\n", manifest.Changed, lines{{From: 1, To: 1}}, lines{{From: 3, To: 3}}},
 		"a last line without its line break":   {text, text + "e", manifest.Changed, lines{{From: 5, To: 5}}, nil},
 		"line endings are no edit of a line":   {text, "a\r\nb\r\nC\r\nd\r\n", manifest.Changed, lines{{From: 3, To: 3}}, nil},
 		"another encoding is no edit of lines": {text, asUTF16("a\nb\nC\nd\n"), manifest.Changed, lines{{From: 3, To: 3}}, nil},
