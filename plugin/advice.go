@@ -9,8 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
-// withTarget adds the flags of this run to each command in a piece of advice that takes them. Without them, the advice
-// about one cluster would be typed against the current context, which may be another.
+// withTarget adds the flags of this run, such as --context and --repo, to each command in advice that takes them.
+// Without the flags, the user would run advice about one cluster against the current context, which may be another
+// cluster.
 func (a advisor) withTarget(advice string) string {
 	pullInRepo := strings.ReplaceAll(assess.PulledCommit, "git ", a.repo.git(""))
 	advice = strings.ReplaceAll(advice, assess.PulledCommit, pullInRepo)
@@ -22,17 +23,20 @@ func (a advisor) withTarget(advice string) string {
 	return advice
 }
 
-// completeReport adds the flags to the advice of a report, and has each command end its line.
+// completeReport adds the flags of this run to the advice in r. It also makes r break the line after each suggested
+// command.
 func (a advisor) completeReport(r *report.Report) {
 	r.EditAdvice(a.withTarget)
 	r.SplitAdvice = func(advice string) []string { return splitAfter(advice, findSuggestions(a.root, advice)) }
 }
 
-// completeData adds the flags to the advice of a result that is printed for scripts. It changes the result in place, so
-// a struct that has advice in a field of its own must be passed by pointer.
+// completeData adds the flags of this run to the advice in data, a result that is printed for scripts. It changes data
+// in place, so pass a struct by pointer if one of its direct fields holds advice.
 func (a advisor) completeData(data any) { a.completeValue(reflect.ValueOf(data), false) }
 
-// completeValue visits the strings below a value. It enters no map and no interface, since these hold the user's values.
+// completeValue walks value recursively, and adds the flags of this run to each string that is advice. isAdvice tells
+// whether value comes from a field that holds advice. Maps and interfaces are skipped, because they hold the user's
+// values.
 func (a advisor) completeValue(value reflect.Value, isAdvice bool) {
 	switch value.Kind() {
 	case reflect.String:
@@ -69,20 +73,21 @@ func holdsAdvice(field reflect.StructField) bool {
 	return slices.Contains([]string{"next", "undo", "back", "steps", "retryStep", "commands"}, name)
 }
 
-// completeMessage adds the flags to the advice in an error or a warning. It leaves the cause alone, which can repeat what
-// the user has typed or written. A kubectl command with flags gets copied, so it ends its line.
+// completeMessage adds the flags of this run to the advice in an error or a warning, whose lines have the form "cause;
+// advice". It leaves the cause unchanged, because the cause can quote the user's input. It breaks the line after each
+// kubectl command that has flags, so that the command is easy to copy.
 func (a advisor) completeMessage(message string) string {
 	var lines []string
 	for line := range strings.SplitSeq(message, "\n") {
 		cause, advice := cutCause(line, a.typed)
 		advice = a.withTarget(advice)
-		copied := slices.DeleteFunc(findSuggestions(a.root, advice), func(s suggestion) bool { return s.isGit || !s.hasFlags() })
-		lines = append(lines, cause+strings.Join(splitAfter(advice, copied), "\n  "))
+		toCopy := slices.DeleteFunc(findSuggestions(a.root, advice), func(s suggestion) bool { return s.isGit || !s.hasFlags() })
+		lines = append(lines, cause+strings.Join(splitAfter(advice, toCopy), "\n  "))
 	}
 	return strings.Join(lines, "\n")
 }
 
-// completeError returns the error with the text of completeMessage.
+// completeError returns err with the flags of this run added to the advice in its message (see completeMessage).
 func (a advisor) completeError(err error) error {
 	if err == nil {
 		return nil

@@ -52,7 +52,8 @@ func typedFlags(set *pflag.FlagSet, names ...string) (typed []string) {
 	return typed
 }
 
-// spell returns the words that give a flag its value again, without credentials.
+// spell returns the command-line arguments that set flag to its current value, such as --context=prod. It removes
+// credentials from the URL of --server, and repeats a list flag for each item.
 func spell(flag *pflag.Flag) (words []string) {
 	value := flag.Value.String()
 	if flag.Value.Type() == "bool" && value == "true" {
@@ -85,19 +86,20 @@ func typedChartFlags(cmd *cobra.Command) []string {
 	return typed
 }
 
-// readsPlatformCharts reports whether a command has --charts for a checkout of apl-core. That of schema diff is another folder.
+// readsPlatformCharts reports whether cmd has a --charts flag that names a checkout of apl-core. The command "schema
+// diff" also has a --charts flag, but that flag names a different kind of folder.
 func readsPlatformCharts(cmd *cobra.Command) bool {
 	flag := cmd.Flags().Lookup("charts")
 	return flag != nil && marked(flag, fromInputs)
 }
 
-// missingFlags returns the flags of the run that a suggested command takes and lacks.
+// missingFlags returns the flags of this run that the suggested command s accepts but does not set yet.
 func (a advisor) missingFlags(s suggestion) []string {
 	var wanted []string
 	switch {
 	case s.isGit, s.isMention, s.sets("--help"):
 		return nil
-	case s.cmd == nil:
+	case s.cmd == nil: // a command of kubectl itself
 		wanted = slices.Clone(a.cluster)
 	default:
 		wanted = a.pluginFlags(s)
@@ -118,7 +120,8 @@ func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 	wanted = slices.DeleteFunc(wanted, func(word string) bool {
 		name := flagName(word)
 		isNetwork := name == "fetch" || name == "offline"
-		return s.cmd.Flags().Lookup(name) == nil || (isNetwork && choosesNetwork)
+		isUnknown := s.cmd.Flags().Lookup(name) == nil
+		return isUnknown || (isNetwork && choosesNetwork)
 	})
 	if s.cmd.Annotations[usesCluster] != "" {
 		wanted = append(wanted, a.cluster...)

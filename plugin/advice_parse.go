@@ -59,7 +59,8 @@ func findSuggestions(root *cobra.Command, advice string) (all []suggestion) {
 	}
 }
 
-// findUnquoted returns the position of the first match of a pattern's group, or -1, -1.
+// findUnquoted returns the position of the first match of pattern's group 1 in text, or -1, -1. The pattern must match
+// quotations outside that group, as commandStart does, so that quoted text is skipped.
 func findUnquoted(pattern *regexp.Regexp, text string) (start, end int) {
 	for _, match := range pattern.FindAllStringSubmatchIndex(text, -1) {
 		if match[2] >= 0 {
@@ -77,8 +78,11 @@ func readSuggestion(root *cobra.Command, advice string, start, end int) suggesti
 	if advice[start:end] == "kubectl apl" {
 		s.cmd, count = pluginCommand(root, words)
 		s.isMention = count > 0 && takesValue(s.cmd, words[count-1])
-	} else if prose := slices.IndexFunc(words, proseWord.MatchString); s.isGit && prose >= 0 {
-		count = prose
+	} else {
+		firstProse := slices.IndexFunc(words, proseWord.MatchString)
+		if s.isGit && firstProse >= 0 { // The command ends where the sentence goes on, as in "git pull first".
+			count = firstProse
+		}
 	}
 	s.words = words[:count]
 	if count > 0 {
@@ -87,16 +91,19 @@ func readSuggestion(root *cobra.Command, advice string, start, end int) suggesti
 	return s
 }
 
-// wordsFrom returns the words that follow a position up to the next punctuation or command, and where each ends.
+// wordsFrom returns the shell words in text[at:], and the position in text at which each word ends. It stops at the
+// sentence's next punctuation mark, or where another kubectl command starts.
 func wordsFrom(text string, at int) (words []string, ends []int) {
 	for {
 		match := nextWord.FindStringSubmatch(text[at:])
 		if match == nil {
 			return words, ends
 		}
-		word := match[1] + match[2]
+		word := match[1] + match[2] // Only one group matches: a word before a colon, or any other word.
 		wordStart := at + strings.Index(match[0], word)
-		if commandAt, _ := findUnquoted(commandStart, text[wordStart:]); word == "kubectl" && commandAt == 0 {
+		commandAt, _ := findUnquoted(commandStart, text[wordStart:])
+		startsNextCommand := word == "kubectl" && commandAt == 0
+		if startsNextCommand {
 			return words, ends
 		}
 		at = wordStart + len(word)
@@ -108,7 +115,8 @@ func wordsFrom(text string, at int) (words []string, ends []int) {
 	}
 }
 
-// pluginCommand returns the command that the first words name, and how many of the words are its command line.
+// pluginCommand returns the subcommand of root that words start with, and the number of words that belong to its
+// command line. The remaining words are prose. For "diff wiki --manifests again", it returns the diff command and 3.
 func pluginCommand(root *cobra.Command, words []string) (cmd *cobra.Command, count int) {
 	cmd = root
 	for ; count < len(words); count++ {
@@ -132,8 +140,8 @@ func pluginCommand(root *cobra.Command, words []string) (cmd *cobra.Command, cou
 	return cmd, count
 }
 
-// startsWithName reports whether the first word after a subcommand is an argument. It is in "diff wiki" and in
-// "diff wiki --manifests", but not in "history lists them" or "collect again".
+// startsWithName reports whether words, which follow a subcommand, start with an argument and not with prose. It is
+// true after "diff" in "diff wiki" and "diff wiki --manifests", and false in "history lists them" and "collect again".
 func startsWithName(words []string) bool {
 	if len(words) == 0 || proseWord.MatchString(words[0]) {
 		return false
@@ -141,7 +149,8 @@ func startsWithName(words []string) bool {
 	return len(words) == 1 || plainArgument.MatchString(words[1])
 }
 
-// takesValue reports whether a word is a flag of the command that the next word belongs to.
+// takesValue reports whether word is a flag of cmd that takes the next word as its value, as --path does. Any short
+// flag, such as -f, is assumed to take a value.
 func takesValue(cmd *cobra.Command, word string) bool {
 	name, isLong := strings.CutPrefix(word, "--")
 	if isLong {
@@ -172,7 +181,8 @@ func (s suggestion) hasFlags() bool {
 	return slices.ContainsFunc(s.words, func(word string) bool { return strings.HasPrefix(word, "-") })
 }
 
-// splitAfter breaks advice into lines, so that each of the commands ends one. It drops the punctuation at a break.
+// splitAfter breaks advice into lines, with a break after each of the commands. It drops the punctuation at a break. It
+// adds no break where the shell command continues, as with a pipe.
 func splitAfter(advice string, commands []suggestion) (lines []string) {
 	start := 0
 	for _, command := range commands {

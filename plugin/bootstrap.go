@@ -61,19 +61,21 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	err = plan.Carry(ctx, func(done *bootstrap.Object) { o.logStep(done.Kind+" "+done.Name, string(done.Action), "done") })
-	did := o.clusterOutcome(ctx, err, true, "Applied "+finding.Count(plan.Pending(), "object")+".")
+	result := o.clusterOutcome(ctx, err, true, "Applied "+finding.Count(plan.Pending(), "object")+".")
 	switch {
 	case errors.Is(err, bootstrap.ErrRefused):
-		did = refused()
+		result = refused()
 	case err == nil && plan.Pending() == 0:
-		did = nothingToDo()
+		result = nothingToDo()
 	}
-	did.next = cmp.Or(did.next, statusCommand)
+	result.next = cmp.Or(result.next, statusCommand)
 	o.findingsToStderr(plan.Findings)
 	objects := customData{plan, func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) }}
-	return o.finish(o.view().Bootstrap(plan), objects, errors.Is(err, bootstrap.ErrRefused), did)
+	return o.finish(o.view().Bootstrap(plan), objects, errors.Is(err, bootstrap.ErrRefused), result)
 }
 
+// input opens the values repo, and reads the cluster's Applications and facts. If listing the Applications of all
+// namespaces is forbidden, it lists only Argo CD's namespace, and records the reason in in.Unseen.
 func (o *bootstrapOptions) input(ctx context.Context) (in bootstrap.Input, err error) {
 	in.Repo, err = o.openRepo()
 	if err != nil {

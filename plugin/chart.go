@@ -45,12 +45,16 @@ func (l *dirList) String() string { return strings.Join(*l, ",") }
 func (l *dirList) Set(dir string) error {
 	if dir == "" {
 		*l = nil
-	} else if !slices.ContainsFunc(*l, func(other string) bool { return filepath.Clean(other) == filepath.Clean(dir) }) {
+		return nil
+	}
+	isListed := slices.ContainsFunc(*l, func(other string) bool { return filepath.Clean(other) == filepath.Clean(dir) })
+	if !isListed {
 		*l = append(*l, dir)
 	}
 	return nil
 }
 
+// environments adds the flags --apps, --tenants and --defaults, and binds them to the fields of in.
 func (f flags) environments(in *environments.Inputs) {
 	f.dir(&in.Apps, "apps", "an app's repo with cicd.yaml, or a folder of them")
 	f.Var((*dirList)(&in.Tenants), "tenants", "a tenants repo, for Flight environments; repeat it for more")
@@ -97,6 +101,8 @@ func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 	return err == nil
 }
 
+// readCluster returns the cluster's Applications and AppProjects. The cluster is optional: ok is false if it was not
+// read.
 func (o *chartOptions) readCluster(ctx context.Context) (live environments.Cluster, ok bool) {
 	ok = o.withCluster(func(client *cluster.Client) (err error) {
 		live.Applications, err = client.Applications(ctx, cluster.ListOptions{Namespace: o.connection.namespace()})

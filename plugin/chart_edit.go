@@ -34,23 +34,25 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 	if err != nil {
 		return err
 	}
-	r, did := o.view().ChartPlan(plan), refused()
+	r := o.view().ChartPlan(plan)
+	result := refused()
 	failsCheck := check && len(plan.Changes) > 0
 	switch {
-	case plan.Refused():
+	case plan.Refused(): // The outcome stays refused.
 	case failsCheck:
-		did.next = "run the same command without --check"
+		result.next = "run the same command without --check"
 	default:
-		did = o.commitPlan(ctx, plan, r)
+		result = o.commitPlan(ctx, plan, r)
 	}
 	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
 		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
 	}
-	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // the Markdown becomes a pull request's text
-		o.printStderr(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
-		did, r.Next, r.Undo = outcome{}, nil, nil
+	// The Markdown becomes the text of a pull request, so the outcome and the advice go to stderr instead.
+	if o.format == printer.Markdown && result.err == nil && !plan.Refused() {
+		o.printStderr(&report.Report{Outcome: result.text, Next: r.Next, Undo: r.Undo})
+		result, r.Next, r.Undo = outcome{}, nil, nil
 	}
-	return o.finish(r, plan, plan.Refused() || failsCheck, did)
+	return o.finish(r, plan, plan.Refused() || failsCheck, result)
 }
 
 func (o *chartOptions) newSet() *cobra.Command {
@@ -62,7 +64,8 @@ func (o *chartOptions) newSet() *cobra.Command {
 			environments.Chart: source.Chart, environments.Revision: source.Revision,
 		}
 		maps.DeleteFunc(fields, func(_, value string) bool { return value == "" })
-		switch err := cmp.Or(o.excludes("path", "chart"), o.excludes("unset", "repo-url", "path", "chart", "revision")); {
+		err := cmp.Or(o.excludes("path", "chart"), o.excludes("unset", "repo-url", "path", "chart", "revision"))
+		switch {
 		case err != nil:
 			return err
 		case len(fields) == 0 && !unset:
@@ -103,8 +106,11 @@ Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.
 func (o *chartOptions) newSync() *cobra.Command {
 	var prune, check bool
 	run := func(ctx context.Context, _ []string) error {
-		if err := o.excludes("no-commit", "check", "branch"); err != nil || o.inputs.Apps == "" || len(o.inputs.Tenants) == 0 {
-			return cmp.Or(err, errors.New("chart sync needs both --apps and --tenants"))
+		if err := o.excludes("no-commit", "check", "branch"); err != nil {
+			return err
+		}
+		if o.inputs.Apps == "" || len(o.inputs.Tenants) == 0 {
+			return errors.New("chart sync needs both --apps and --tenants")
 		}
 		return o.edit(ctx, check, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			live, _ := o.readCluster(ctx)

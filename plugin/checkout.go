@@ -26,13 +26,14 @@ func (c *command) checkout(dir string) *chartCheckout {
 	return c.checkouts[dir]
 }
 
-// checkoutAt returns a function that maps a revision to a folder with that revision of the checkout in dir.
+// checkoutAt returns a function that takes a git revision, and returns a folder with the files that the checkout in dir
+// has at that revision.
 func (c *command) checkoutAt(dir string) func(ctx context.Context, revision string) string {
-	own := c.checkout(dir)
-	// This store fetches only from the checkout, so --offline does not apply. Only a charts folder could cause an error,
-	// and none is set.
+	checkout := c.checkout(dir)
+	// This store fetches only from the checkout, so --offline does not apply. The error is ignored, because
+	// store fails only for an invalid charts folder, and no charts folder is set here.
 	store, _ := (&chartFlags{cache: c.flagValue("charts-cache"), fetch: true}).store()
-	return func(ctx context.Context, revision string) string { return own.at(ctx, revision, store) }
+	return func(ctx context.Context, revision string) string { return checkout.at(ctx, revision, store) }
 }
 
 // platformVersion returns --revision, or the version in the settings, or "".

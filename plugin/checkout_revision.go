@@ -51,7 +51,8 @@ func realPath(dir string) string {
 	return cmp.Or(target, dir)
 }
 
-// top returns the folder that source.path is relative to.
+// top returns the folder that an Application's source.path is relative to. That is c.dir, or its parent if c.dir is
+// named "charts" and is not itself a git clone.
 func (c *chartCheckout) top() string {
 	dir := realPath(c.dir)
 	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil && filepath.Base(dir) == "charts" {
@@ -71,7 +72,9 @@ func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.St
 	return c.found[revision]
 }
 
-// read is at without the cache.
+// read returns a folder with the files of revision. If the clone has the revision but another commit is checked out,
+// read exports the revision into the store's cache. Otherwise it returns the checkout itself. It warns if the checkout
+// differs from the revision. The method at caches the result.
 func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.Store) string {
 	problem, commit := c.compare(ctx, revision)
 	if commit != "" {
@@ -92,7 +95,8 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 // compare describes how the checkout differs from a revision, or returns "". If the revision is in the clone but is not
 // checked out, compare also returns its commit.
 func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, commit string) {
-	name, subject := argo.ShortRevision(revision), "the checkout "+c.dir
+	name := argo.ShortRevision(revision)
+	subject := "the checkout " + c.dir
 	if c.root == "" {
 		return c.comparePackage(name), ""
 	}
@@ -101,7 +105,7 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, 
 		return fmt.Sprintf("cannot tell whether %s is at %s (%v)", subject, name, err), ""
 	}
 	commit, isBranch := c.resolve(ctx, revision)
-	if c.isValues && isBranch {
+	if c.isValues && isBranch { // The next push deploys the files of the values repo as they are.
 		return "", ""
 	}
 	if commit == head {
@@ -120,7 +124,7 @@ func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit st
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
 	switch {
 	case strings.HasPrefix(revision, "refs/heads/"):
-		refs = refs[1:]
+		refs = refs[1:] // The revision names a branch, so skip the tag.
 	case name == "HEAD", commitRevision.MatchString(name), strings.HasPrefix(name, "refs/"):
 		refs = append(refs, name)
 	}

@@ -73,8 +73,8 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 	return flags{cmd.Flags(), c}
 }
 
-// setConnection gives a defined command its connection, which may be nil. With a connection, advice that
-// suggests the command gets flags such as --context.
+// setConnection sets the connection, which may be nil, and must be called after c.cmd is set. If there is a connection,
+// it annotates c.cmd with usesCluster, so that advice which suggests this command gets flags such as --context.
 func (c *command) setConnection(connection *connection) {
 	c.connection = connection
 	if connection == nil {

@@ -23,7 +23,8 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 		found := failOn.Found(previewed)
 		return o.finish(r, previewed, len(found) > 0, outcome{text: failOnOutcome(previewed, failOn, found)})
 	}
-	switch err := o.finish(r, previewed, false, outcome{}); {
+	err := o.finish(r, previewed, false, outcome{})
+	switch {
 	case err != nil:
 		return err
 	case previewed.Differs():
@@ -34,8 +35,9 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	return nil
 }
 
-// failOnOutcome explains the exit code. It returns "" if the code would be 0 without --fail-on too. The scripts in ci/
-// tell these two kinds of success apart by the words "Passes --fail-on".
+// failOnOutcome returns the sentence that explains the exit code under --fail-on. found lists the conditions of failOn
+// that the preview meets. It returns "" if the exit code would be 0 even without --fail-on. The scripts in ci/ look for
+// the words "Passes --fail-on" to tell that case from a run that passes only because of the flag.
 func failOnOutcome(previewed *result.Report, failOn result.FailOn, found []string) string {
 	if len(found) > 0 {
 		return fmt.Sprintf("Fails --fail-on %s.", strings.Join(found, ","))

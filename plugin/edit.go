@@ -103,7 +103,8 @@ func (o *editOptions) readRepo(ctx context.Context) (overrides.Repo, error) {
 	return o.repoToRender(o.tree)
 }
 
-// editDraft lets the user edit the text until it passes the checks, and writes the result. After an error, the text is kept.
+// editDraft lets the user edit the text until it passes the checks, and writes the result. After an error, it keeps the
+// temporary file if the user has changed the text, and prints the file's path.
 func (o *editOptions) editDraft(ctx context.Context) error {
 	d, err := newDraft(o.instructions(), o.opened.Text)
 	if err != nil {
@@ -118,12 +119,13 @@ func (o *editOptions) editDraft(ctx context.Context) error {
 	return err
 }
 
-// opensCustomFile reports whether the editor has the custom file itself, whose lines the findings name.
+// opensCustomFile reports whether the editor shows the whole custom file, and not an object or a single value. Only
+// then do the line numbers of findings refer to the edited text.
 func (o *editOptions) opensCustomFile() bool { return o.opened.Object == "" && len(o.key) == 0 }
 
 const howToEnd = "Save and quit to check and commit. An empty or unchanged text cancels."
 
-// instructions returns the comment above the text.
+// instructions returns the help comment that the editor shows above the text.
 func (o *editOptions) instructions() string {
 	opened := o.opened
 	isOnlyNull := bytes.Count(opened.Text, []byte("\n")) == 1 && bytes.HasSuffix(opened.Text, []byte(": null\n"))
@@ -142,25 +144,27 @@ func (o *editOptions) instructions() string {
 	return strings.Join(append(lines, howToEnd), "\n")
 }
 
-// editUntilValid opens the editor again after each error, until the text is accepted or is saved without a change.
+// editUntilValid opens the editor, checks the saved text, and finishes the edit if the text is valid. Otherwise it
+// opens the editor again and shows the problem. The user gives up by saving an empty text, or the same text again.
 func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 	var problem string
-	var giveUp func() error
+	var giveUp func() error // reports the last failed check; nil until a check has failed
 	for {
 		o.streams.Quiet()
-		last := d.text
+		previous := d.text
 		if err := d.open(problem); err != nil {
 			return err
 		}
+		isEmpty := len(bytes.TrimSpace(d.text)) == 0
 		switch {
-		case len(bytes.TrimSpace(d.text)) == 0 && giveUp != nil:
-			d.text = last
+		case isEmpty && giveUp != nil: // Restore the rejected text, so that the user can copy from it.
+			d.text = previous
 			return cmp.Or(d.save(""), giveUp())
 		case !d.isEdited() && o.isUnfinished(ctx):
 			return o.finishEarlier(ctx, []app.ID{o.opened.App})
-		case len(bytes.TrimSpace(d.text)) == 0, !d.isEdited():
+		case isEmpty, !d.isEdited():
 			return o.finish(&report.Report{}, printFunc(func(io.Writer) error { return nil }), false, outcome{text: "Edit cancelled. Nothing was written."})
-		case bytes.Equal(d.text, last):
+		case bytes.Equal(d.text, previous): // The user has saved the rejected text again.
 			return giveUp()
 		}
 		edits, err := o.checkDraft(ctx, d)
@@ -190,8 +194,9 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 	}
 }
 
-// isUnfinished reports whether an earlier edit of the app still needs the push or the wait that this run asks for. The
-// editor has shown that edit, so an unchanged text does not cancel it.
+// isUnfinished reports whether --push is set and an earlier edit of the app has not been pushed or waited for yet. The
+// text in the editor already contains that edit, so saving the text unchanged finishes the earlier edit instead of
+// cancelling.
 func (o *editOptions) isUnfinished(ctx context.Context) bool {
 	if !o.push {
 		return false

@@ -10,8 +10,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// namesObject reports whether the argument is the KIND/NAME of an object to edit. An app's name wins, and with --path
-// an object stands for its app.
+// namesObject reports whether the argument o.name is the KIND/NAME of an object to edit. It returns false if the
+// argument also matches an app, or looks like a mistyped NAMESPACE/RELEASE of an app. It also returns false with
+// --path, because the command then edits a value of the object's app.
 func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	repo, err := o.tree.Repo(ctx)
 	if err != nil {

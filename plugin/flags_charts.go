@@ -29,7 +29,9 @@ func (c *chartFlags) add(f flags, fetches bool) {
 	c.addNetwork(f, fetches)
 }
 
-// addNetwork adds --fetch, and --offline unless the command has its own. The help shows the one that is not the default.
+// addNetwork adds --fetch, and adds --offline unless the command already has that flag. fetches tells whether the
+// command fetches charts by default. The flag that only repeats the default is marked as rare, so that the help shows
+// the other flag.
 func (c *chartFlags) addNetwork(f flags, fetches bool) {
 	c.fetchesByDefault = fetches
 	if f.Lookup("offline") == nil {
@@ -66,7 +68,8 @@ func (c *chartFlags) store() (*chart.Store, error) {
 	return chart.NewStore(options...), nil
 }
 
-// cacheDir returns the chart cache, or "" without a home folder. That is an error only when a chart is fetched.
+// cacheDir returns the folder for fetched charts: --charts-cache, or else a folder in the user's cache. It returns ""
+// if there is neither, which causes an error only when a chart is fetched.
 func (c *chartFlags) cacheDir() string {
 	home, err := os.UserCacheDir()
 	if err != nil {

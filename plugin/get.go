@@ -56,6 +56,8 @@ Exits 1 if a value file is missing, or an Application or custom file is broken.`
 	return o.cmd
 }
 
+// completeNamespaces completes -n with the namespaces of the apps. It takes them from the command's completion of
+// arguments, which returns NAMESPACE/RELEASE.
 func (o *getOptions) completeNamespaces(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
 	apps, _ := cmd.ValidArgsFunction(cmd, nil, "")
 	var namespaces []string
@@ -107,6 +109,8 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	return o.finish(r, data, len(findings) > 0, outcome{})
 }
 
+// read returns the selected apps and their overrides. Unless --overrides is set, it also adds each app's version and
+// last change.
 func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *overrides.OverrideList, error) {
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
@@ -133,13 +137,16 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	if store, err := o.charts.store(); err == nil { // readOverrides has reported a wrong --charts.
 		list.AddAppVersions(ctx, store)
 	}
-	showsMessages := len(names) == 1 || o.format != printer.Table
-	if err := list.AddLastChanges(ctx, tree.Dir, repo, showsMessages && o.format != formatName); err != nil && ctx.Err() == nil {
+	showsDetails := len(names) == 1 || o.format != printer.Table
+	showsMessages := showsDetails && o.format != formatName
+	err = list.AddLastChanges(ctx, tree.Dir, repo, showsMessages)
+	if err != nil && ctx.Err() == nil {
 		o.warn("the last changes are unknown: %v", err)
 	}
 	return list, overrides, ctx.Err()
 }
 
+// selectApps returns the repo, and the apps that names and -n select. The name of a workload or a pod selects its app.
 func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names []string) (inventory.Repo, []app.ID, error) {
 	repo, err := tree.Repo(ctx)
 	if err != nil {
@@ -149,7 +156,8 @@ func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names 
 	if o.everywhere { // As in kubectl, -A wins over -n.
 		o.namespace = ""
 	}
-	names, err = (&valuesOptions{command: o.command, charts: o.charts}).appsFor(ctx, tree, names)
+	finder := &valuesOptions{command: o.command, charts: o.charts}
+	names, err = finder.appsFor(ctx, tree, names)
 	if err != nil {
 		return repo, nil, err
 	}

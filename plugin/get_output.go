@@ -64,7 +64,8 @@ func (g *getOutput) template() (printers.ResourcePrinter, error) {
 	return template, nil
 }
 
-// printWith prints data that has a kind through a printer of kubectl. After an error, it prints nothing.
+// printWith returns a result that prints data with template, one of kubectl's printers. The JSON of data must have a
+// "kind" field. If the template fails, nothing is printed.
 func printWith(template printers.ResourcePrinter, data any) customData {
 	return customData{data, func(out io.Writer) error {
 		object, err := runtime.Decode(unstructured.UnstructuredJSONScheme, []byte(phrase.JSON(data)))
@@ -82,7 +83,8 @@ func printWith(template printers.ResourcePrinter, data any) customData {
 	}}
 }
 
-// printNames prints namespace/release, which the other commands take.
+// printNames returns a function that prints each app as namespace/release, the form that other commands take as an
+// argument.
 func printNames(list *applist.List) printFunc {
 	return func(out io.Writer) error {
 		for _, a := range list.Items {

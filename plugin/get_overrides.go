@@ -15,7 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
-// readOverrides finds the states of the apps' overrides. Without --overrides, it only counts those that need attention.
+// readOverrides returns the overrides of apps with their states. It also updates apps: it counts each app's overrides
+// that need attention, and adds a finding to an app that has no finding yet. Without --overrides, it looks only for the
+// overrides that need attention.
 func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List, known facts.Cluster) (*overrides.OverrideList, error) {
 	request := overrides.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides}
 	for _, a := range apps.Items {
@@ -44,7 +46,9 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 		}
 	}
 	for _, f := range list.Findings {
-		if a := apps.Find(f.App); len(a.Findings) == 0 && (o.overrides || f.File == a.Files.Overrides) {
+		a := apps.Find(f.App)
+		isRelevant := o.overrides || f.File == a.Files.Overrides
+		if len(a.Findings) == 0 && isRelevant {
 			a.Findings = append(a.Findings, f)
 		}
 	}

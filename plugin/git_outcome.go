@@ -23,7 +23,8 @@ func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan)
 // filesOutcome is like gitOutcome, for a command that writes its files without a workflow. In a dry run, err is the
 // reason why a real run would be refused.
 func (c *command) filesOutcome(files int, commit string, err error) outcome {
-	return c.gitOutcome(workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}.Classify(files, git.Result{Commit: commit}, err))
+	write := workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}
+	return c.gitOutcome(write.Classify(files, git.Result{Commit: commit}, err))
 }
 
 // gitOutcome returns the outcome of a workflow that writes to git, given the workflow's result and error.
@@ -62,20 +63,21 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, partial: true}
 }
 
-// withPushAndWait adds the push, the wait and the error to the outcome of a write.
-func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) outcome {
+// withPushAndWait returns out, the outcome of a commit, extended by what --push and --wait have done and by err. If the
+// push or the wait has failed, it adds advice on how to continue to the error.
+func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) outcome {
 	if w.Status != workflow.Refused && w.Status != workflow.Held {
-		did = c.withPush(did, w.Branch, w.Pushed)
+		out = c.withPush(out, w.Branch, w.Pushed)
 	}
 	if w.Synced > 0 {
-		did.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
+		out.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
 	}
 	if w.Unconfirmed != "" {
 		c.warn("the change is not confirmed for %s", w.Unconfirmed)
 	}
-	did.err = err
+	out.err = err
 	if errors.Is(err, gitrepo.ErrNotPushed) && c.retry != "" {
-		did.err = fmt.Errorf("%w; retry with %s", err, c.retry)
+		out.err = fmt.Errorf("%w; retry with %s", err, c.retry)
 	}
 	if errors.As(err, &workflow.WaitError{}) {
 		next := "run the same command again to keep waiting, or " + statusCommand
@@ -85,36 +87,39 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 		if errors.Is(err, rootapp.ErrStuck) {
 			next = "see what to do with " + statusCommand
 		}
-		did.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
-		did.partial = true
+		out.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
+		out.partial = true
 	}
-	return did
+	return out
 }
 
-// withPush adds the push to an outcome. The result argument is nil if nothing was pushed.
-func (c *command) withPush(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
+// withPush returns out with a sentence about the push added to its text. pushed is nil if nothing was pushed.
+func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.Pushed) outcome {
 	earlier := branch.Ahead // commits from before this run, which the push also publishes
-	isUnpushed := result == nil && !c.dry()
+	isUnpushed := pushed == nil && !c.dry()
 	switch {
 	case !c.push || isUnpushed:
-		return did
+		return out
 	case c.dry():
-		did.text += fmt.Sprintf(" It would be pushed to %s", branch.Upstream)
-	case result.Already:
-		did.text, earlier = fmt.Sprintf("%s Nothing to push: %s has it", did.text, branch.Upstream), 0
-	case result.Onto != "":
-		did.text += fmt.Sprintf(" Rebased onto %.10s and pushed %.10s to %s", result.Onto, result.Commit, branch.Upstream)
-	case result.Commit == branch.Head:
-		did.text, earlier = fmt.Sprintf("Nothing to write. Pushed %.10s to %s", branch.Head, branch.Upstream), earlier-1
+		out.text += fmt.Sprintf(" It would be pushed to %s", branch.Upstream)
+	case pushed.Already:
+		out.text = fmt.Sprintf("%s Nothing to push: %s has it", out.text, branch.Upstream)
+		earlier = 0
+	case pushed.Onto != "":
+		out.text += fmt.Sprintf(" Rebased onto %.10s and pushed %.10s to %s", pushed.Onto, pushed.Commit, branch.Upstream)
+	case pushed.Commit == branch.Head: // This run made no commit, and pushed the existing HEAD.
+		out.text = fmt.Sprintf("Nothing to write. Pushed %.10s to %s", branch.Head, branch.Upstream)
+		earlier-- // The text already names HEAD.
 	default:
-		did.text += fmt.Sprintf(" Pushed %.10s to %s", result.Commit, branch.Upstream)
+		out.text += fmt.Sprintf(" Pushed %.10s to %s", pushed.Commit, branch.Upstream)
 	}
 	if !c.dry() {
-		did.next, did.undo = statusCommand, ""
+		out.next, out.undo = statusCommand, ""
 	}
 	if earlier > 0 {
-		did.text += ", with " + finding.Count(earlier, "earlier commit") + " of this branch"
+		out.text += ", with " + finding.Count(earlier, "earlier commit") + " of this branch"
 	}
-	did.text, did.idle = did.text+".", false
-	return did
+	out.text += "."
+	out.idle = false
+	return out
 }

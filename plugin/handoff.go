@@ -83,15 +83,15 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 		o.logStep("patching "+plan.Object.Name+"; to undo", plan.Inverse.Command)
 	}
 	err = plan.Carry(ctx, o.dryRun)
-	did := o.clusterOutcome(ctx, err, true, "Handed off.")
+	result := o.clusterOutcome(ctx, err, true, "Handed off.")
 	switch {
 	case errors.Is(err, handoff.ErrRefused):
-		did = refused()
+		result = refused()
 	case err == nil && plan.Action == handoff.Done:
-		did = nothingToDo()
+		result = nothingToDo()
 	}
-	did.next = cmp.Or(did.next, statusCommand)
-	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), did)
+	result.next = cmp.Or(result.next, statusCommand)
+	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), result)
 }
 
 // saveUndo saves an undo patch that is too long or too secret to print, as a private file in the backup folder. A dry
@@ -111,7 +111,8 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	}
 	name := backup.Name("handoff-"+plan.Object.Name, o.env.Now(), data)
 	file := filepath.Join(folder, strings.TrimSuffix(name, filepath.Ext(name))+".json")
-	switch tree, err := backup.WorkTree(file); {
+	tree, err := backup.WorkTree(file)
+	switch {
 	case err != nil:
 		return err
 	case isValuesRepo(tree):

@@ -54,7 +54,8 @@ func (o *historyOptions) completePaths(cmd *cobra.Command, args []string, word s
 }
 
 func (o *historyOptions) run(ctx context.Context, args []string) error {
-	if named, _ := itempath.Parse(o.path); itempath.HasSelector(named) { // The next step reports an invalid path.
+	named, _ := itempath.Parse(o.path) // values.ParsePath below reports an invalid path.
+	if itempath.HasSelector(named) {   // such as env[name=A]
 		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
 	}
 	path, err := values.ParsePath(o.path)
@@ -104,18 +105,20 @@ func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, cl
 		return err
 	}
 	repo.Helm = o.helm
-	most := 20
+	limit := 20
 	if o.format != printer.Table {
-		most = 100
+		limit = 100
 	}
-	recent, err := clone.Recent(ctx, repo, most)
+	recent, err := clone.Recent(ctx, repo, limit)
 	if err != nil {
 		return err
 	}
 	return o.finish(o.view().Recent(recent), recent, false, outcome{})
 }
 
-// request finds the named app in the work tree or, since a rollback removes its files, in earlier commits.
+// request returns the history request for the app that name stands for. It looks for the app in the work tree, then in
+// earlier commits, because a rollback removes an app's files. If no app matches, it treats name as a workload or a pod,
+// and looks for its app.
 func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) (history.Request, error) {
 	repo, err := tree.Repo(ctx)
 	if err != nil {
@@ -132,7 +135,8 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	}
 	names := []string{name}
 	if len(appname.Matches(name, repo.Apps())) == 0 {
-		names, err = (&valuesOptions{command: o.command, charts: o.charts}).appsFor(ctx, tree, names)
+		finder := &valuesOptions{command: o.command, charts: o.charts}
+		names, err = finder.appsFor(ctx, tree, names)
 		if err != nil {
 			return history.Request{}, err
 		}
@@ -141,6 +145,6 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	if err != nil {
 		return history.Request{}, err
 	}
-	application, _ := applist.Application(repo, ids[0]) // The history of a broken file is wanted most.
+	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
 	return history.RequestFor(ids[0], application, o.helm), nil
 }

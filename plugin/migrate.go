@@ -105,7 +105,8 @@ func (o *migrateOptions) complete(apps []string) error {
 	if !selector.Empty() {
 		o.options.Selected = func(set map[string]string) bool { return selector.Matches(labels.Set(set)) }
 	}
-	o.options.Apps, o.options.ListOverrides = apps, o.format == formatHTML || o.format == printer.Markdown
+	o.options.Apps = apps
+	o.options.ListOverrides = o.format == formatHTML || o.format == printer.Markdown
 	o.objects.Checkout = cmp.Or(o.charts.dir, o.platform.helmfile)
 	o.options.AcceptAll, o.accept = accepted(o.accept)
 	switch {
@@ -133,7 +134,7 @@ func (o *migrateOptions) complete(apps []string) error {
 func (o *migrateOptions) completeBackup() (err error) {
 	o.backup.Version = o.env.Version
 	switch o.backupFile {
-	case "", backupNone:
+	case "", backupNone: // neither a file nor a folder is set
 	case "-":
 		err = errors.New("it holds live values, and is not written to standard output; name a file")
 	case backupAuto:
@@ -147,8 +148,9 @@ func (o *migrateOptions) completeBackup() (err error) {
 	return nil
 }
 
-// checkAcceptIntroduced refuses "--accept-introduced APP" if other apps are named too. The flag's value is optional, so
-// APP is parsed as an argument, and the bare flag would accept the keys of every named app.
+// checkAcceptIntroduced catches "--accept-introduced APP", written with a space in place of "=". The flag's value is
+// optional, so APP is parsed as an argument, and the bare flag accepts the keys of every named app. It returns an error
+// if apps names other apps too, and otherwise warns. typed is the command line before parsing.
 func (o *migrateOptions) checkAcceptIntroduced(typed, apps []string) error {
 	for i := 1; i < len(typed); i++ {
 		name := typed[i]
@@ -164,6 +166,7 @@ func (o *migrateOptions) checkAcceptIntroduced(typed, apps []string) error {
 	return nil
 }
 
+// run moves the apps to value files in git and prints the report. With --artifacts, it runs handOver instead.
 func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if o.artifacts {
 		return o.handOver(ctx, apps)
@@ -184,7 +187,8 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	plan, did := result.Plan, o.describe(result, err)
+	plan := result.Plan
+	ending := o.describe(result, err)
 	r := o.view().MigrateAfter(plan, view.Move{IsSynced: result.Synced > 0, RestartsArgoCD: result.RestartsArgoCD})
 	if o.options.ListOverrides {
 		made := "Made on " + o.env.Now().Format("2 January 2006, 15:04 UTC-07:00")
@@ -193,11 +197,13 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		}
 		r = view.Approval(plan, o.clusterName(), made+".", o.dry(), err)
 	}
-	r.Undo = o.undoSteps(plan, did)
-	return o.finish(r, plan, plan.Blocked() || plan.Refused(), did)
+	r.Undo = o.undoSteps(plan, ending)
+	return o.finish(r, plan, plan.Blocked() || plan.Refused(), ending)
 }
 
-// rootAppFix lets a person at a terminal decide on the root app's remedy, unless the flag has, also by being false.
+// rootAppFix returns how to decide whether to apply the fix that keeps the root app syncing. If --fix-root-app is
+// given, even as false, the flag decides. Otherwise a user at a terminal is asked, unless the output is
+// machine-readable.
 func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
 	if o.cmd.Flags().Changed("fix-root-app") || !o.streams.interactive() || !o.humanReadable() {
 		return workflow.FixRootApp{Wanted: o.fixRootApp}
@@ -213,14 +219,16 @@ func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
 	}}
 }
 
-// clusterName returns the platform's name and domain, or else the name in the kubeconfig if the Applications were read
-// from there. It returns "" if neither is known.
+// clusterName returns "NAME at DOMAIN" from the cluster file of the values repo. If that file gives neither, and the
+// Applications were read through the kubeconfig, it returns the name of the cluster or context. Otherwise it returns
+// "".
 func (o *migrateOptions) clusterName() string {
 	dir, _ := findRepo(o.repo.dir)                                   // the plan has read the repo
 	text, _ := os.ReadFile(filepath.Join(dir, platform.ClusterFile)) // the file is optional
 	file, _ := values.DecodeObject("", text)                         // kubectl apl validate reports a bad file
 	name := phrase.Join(" at ", kube.NestedString(file, "spec", "name"), kube.NestedString(file, "spec", "domainSuffix"))
-	if f := o.connection.flags; name == "" && len(o.filenames) == 0 && *f.APIServer == "" {
+	readsCluster := len(o.filenames) == 0
+	if f := o.connection.flags; name == "" && readsCluster && *f.APIServer == "" {
 		config, _ := f.ToRawKubeConfigLoader().RawConfig() // the plan has used it
 		name = cmp.Or(*f.ClusterName, *f.Context, config.CurrentContext)
 	}
@@ -228,9 +236,9 @@ func (o *migrateOptions) clusterName() string {
 }
 
 // undoSteps lists the ways to undo the migration. It suggests git revert only if this run's commit is not pushed.
-func (o *migrateOptions) undoSteps(plan *migrate.Plan, did outcome) (steps []string) {
-	if did.undo != "" {
-		steps = append(steps, did.undo)
+func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []string) {
+	if ending.undo != "" {
+		steps = append(steps, ending.undo)
 	}
 	switch {
 	case plan.Backup != "":
@@ -250,52 +258,58 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, did outcome) (steps []str
 // backupPlace returns the file or folder of the backup, or "" if the backup is disabled.
 func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.backup.Folder) }
 
+// describe returns the closing text and advice of the migration report. It starts from what happened in git, and adds
+// notes on the artifacts, the backup and the fix of the root app. err is the error of the migration.
 func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outcome {
-	plan, did := result.Plan, o.gitOutcome(result.Written, err)
+	plan := result.Plan
+	ending := o.gitOutcome(result.Written, err)
 	if result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil {
-		did.next = o.holdStep()
+		ending.next = o.holdStep()
 	}
 	if result.OffersFix && plan.Artifacts == nil {
-		did.next = cmp.Or(o.stepWithFix(result.Written), did.next)
+		ending.next = cmp.Or(o.stepWithFix(result.Written), ending.next)
 	}
 	if len(plan.Git) > 0 {
-		did.text += " Note: " + strings.TrimSuffix(phrase.List(plan.Git, 1), ".") + "."
+		ending.text += " Note: " + strings.TrimSuffix(phrase.List(plan.Git, 1), ".") + "."
 	}
-	if result.Status == workflow.Planned && plan.Summary.Migrate > 0 && o.backupPlace() != "" && !o.options.ListOverrides {
-		did.text += " The backup would go to " + o.backupPlace() + "."
+	wouldMoveApps := result.Status == workflow.Planned && plan.Summary.Migrate > 0
+	if wouldMoveApps && o.backupPlace() != "" && !o.options.ListOverrides {
+		ending.text += " The backup would go to " + o.backupPlace() + "."
 	}
 	switch {
-	case result.RootAppFix == "":
+	case result.RootAppFix == "": // there is no fix to mention
 	case o.dry():
-		did.text += " " + result.RootAppFix
+		ending.text += " " + result.RootAppFix
 	case plan.Held():
-		did.text = result.RootAppFix + " No app was moved."
+		ending.text = result.RootAppFix + " No app was moved."
 	default:
-		did.text = phrase.Join(" ", result.RootAppFix, did.text)
-		did.idle = false
+		ending.text = phrase.Join(" ", result.RootAppFix, ending.text)
+		ending.idle = false
 	}
-	return did
+	return ending
 }
 
-// stepWithFix returns the step after a plan or a commit whose plain push could stall the root app, or "".
+// stepWithFix returns the advice to run the command again with --push, --wait and --fix-root-app, because a plain git
+// push could stall the root app. If this run has made a commit, the advice is to drop that commit first. It returns ""
+// unless the run was a dry run, or made a commit without -f.
 func (o *migrateOptions) stepWithFix(written workflow.Written) string {
-	var flags []string
+	var missingFlags []string
 	for _, name := range []string{"push", "wait", "fix-root-app"} {
 		if !o.has(name) {
-			flags = append(flags, "--"+name)
+			missingFlags = append(missingFlags, "--"+name)
 		}
 	}
-	step := "run the same command with " + strings.Join(flags, " ")
+	advice := "run the same command with " + strings.Join(missingFlags, " ")
 	switch {
 	case written.Status == workflow.Planned:
-		step += " in place of --dry-run"
+		advice += " in place of --dry-run"
 	case written.Status == workflow.Committed && len(o.filenames) == 0:
-		return "a plain push can stall the root app, so run " + o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit)) + ", and then " + step
+		return "a plain push can stall the root app, so run " + o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit)) + ", and then " + advice
 	default:
 		return ""
 	}
 	if len(o.filenames) > 0 {
-		step += ", and without -f"
+		advice += ", and without -f"
 	}
-	return step
+	return advice
 }

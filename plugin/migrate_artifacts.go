@@ -30,6 +30,8 @@ func (c *command) holdStep() string {
 	return text
 }
 
+// validateHandover checks the flags of migrate --artifacts. It refuses every flag of migrate that the handover does not
+// use.
 func (o *migrateOptions) validateHandover() error {
 	allowed := []string{"artifacts", "hold", "timeout", "releases", "helmfile", "repo", "dry-run", "output"}
 	var others []string
@@ -47,31 +49,34 @@ func (o *migrateOptions) validateHandover() error {
 	return o.checkHelmfileFlags("releases")
 }
 
-// handOver runs migrate --artifacts.
+// handOver runs migrate --artifacts, which hands the objects of -artifacts Applications over to git, in the cluster.
+// With --hold, it only stops the auto-sync of these Applications.
 func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error) {
 	if err := o.validateHandover(); err != nil {
 		return err
 	}
 	deps := o.platformDeps(ctx, nil, &o.platform)
-	deps.Cluster, o.handover.Apps = o.connection.client, apps
+	deps.Cluster = o.connection.client
+	o.handover.Apps = apps
 	plan, err := workflow.Handover(ctx, deps, workflow.HandoverRequest{Options: o.handover, DryRun: o.dryRun,
 		OnStep: func(a *handover.App, s handover.Step) { o.logStep(a.App, string(s.Name), s.Text) }})
 	if plan == nil {
 		return err
 	}
-	n := len(slices.DeleteFunc(slices.Clone(plan.Apps), func(a handover.App) bool { return len(a.Steps) == 0 }))
-	did := o.clusterOutcome(ctx, err, plan.Begun(), "Handed over "+finding.Count(n, "Application")+".")
+	appsWithSteps := slices.DeleteFunc(slices.Clone(plan.Apps), func(a handover.App) bool { return len(a.Steps) == 0 })
+	appCount := len(appsWithSteps)
+	ending := o.clusterOutcome(ctx, err, plan.Begun(), "Handed over "+finding.Count(appCount, "Application")+".")
 	stopped := errors.Is(err, handover.ErrRefused) || errors.Is(err, handover.ErrNotAdopted)
 	switch {
 	case stopped && plan.Begun():
-		did = outcome{text: fmt.Sprintf("Stopped: %v.", err), next: runAgain}
+		ending = outcome{text: fmt.Sprintf("Stopped: %v.", err), next: runAgain}
 	case stopped:
-		did = refused()
-	case err == nil && n == 0:
-		did = nothingToDo()
+		ending = refused()
+	case err == nil && appCount == 0:
+		ending = nothingToDo()
 	case o.handover.HoldOnly && !o.dry():
-		did.text = "Held " + finding.Count(n, "Application") + "."
-		did.next = "git push, kubectl apl bootstrap, then this command without --hold"
+		ending.text = "Held " + finding.Count(appCount, "Application") + "."
+		ending.next = "git push, kubectl apl bootstrap, then this command without --hold"
 	}
-	return o.finish(o.view().Handover(plan), plan, stopped, did)
+	return o.finish(o.view().Handover(plan), plan, stopped, ending)
 }

@@ -41,35 +41,36 @@ type customData struct {
 	print  printFunc
 }
 
-// finish prints the report, or the data if the format is machine-readable. The returned error determines the exit code.
-// It is errFindings (code 1) if there are findings and nothing failed.
-func (c *command) finish(r *report.Report, data any, findings bool, did outcome) error {
+// finish ends a command: it adds the text and advice of ending to the report r, and prints r. If the format is
+// machine-readable, it prints data instead. The returned error determines the exit code. It is errFindings (code 1) if
+// hasFindings is true and nothing failed.
+func (c *command) finish(r *report.Report, data any, hasFindings bool, ending outcome) error {
 	c.streams.Quiet()
-	r.Failed = r.Failed || findings || did.err != nil
-	r.Outcome = phrase.Join(" ", r.Outcome, did.text)
+	r.Failed = r.Failed || hasFindings || ending.err != nil
+	r.Outcome = phrase.Join(" ", r.Outcome, ending.text)
 	switch {
-	case did.err != nil:
+	case ending.err != nil:
 		r.Verdict, r.Outcome, r.Next = "Stopped by an error. "+r.Verdict, "", nil
-	case did.next != "":
-		r.Next = append([]string{did.next}, r.Next...)
-	case findings && did.idle:
+	case ending.next != "":
+		r.Next = append([]string{ending.next}, r.Next...)
+	case hasFindings && ending.idle:
 		r.Outcome, r.Next = "Nothing to write.", []string{runAgain}
 	}
-	if did.undo != "" && r.Undo == nil {
-		r.Undo = []string{did.undo}
+	if ending.undo != "" && r.Undo == nil {
+		r.Undo = []string{ending.undo}
 	}
 	var err error
 	switch {
 	case c.humanReadable():
-		err = c.print(r, did.err == nil)
-	case did.err == nil || did.partial:
+		err = c.print(r, ending.err == nil)
+	case ending.err == nil || ending.partial:
 		err = c.printData(data)
-		if did.err == nil {
-			c.printStderr(&report.Report{Outcome: did.text})
+		if ending.err == nil {
+			c.printStderr(&report.Report{Outcome: ending.text})
 		}
 	}
-	err = errors.Join(did.err, err)
-	if err == nil && findings {
+	err = errors.Join(ending.err, err)
+	if err == nil && hasFindings {
 		return errFindings
 	}
 	return err
@@ -121,8 +122,9 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 	return err
 }
 
-// commentLimit returns the greatest length of -o markdown. The scripts of ci/ set it to that of their host. It is no
-// flag, because they also run older releases.
+// commentLimit returns the maximum number of characters that -o markdown prints. The scripts in ci/ set it to the size
+// limit of a comment on their git host. It is an environment variable and not a flag, because these scripts also run
+// older releases, which would refuse an unknown flag.
 func (c *command) commentLimit() (int, error) {
 	const variable, least = "KUBECTL_APL_COMMENT_LIMIT", 4000
 	text, _ := c.env.Lookup(variable)

@@ -76,6 +76,8 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	return o.cmd
 }
 
+// complete checks the flags against each other, and fills in the options that follow from them. For example, --check
+// implies a dry run, and --charts defaults to the folder of --helmfile.
 func (o *reconcileOptions) complete(ctx context.Context) (err error) {
 	o.options.AcceptSecrets, err = appIDs(ctx, "--accept-secrets", o.secrets, repoApps(&o.repo.dir))
 	if err != nil {
@@ -103,8 +105,11 @@ func (o *reconcileOptions) complete(ctx context.Context) (err error) {
 	return err
 }
 
+// helmfileOnly returns the flags that need --helmfile, or --releases and --managed.
 func helmfileOnly() []string { return []string{"revision", "accept-new", "charts-repo-url", "restore"} }
 
+// run updates the managed values and chart versions in git, and prints the report. It exits 1 if an app is blocked, if
+// --check finds a difference, or if an override would give a restored cluster an old setting.
 func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if err := o.complete(ctx); err != nil {
 		return err
@@ -126,29 +131,33 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	plan, did := result.Plan, o.gitOutcome(result.Written, err)
+	plan := result.Plan
+	ending := o.gitOutcome(result.Written, err)
 	if o.check && result.Status == workflow.Planned {
-		did.next = "run the same command without --check"
+		ending.next = "run the same command without --check"
 	}
 	if o.restore && result.Pushed != nil && err == nil {
-		did.next = "install the platform on the new cluster, with installation.mode=recovery"
+		ending.next = "install the platform on the new cluster, with installation.mode=recovery"
 	}
 	r := o.view().Reconcile(plan)
-	keepsOld := len(result.Answers) > 0
-	if keepsOld {
+	// Answers has a command to suggest for each override that keeps an old setting.
+	keepsOldSetting := len(result.Answers) > 0
+	if keepsOldSetting {
 		r.Verdict = "Not ready to install: an old setting stays in " + finding.Count(len(result.Answers), "override") + ". " + r.Verdict
 	}
 	isInGit := slices.Contains([]workflow.Status{workflow.Committed, workflow.Overtaken, workflow.Unchanged}, result.Status)
-	if keepsOld && isInGit {
-		did.text = strings.Replace(did.text, nothingToDo().text, "Nothing to write.", 1)
-		did.next = result.Answers[0]
+	if keepsOldSetting && isInGit {
+		ending.text = strings.Replace(ending.text, nothingToDo().text, "Nothing to write.", 1)
+		ending.next = result.Answers[0]
 		r.Next = slices.Concat(result.Answers[1:], []string{"then run the same command again"})
 	}
 	blocked := result.Status == workflow.Held || plan.Blocked()
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
-	return o.finish(r, plan, blocked || differs || keepsOld, did)
+	return o.finish(r, plan, blocked || differs || keepsOldSetting, ending)
 }
 
+// inCheckout reports whether the local checkout of the charts has the revision, either as its current state or as
+// another commit.
 func (o *reconcileOptions) inCheckout(ctx context.Context, revision string) bool {
 	problem, commit := o.checkout(o.charts.dir).compare(ctx, revision)
 	return problem == "" || commit != ""

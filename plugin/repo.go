@@ -18,10 +18,12 @@ type repoFlags struct {
 	allowDetached bool
 }
 
+// readsRepo adds the flag --repo.
 func (f flags) readsRepo() {
 	f.dir(&f.repo.dir, "repo", "values repo (default: nearest folder with env/)")
 }
 
+// writesRepo adds --repo and the flags that control the commit.
 func (f flags) writesRepo() {
 	f.readsRepo()
 	f.BoolVar(&f.repo.noCommit, "no-commit", false, "write the files, but do not commit them")
@@ -87,9 +89,10 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 // gitIndexFile is the variable that passes a temporary index to hooks, as in "git commit -a" or "git commit PATH".
 const gitIndexFile = "GIT_INDEX_FILE"
 
-// fileLog returns the history of a tree, or nil if it has none that can be read.
+// fileLog returns the git history of the files in dir. It returns nil if dir is not the root of a git repository that
+// can be read.
 func (c *command) fileLog(dir string) *filelog.Log {
-	clone, _ := c.openHistory(dir) // Without a history, the states that need one are unknown.
+	clone, _ := c.openHistory(dir) // The history is optional, and FileLog accepts a nil clone.
 	return clone.FileLog()
 }
 

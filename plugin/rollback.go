@@ -85,13 +85,15 @@ func (o *rollbackOptions) candidates(ctx context.Context) ([]app.ID, bool) {
 	return clusterApps(o.connection, (*argocd.Application).HasSources)(ctx)
 }
 
+// run plans the rollback, asks for confirmation before a push, carries the plan out and prints the report.
 func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	o.options.Apps = apps
 	o.options.WorkTree = o.repo.noCommit
-	switch err := cmp.Or(o.excludes("list", "filename", "push", "artifacts"), o.excludes("cluster-only", "repo", "no-commit", "allow-detached"),
-		o.excludes("push", "cluster-only", "no-commit", "allow-detached"), o.onlyWith("push", "timeout"), o.checkWait()); {
-	case err != nil:
-		return err
+	errFlags := cmp.Or(o.excludes("list", "filename", "push", "artifacts"), o.excludes("cluster-only", "repo", "no-commit", "allow-detached"),
+		o.excludes("push", "cluster-only", "no-commit", "allow-detached"), o.onlyWith("push", "timeout"), o.checkWait())
+	switch {
+	case errFlags != nil:
+		return errFlags
 	case o.list:
 		return o.listBackups(apps)
 	case o.options.OnlyArtifacts && len(apps) > 0:
@@ -112,7 +114,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	if err != nil {
 		return err
 	}
-	idle, begun := plan.Pending()+len(plan.Files) == 0, false
+	idle := plan.Pending()+len(plan.Files) == 0
 	writes := !o.dry() && !idle && !plan.Refused()
 	asks := writes && o.push && !o.yes
 	if asks {
@@ -120,6 +122,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 			return fmt.Errorf("%w; nothing was written", err)
 		}
 	}
+	begun := false
 	err = plan.Carry(ctx, o.dryRun, func(a *rollback.App, s rollback.Step) {
 		begun = true
 		o.logStep(a.App, string(s.Name), s.Text)
@@ -129,22 +132,23 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 			"kubectl delete validatingwebhookconfiguration %[2]s", err, catalog.Namespace)
 	}
 	begun = begun || plan.Commit != "" || o.lastPush != nil
-	did, files := o.clusterOutcome(ctx, err, begun, "Restored."), finding.Count(len(plan.Files), "file")
+	ending := o.clusterOutcome(ctx, err, begun, "Restored.")
+	files := finding.Count(len(plan.Files), "file")
 	isHalfPushed := begun && o.push
 	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && !isHalfPushed
 	switch {
 	case isRefused:
-		did = refused()
+		ending = refused()
 	case err == nil && o.lastPush != nil:
-		did = o.pushedOutcome(plan, idle)
+		ending = o.pushedOutcome(plan, idle)
 	case err == nil && idle:
-		did = nothingToDo()
+		ending = nothingToDo()
 	case o.dry():
-		did.text += " " + files + " would be removed."
+		ending.text += " " + files + " would be removed."
 	case plan.Commit != "":
-		did.text += fmt.Sprintf(" Committed the removal of %s as %.10s.", files, plan.Commit)
+		ending.text += fmt.Sprintf(" Committed the removal of %s as %.10s.", files, plan.Commit)
 	case len(plan.Files) > 0:
-		did.text += " Removed " + files + " from the work tree; nothing was committed."
+		ending.text += " Removed " + files + " from the work tree; nothing was committed."
 	}
 	r := o.view().RollbackWithEffect(result)
 	if asks && err == nil {
@@ -153,15 +157,16 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	isCarriedOut := err == nil && !o.dry() && !idle
 	failures, next := view.FailuresAfterRollback(result.Effect)
 	if !isCarriedOut || failures == "" {
-		return o.finish(r, result, isRefused, did)
+		return o.finish(r, result, isRefused, ending)
 	}
-	// Argo CD will show such an app as Synced, and status does not check an inline app.
-	did.text += " " + failures
-	did.next = ""
+	// Some apps cannot sync their inline values. Say so now: Argo CD will show these apps as Synced, and
+	// kubectl apl status does not check an app with inline values.
+	ending.text += " " + failures
+	ending.next = ""
 	plan.Next = append(next, plan.Next...)
 	r.Next = plan.Next
 	r.Add(view.StepsAfterRollback(result.Effect)...)
-	return o.finish(r, result, true, did)
+	return o.finish(r, result, true, ending)
 }
 
 // confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.
@@ -176,21 +181,24 @@ func (o *rollbackOptions) confirm(ctx context.Context, plan rollbackeffect.Resul
 	return o.streams.confirm(ctx, question, "y", "yes")
 }
 
-// pushedOutcome describes a successful run with --push. Even an empty plan may have pushed an earlier commit.
+// pushedOutcome describes a successful run with --push. idle is true if the plan had nothing to do; such a run may
+// still have pushed the commit of an earlier run.
 func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome {
-	did := outcome{text: "Restored, and removed " + finding.Count(len(plan.Files), "file") + "."}
+	ending := outcome{text: "Restored, and removed " + finding.Count(len(plan.Files), "file") + "."}
 	switch {
 	case idle:
-		did.text = "Nothing to restore."
+		ending.text = "Nothing to restore."
 	case len(plan.Files) == 0:
-		did.text = "Restored."
+		ending.text = "Restored."
 	}
-	did = o.withPush(did, o.branch, o.lastPush)
-	did.text += " No root app can reapply the files."
-	return did
+	ending = o.withPush(ending, o.branch, o.lastPush)
+	ending.text += " No root app can reapply the files."
+	return ending
 }
 
-// input reads the backup, opens the values repo, and connects.
+// input gathers what the rollback needs: the backup of -f, the values repo unless --cluster-only is set, and a client
+// for the cluster. Without a backup, it reads the live Applications. With --push, it also sets in.Await, which records
+// the push and waits for the root app.
 func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err error) {
 	err = eachInput(ctx, "-f", o.filenames, o.streams.In, func(name string, r io.Reader) error {
 		entries, err := backup.Decode(name, r)
@@ -238,7 +246,8 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 	return in, err
 }
 
-// branchToPush returns the state of the branch, or an error if its earlier commits must not be pushed.
+// branchToPush returns the state of the current branch. It returns an error if the branch has unpushed commits that
+// must not be pushed along with the rollback.
 func (o *rollbackOptions) branchToPush(ctx context.Context, repo *gitrepo.Repo) (workflow.Branch, error) {
 	branch, err := workflow.ReadBranch(ctx, repo)
 	if err != nil {

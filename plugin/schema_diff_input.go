@@ -81,11 +81,14 @@ func (o *schemaDiffOptions) locate(ctx context.Context, store *chart.Store, arg 
 	return nil, "", fmt.Errorf("%w at %s: name a folder, a .tgz, NAME@VERSION with --chart-repo, or %sHOST/PATH/NAME@VERSION", chart.ErrNotFound, argocd.RedactURL(arg), ociScheme)
 }
 
-// ociSource parses HOST/PATH/NAME@VERSION.
+// ociSource parses HOST/PATH/NAME@VERSION, which is a chart reference without its oci:// prefix.
 func ociSource(rest string) (chart.Source, error) {
 	at := strings.LastIndex(rest, "@")
 	slash := strings.LastIndex(rest, "/")
-	if slash <= 0 || at < slash+2 || at == len(rest)-1 {
+	lacksHost := slash <= 0
+	lacksName := at < slash+2
+	lacksVersion := at == len(rest)-1
+	if lacksHost || lacksName || lacksVersion {
 		return chart.Source{}, fmt.Errorf("chart %s: expected %sHOST/PATH/NAME@VERSION", argocd.RedactURL(ociScheme+rest), ociScheme)
 	}
 	return inRepository(ociScheme+rest[:slash], rest[slash+1:at], rest[at+1:]), nil
@@ -111,7 +114,9 @@ func folderName(arg string) string {
 	return filepath.Base(absolute)
 }
 
-// compare compares the charts, with the apps that use them if there is a values repo.
+// compare compares the old and the new chart of in. If there is a values repo, it also checks the apps that use the
+// charts. folders has the folder or chart names by which these apps are found, besides the names in the charts
+// themselves.
 func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders []string) (*drift.Report, error) {
 	if _, err := findRepo(o.repo.dir); err != nil && o.repo.dir == "" {
 		if len(o.wanted) > 0 {

@@ -36,6 +36,7 @@ func newCmdSet(streams Streams, env Env, connection *connection) *cobra.Command 
 	return cmd
 }
 
+// newCmdSetField returns one subcommand of kubectl apl set, such as "set resources" or "set replicas".
 func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 	o := &setOptions{valuesOptions: valuesOptions{command: c}, subcommand: subcommand}
 	f := o.define(o.run, &cobra.Command{

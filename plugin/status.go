@@ -54,11 +54,13 @@ sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
 }
 
 func (o *statusOptions) run(ctx context.Context, names []string) error {
-	if err := o.excludes("watch", "filename"); err != nil || o.in.RootApp == "" {
-		return cmp.Or(err, errNoRootApp)
+	errFlags := o.excludes("watch", "filename")
+	if errFlags != nil || o.in.RootApp == "" {
+		return cmp.Or(errFlags, errNoRootApp)
 	}
 	o.in.Names, o.in.Namespace = names, o.connection.namespace()
-	o.in.Detector, o.in.Progress = secret.New(), func(done, total int) { o.streams.Progress("checking apps", done, total) }
+	o.in.Detector = secret.New()
+	o.in.Progress = func(done, total int) { o.streams.Progress("checking apps", done, total) }
 	o.in.Now = o.env.Now
 	if o.allContexts || o.cmd.Flags().Changed("contexts") {
 		return o.runFleet(ctx)
@@ -77,8 +79,11 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	if len(o.filenames) > 0 {
 		read = o.readFiles
 	}
-	if err := read(ctx); err != nil || o.watch {
+	if err := read(ctx); err != nil {
 		return err
+	}
+	if o.watch { // readCluster has printed the changes until the watch ended
+		return nil
 	}
 	result, err := appstatus.New(ctx, o.in)
 	if err != nil {
@@ -87,6 +92,8 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	return o.finish(o.view().Status(result), result, result.Waiting > 0, outcome{})
 }
 
+// readRepo fills o.in with the files and the configuration of the values repo, and with its git history if there is
+// one.
 func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error {
 	repo, err := tree.Repo(ctx)
 	if err != nil {
@@ -105,6 +112,8 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 	return err
 }
 
+// readFiles fills o.in with the Applications of -f. If the files hold a recording of a cluster, it also takes the state
+// of Argo CD and apl-operator from that recording.
 func (o *statusOptions) readFiles(ctx context.Context) error {
 	recorded, err := recording.Read(o.filenames...)
 	if err != nil {
@@ -118,7 +127,8 @@ func (o *statusOptions) readFiles(ctx context.Context) error {
 	return err
 }
 
-// readCluster reads the Applications once, or follows them with --watch.
+// readCluster fills o.in with the state of Argo CD, apl-operator and apl-controller, and with the Applications. With
+// --watch, it prints the changes of the Applications instead of storing them, until it is interrupted.
 func (o *statusOptions) readCluster(ctx context.Context) error {
 	client, err := o.clientOrFiles()
 	if err != nil {
@@ -143,7 +153,8 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 
 // follow prints all apps, and then each app that changes. An interrupt ends it without an error.
 func (o *statusOptions) follow(ctx context.Context, client *cluster.Client) error {
-	w, table := appstatus.NewWatch(o.in), o.renderer(o.streams.Out)
+	w := appstatus.NewWatch(o.in)
+	table := o.renderer(o.streams.Out)
 	show := func(result *appstatus.Report, err error) error {
 		o.streams.Quiet()
 		if err != nil {

@@ -20,7 +20,8 @@ import (
 	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
-// checkFleetFlags refuses every flag that is not known to suit all clusters. Most name one cluster's credentials.
+// checkFleetFlags checks the flags of a run with --contexts or --all-contexts. It allows only the flags that apply to
+// every cluster alike. Most other flags, such as --token, give the credentials of a single cluster.
 func (o *statusOptions) checkFleetFlags() (err error) {
 	allowed := []string{"contexts", "all-contexts", "output", "root-app", "kubeconfig", "namespace", "request-timeout", "no-pager"}
 	o.cmd.Flags().Visit(func(f *pflag.Flag) {
@@ -42,23 +43,23 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var oidc sync.Mutex
+	var kubeconfigLock sync.Mutex
 	fleet, err := limit.Cancellable(ctx, func() (*workflow.Fleet, error) { // an auth-provider ignores ctx
 		return o.deps().ReadFleet(ctx, names, func(name string) workflow.ClusterStatus {
 			user := cmp.Or(config.AuthInfos[config.Contexts[name].AuthInfo], &api.AuthInfo{})
-			if user.AuthProvider != nil { // it saves refreshed tokens in the kubeconfig, which takes one writer
-				oidc.Lock()
-				defer oidc.Unlock()
+			if user.AuthProvider != nil { // it saves refreshed tokens in the kubeconfig, so only one may run at a time
+				kubeconfigLock.Lock()
+				defer kubeconfigLock.Unlock()
 			}
-			one := *o
-			one.connection, one.streams = o.connection.forContext(name), Streams{}
-			one.in.Progress = nil
+			perContext := *o
+			perContext.connection, perContext.streams = o.connection.forContext(name), Streams{}
+			perContext.in.Progress = nil
 			row := workflow.ClusterStatus{Context: name, Next: statusCommand}
 			if o.in.RootApp != argocd.RootApp {
 				row.Next += " --root-app=" + phrase.ShellQuote(o.in.RootApp)
 			}
 			var err error
-			row.Status, err = one.readContext(ctx, config, name)
+			row.Status, err = perContext.readContext(ctx, config, name)
 			if err != nil {
 				row.Error = redact.Text(err.Error(), user.Token, user.Password) // a server can quote them
 			}
@@ -79,15 +80,16 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 	return err
 }
 
-// addContext makes the advice about one cluster of a fleet select that cluster's context.
+// addContext adds --context to the commands that row suggests, so that they run against the cluster of that row.
 func (o *statusOptions) addContext(row *workflow.ClusterStatus) {
 	a := o.advisor()
 	a.cluster = append(a.cluster, "--context="+phrase.ShellQuote(row.Context))
 	a.completeData(row)
 }
 
-// readContext checks a context first, because clientcmd takes a missing cluster for localhost:8080, and a missing user
-// for an anonymous one.
+// readContext returns the status of the cluster of the named kubeconfig context. It first checks that the context's
+// cluster and user exist, because clientcmd would silently use localhost:8080 for a missing cluster, and no credentials
+// for a missing user.
 func (o *statusOptions) readContext(ctx context.Context, config api.Config, name string) (*appstatus.Report, error) {
 	switch entry := config.Contexts[name]; {
 	case config.Clusters[entry.Cluster] == nil || config.Clusters[entry.Cluster].Server == "":

@@ -102,16 +102,19 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 	return o.submit(ctx)
 }
 
+// submit sends the values to the cluster and reports the result. With --wait, it first waits until the values are
+// committed or refused. Without --repo, the base of the submission is the custom file that --current last printed.
 func (o *submitOptions) submit(ctx context.Context) error {
 	client, err := o.connection.client()
 	if err != nil {
 		return err
 	}
-	seen, err := o.lastRead(ctx, client)
+	lastRead, err := o.lastRead(ctx, client)
 	if err != nil {
 		return err
 	}
-	o.request.DryRun, o.request.Base = o.dry(), cmp.Or(o.request.Base, seen.digest())
+	o.request.DryRun = o.dry()
+	o.request.Base = cmp.Or(o.request.Base, lastRead.digest())
 	receipt, err := collect.Submit(ctx, client, o.request)
 	if err != nil {
 		return o.withNextStep(receipt, err)
@@ -119,7 +122,7 @@ func (o *submitOptions) submit(ctx context.Context) error {
 	if receipt.Refused || o.dry() {
 		return o.show(receipt, nil)
 	}
-	seen.forget()
+	lastRead.forget()
 	if !o.has("wait") {
 		return o.show(receipt, nil)
 	}
@@ -156,7 +159,8 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 	}
 }
 
-// show reports a submission. collected is nil without --wait.
+// show prints the report of a submission. receipt is the answer to submitting the values. collected says whether the
+// values were then committed to git; it is nil without --wait.
 func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outcome) error {
 	findings := slices.Clone(receipt.Findings)
 	if collected != nil {
@@ -167,32 +171,33 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outco
 			findings[i].File = o.filename
 		}
 	}
-	name, pending := o.request.App.String(), receipt.Before != nil && receipt.Before.Collected == ""
-	verdict, did := "Accepted: the values of "+name+".", outcome{text: "Dry run: nothing was submitted.", next: runForReal}
+	name := o.request.App.String()
+	hadPending := receipt.Before != nil && receipt.Before.Collected == ""
+	verdict, ending := "Accepted: the values of "+name+".", outcome{text: "Dry run: nothing was submitted.", next: runForReal}
 	switch {
 	case receipt.Refused:
-		verdict, did = "Refused: the values of "+name+".", outcome{text: "Nothing was submitted.", next: runAgain}
+		verdict, ending = "Refused: the values of "+name+".", outcome{text: "Nothing was submitted.", next: runAgain}
 	case o.dryRun == cluster.DryRunClient:
 		verdict = "Not validated: the values of " + name + ". --dry-run=server validates them."
 	case !o.dry():
-		did = outcome{text: "Submitted.", next: "apl-controller commits it, or someone with access to git runs: kubectl apl collect"}
+		ending = outcome{text: "Submitted.", next: "apl-controller commits it, or someone with access to git runs: kubectl apl collect"}
 	}
 	if !receipt.Refused {
 		o.warnAbout(receipt)
-		if pending && o.dry() {
+		if hadPending && o.dry() {
 			o.warn("there is a pending submission%s; unless it is yours, you will need --replace", submittedBy(receipt.Before))
-		} else if pending {
-			did.text = "Submitted, replacing a pending submission" + submittedBy(receipt.Before) + "."
+		} else if hadPending {
+			ending.text = "Submitted, replacing a pending submission" + submittedBy(receipt.Before) + "."
 		}
 	}
 	isRejected := collected != nil && collected.Commit == ""
 	failed := receipt.Refused || isRejected
 	switch {
-	case collected == nil:
+	case collected == nil: // without --wait, the verdict above stands
 	case failed:
-		verdict, did = "Not committed: the values of "+name+".", outcome{next: runAgain}
+		verdict, ending = "Not committed: the values of "+name+".", outcome{next: runAgain}
 	default:
-		did = outcome{text: fmt.Sprintf("Committed as %.10s.", collected.Commit)}
+		ending = outcome{text: fmt.Sprintf("Committed as %.10s.", collected.Commit)}
 	}
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(o.request.Text), nil }, secret.New())
 	r := &report.Report{Verdict: verdict, Groups: report.NonEmpty(report.Group{Findings: findings}), Excerpt: excerpts.Line}
@@ -203,9 +208,11 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outco
 		}
 		tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(receipt.Object) // a built-in type always converts
 		return printer.Data(w, o.format, tree)
-	}), failed, did)
+	}), failed, ending)
 }
 
+// warnAbout warns if apl-webhook has not enforced its rules on a submission, or if it is unknown which version of the
+// custom file the values are based on.
 func (o *submitOptions) warnAbout(r *collect.Receipt) {
 	switch r.Judged {
 	case collect.Nobody:
@@ -226,6 +233,8 @@ func submittedBy(s *submission.Submission) string {
 	return " by " + collect.Person(s.By)
 }
 
+// withNextStep turns an error of collect.Submit into a message that tells the user what to do. It returns an error that
+// it does not know unchanged.
 func (o *submitOptions) withNextStep(r *collect.Receipt, err error) error {
 	id := o.request.App
 	get := "kubectl get configmap " + submission.NameFor(id) + " -n " + submission.Namespace + " -o yaml"

@@ -20,15 +20,17 @@ func (o *valuesOptions) objectNamespace() string {
 	return ""
 }
 
-// releaseNamespace is called once -n has named a workload's namespace. --wait must not take it for that of Argo CD.
+// releaseNamespace clears the value of -n in the connection flags. Call it after -n has served as the namespace of a
+// workload, so that --wait does not look for Argo CD in that namespace.
 func (c *command) releaseNamespace() {
 	if c.connection != nil {
 		*c.connection.flags.Namespace = ""
 	}
 }
 
-// appsFor returns the names, with its app in place of each workload or pod. It leaves other unknown names to the caller, and
-// does not offer to fetch a chart, since such a name is mostly a typo.
+// appsFor returns names, with each name of a workload or pod replaced by the name of its app. It keeps any other
+// unknown name, for the caller to report. Finding a workload needs the charts, but appsFor does not offer to fetch a
+// missing chart, because an unknown name is usually a typo.
 func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []string) ([]string, error) {
 	if len(names) == 0 || o.skipCharts {
 		return names, nil
@@ -47,7 +49,7 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	if err != nil {
 		return nil, err
 	}
-	quiet.loaded.offered = true
+	quiet.loaded.offered = true // suppresses the offer to fetch a chart
 	repo, err := quiet.repoToRender(tree)
 	if err != nil {
 		return nil, err
@@ -62,8 +64,9 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	return apps, nil
 }
 
-// completeTargets offers the objects after KIND/. Otherwise it offers what the completion of apps does, or else the kinds of
-// workloads. The completion of apps is nil for a command that takes no app.
+// completeTargets returns the shell completion for an app or a KIND/NAME. It offers the apps that match the typed word.
+// If no app matches, it offers the objects for a word such as "deployment/", and otherwise the kinds of workloads. apps
+// completes the names of apps, and is nil for a command that takes no app.
 func (o *valuesOptions) completeTargets(apps cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) (names []string, directive cobra.ShellCompDirective) {
 		directive = cobra.ShellCompDirectiveNoFileComp
@@ -85,7 +88,7 @@ func (o *valuesOptions) completeTargets(apps cobra.CompletionFunc) cobra.Complet
 	}
 }
 
-// completeOneTarget is completeTargets for a command that takes one.
+// completeOneTarget is like completeTargets, but completes only the first argument.
 func (o *valuesOptions) completeOneTarget(apps cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
@@ -95,6 +98,7 @@ func (o *valuesOptions) completeOneTarget(apps cobra.CompletionFunc) cobra.Compl
 	}
 }
 
+// completeObjects returns the KIND/NAME completions of word. It returns nil if the values repo cannot be opened.
 func (o *valuesOptions) completeObjects(cmd *cobra.Command, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

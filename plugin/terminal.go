@@ -60,7 +60,8 @@ func fitMessage(out io.Writer, text string) string {
 func (c *command) page(text string) bool {
 	_, height := terminalSize(c.streams.Out)
 	unattended := c.getenv("TERM") == "dumb" || c.getenv("CI") != "" // some CI systems give jobs a terminal
-	if height == 0 || strings.Count(text, "\n") < height || c.has("no-pager") || unattended {
+	fitsScreen := height == 0 || strings.Count(text, "\n") < height
+	if fitsScreen || c.has("no-pager") || unattended {
 		return false
 	}
 	ctx := context.WithoutCancel(c.cmd.Context()) // the pager handles Ctrl-C

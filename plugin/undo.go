@@ -74,13 +74,13 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	var each []overrides.AppEdit
+	var appEdits []overrides.AppEdit
 	for _, edit := range undo.Edits {
 		edit.Request.Helm = o.helm
-		each = append(each, overrides.AppEdit{App: edit.App.String(), Request: edit.Request})
+		appEdits = append(appEdits, overrides.AppEdit{App: edit.App.String(), Request: edit.Request})
 	}
 	o.describe(undo)
-	edits, err := overrides.EditEach(ctx, repo, each, o.editRequest())
+	edits, err := overrides.EditEach(ctx, repo, appEdits, o.editRequest())
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	if err != nil {
 		return nil, err
 	}
-	files, _ := o.openHistory(tree.Dir) // The history has been opened with git.
+	files, _ := o.openHistory(tree.Dir) // history.Open has already reported an unreadable repository.
 	request := history.UndoRequest{Commit: o.commit, Log: files.FileLog()}
 	request.HasFailed = func(mark string) bool { return overrides.HasFailed(files, mark) }
 	for _, id := range repo.Apps() {
@@ -122,7 +122,9 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	return undo, err
 }
 
-// describe sets what the report and the commit say about an undo.
+// describe stores in o the texts for the report and the commit message of an undo, and the command that retries it. If
+// another commit has already done the undo (undo.DoneBy), the texts say so, and this run only finishes that earlier
+// run, for example by pushing.
 func (o *undoOptions) describe(undo *history.Undo) {
 	commandFor := func(commit string) string { return history.UndoCommand(commit, undo.Apps()) + o.writeFlags() }
 	o.identity = history.UndoMark(undo.Commit.ID)
@@ -136,6 +138,7 @@ func (o *undoOptions) describe(undo *history.Undo) {
 		}
 		return
 	}
+	// The commit message must name the commit that is taken back: as the reason, or in a last line after the user's -m.
 	if o.message == "" {
 		o.message = o.identity
 	} else {
@@ -147,7 +150,8 @@ func (o *undoOptions) describe(undo *history.Undo) {
 	}
 }
 
-// writeFlags returns the flags of this run that say how an edit is written, each after a space.
+// writeFlags returns the flags of this run that control how an edit is written, for use in a suggested command. Each
+// flag has a space before it, as in " --push --wait".
 func (o *undoOptions) writeFlags() (flags string) {
 	if o.apply && !o.push {
 		flags = " --write"
@@ -163,7 +167,8 @@ func (o *undoOptions) writeFlags() (flags string) {
 	return flags
 }
 
-// confirm asks about what the user may not expect of an undo.
+// confirm asks before an undo that may surprise the user. There are two cases: the last change was itself an undo and
+// --commit did not name it, or later changes of the same keys would be lost.
 func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
 	isUnnamedUndo := undo.BringsBack != "" && o.commit == ""
 	mayAsk := o.apply && !o.yes && o.streams.interactive()
@@ -176,7 +181,8 @@ func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
 	return o.confirmOverwriting(ctx, undo)
 }
 
-// confirmOverwriting warns if later changes of the same keys are lost, and asks before that is pushed.
+// confirmOverwriting warns if the undo also takes back later changes of the same keys. With --push and without --yes,
+// it then asks for confirmation.
 func (o *undoOptions) confirmOverwriting(ctx context.Context, undo *history.Undo) error {
 	if undo.Overwritten == nil {
 		return nil

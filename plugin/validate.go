@@ -81,6 +81,8 @@ checks Applications, manifests and environments. Offline; exits 1 on an error.`,
 	return o.cmd
 }
 
+// run validates the values repo, the environments, or both, and prints the findings. paths limits the check to some
+// files or apps.
 func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err := cmp.Or(o.excludes("skip-charts", "charts", "fetch", "schema-dir"), o.target.validate()); err != nil {
 		return err
@@ -88,9 +90,9 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	o.streams.busy(ctx, "validating")
 	tuneGCForSmallHeap(o.env)
 	silenceHelm()
-	dir, platform := o.findRepos(paths)
+	dir, checksValuesRepo := o.findRepos(paths)
 	open := repotree.Open
-	if platform {
+	if checksValuesRepo {
 		open, dir = openTree, o.repo.dir
 	}
 	tree, err := open(cmp.Or(o.stagedDir, dir))
@@ -115,7 +117,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		o.helm = major
 		in, err := o.input(tree)
 		result := &check.Result{}
-		if err == nil && platform {
+		if err == nil && checksValuesRepo {
 			result, err = o.checkPlatform(ctx, in, tree, paths)
 		}
 		if err == nil && !o.inputs.Empty() {
@@ -132,7 +134,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 				return text, nil
 			}
 		}
-		if !platform { // no values repo: do not open a file that was refused earlier, as it may be a pipe
+		if !checksValuesRepo { // no values repo: do not open a file that was refused earlier, as it may be a pipe
 			return nil, fs.ErrNotExist
 		}
 		return tree.Read(name)
@@ -147,6 +149,8 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	return o.finish(r, data, r.Failed, outcome{})
 }
 
+// checkPlatform runs the checks on the values repo t. paths, --staged and --changed-since limit which files are
+// checked.
 func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *repotree.Tree, paths []string) (_ *check.Result, err error) {
 	in.Files, err = t.Files(ctx)
 	if err != nil {
@@ -161,6 +165,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 	return check.Run(ctx, in, o.options)
 }
 
+// input returns the input that the checks of the values repo and the checks of the environments share.
 func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	in.Read, in.Detector = t.Read, secret.New()
 	in.Server = o.known.Server(&apicheck.Server{}, false) // An environment can be on any cluster.
@@ -185,7 +190,8 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	return in, err
 }
 
-// selection returns the paths to check. A nil list means all paths; an empty list means that nothing changed.
+// selection returns the paths to check: the files and apps in names, narrowed to the changed files if --staged or
+// --changed-since is set. A nil list means all paths; an empty list means that nothing changed.
 func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names []string) (paths []string, err error) {
 	workTree := t
 	if o.staged { // PATH arguments refer to the work tree
@@ -205,7 +211,7 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 	paths = t.WithLinks(paths)
 	changed := o.stagedChanges
 	switch {
-	case o.staged:
+	case o.staged: // changed already holds the staged files
 	case o.changedSince == "":
 		return paths, nil
 	default:
@@ -222,9 +228,14 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 	if len(paths) > 0 && slices.Contains(changed, layout.ConfigFile) {
 		return paths, nil // a change of .apl.yaml can affect every file
 	}
-	return slices.DeleteFunc(append([]string{}, t.WithLinks(changed)...), func(file string) bool {
-		return len(paths) > 0 && !slices.ContainsFunc(paths, func(p string) bool { return repotree.Covers(p, file) })
-	}), nil
+	selected := []string{} // not nil, which would mean all paths
+	for _, file := range t.WithLinks(changed) {
+		coversFile := func(p string) bool { return repotree.Covers(p, file) }
+		if len(paths) == 0 || slices.ContainsFunc(paths, coversFile) {
+			selected = append(selected, file)
+		}
+	}
+	return selected, nil
 }
 
 // pathsOf returns the path that an argument names or, if there is no such file, the files of the app that it names.

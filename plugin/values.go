@@ -118,6 +118,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	return o.cmd
 }
 
+// checkArgs requires exactly one APP, except that --search takes any number of apps, and an edit takes one or more.
 func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
 	editsSeveral := len(args) > 1 && o.edits()
 	if cmd.Flags().Changed("search") || editsSeveral {
@@ -129,7 +130,8 @@ func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
 	return exactArgs("APP")(cmd, args)
 }
 
-// editFlags returns the flags that edit an app. Only the first two need no chart.
+// editFlags returns the flags that edit an app. The order matters: the first two, --unset and --keep, need no chart,
+// and callers take the rest with [2:].
 func editFlags() []string {
 	return []string{"unset", "keep", "set", "set-string", "set-json", "set-file", "append", "append-json", "remove", "remove-json", "follow", "rename"}
 }
@@ -139,6 +141,7 @@ func (o *valuesOptions) sets() bool {
 	return slices.ContainsFunc(editFlags()[2:], o.cmd.Flags().Changed)
 }
 
+// edits reports whether any flag that edits an app is given.
 func (o *valuesOptions) edits() bool { return slices.ContainsFunc(editFlags(), o.cmd.Flags().Changed) }
 
 // complete checks the flags against each other.
@@ -160,7 +163,8 @@ func (o *valuesOptions) complete() error {
 		o.checkWriteFlags())
 }
 
-// checkWriteFlags checks the flags that say how an edit is written.
+// checkWriteFlags checks the flags that control how an edit is written. It also makes --push imply --write, and makes
+// --dry-run turn both off.
 func (o *valuesOptions) checkWriteFlags() error {
 	o.apply = o.apply || o.push
 	if o.dry() {
@@ -171,7 +175,7 @@ func (o *valuesOptions) checkWriteFlags() error {
 	if o.rootApp == "" {
 		return errNoRootApp
 	}
-	if !o.asksToPush { // edit always writes.
+	if !o.asksToPush { // kubectl apl edit always writes, so it needs no --write.
 		if err := o.onlyWith("write", "no-commit", "allow-detached"); err != nil {
 			return err
 		}
@@ -203,7 +207,8 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	switch err := o.loadFacts(ctx, tree); {
+	err = o.loadFacts(ctx, tree)
+	switch {
 	case err != nil && o.edits():
 		return err
 	case err != nil:
@@ -264,7 +269,8 @@ func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, sele
 	return o.finish(o.view().Blame(result), result, false, outcome{})
 }
 
-// searchKeys searches the named app, or all apps.
+// searchKeys prints the keys that match --search, at or under the path below. It searches the apps in names, or all
+// apps if names is empty.
 func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below merge.Path) error {
 	tuneGCForSmallHeap(o.env)
 	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm, Cluster: o.known}

@@ -12,13 +12,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 )
 
-// intoLists offers every path.
+// intoLists returns path unchanged. It is the cut function of completePaths for flags whose path may lead into a list.
 func intoLists(path merge.Path) merge.Path { return path }
 
-// keysOnly cuts a path before its first item.
+// keysOnly returns the part of path before its first list item. For example, a.env[0].name becomes a.env.
 func keysOnly(path merge.Path) merge.Path { return path[:len(itempath.Key(path))] }
 
-// listsOnly cuts a path before its last item, and returns nil if it has none.
+// listsOnly returns the path of the innermost list that path leads into. For example, a[0].env[1].name becomes
+// a[0].env. It returns nil if path has no list item.
 func listsOnly(path merge.Path) merge.Path {
 	for i, step := range slices.Backward(path) {
 		if step.Item != nil || step.IsIndex {
@@ -28,7 +29,8 @@ func listsOnly(path merge.Path) merge.Path {
 	return nil
 }
 
-// helmName formats a path for --set, which takes Helm's syntax unless the path names an item by its identity.
+// helmName formats path for --set. It uses Helm's syntax, unless path selects a list item by a field, as in
+// env[name=A], which Helm's syntax cannot express.
 func helmName(path merge.Path) string {
 	plain, err := itempath.Resolve(nil, path)
 	if err != nil {
@@ -37,8 +39,9 @@ func helmName(path merge.Path) string {
 	return plain.Name()
 }
 
-// completePaths completes the paths of the app's values, one segment at a time, and offers nothing after an error. Its
-// arguments format a path in the flag's syntax, end a complete path, and cut a path to what the flag takes.
+// completePaths returns the shell completion for a flag that takes a path in the values of the app. It completes one
+// segment at a time, and offers nothing after an error. format writes a path in the syntax of the flag. end, such as
+// "=", is appended to a complete path. cut shortens a path to the part that the flag accepts.
 func (o *valuesOptions) completePaths(format func(merge.Path) string, end string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
@@ -77,8 +80,9 @@ func (o *valuesOptions) valuePaths(ctx context.Context, name string) ([]merge.Pa
 	return overrides.ValuePaths(ctx, repo, name)
 }
 
-// pathSteps returns, for each path, its shortest prefix that extends the typed word. The last argument is appended to a
-// complete path.
+// pathSteps returns the completions of word, sorted and without duplicates. For each path, that is the shortest run of
+// whole segments that extends word: the path image.tag gives "image." for the word "im". format writes a path as text,
+// and end is appended to a complete path.
 func pathSteps(paths []merge.Path, word string, format func(merge.Path) string, end string) (out []string) {
 	for _, path := range paths {
 		for i := range path {

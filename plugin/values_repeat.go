@@ -16,8 +16,8 @@ func (o *valuesOptions) head() *gitrepo.Repo {
 	return o.clone
 }
 
-// finishEarlier completes a run that has committed an edit of some apps. It edits nothing, but checks, pushes and waits as
-// the flags say.
+// finishEarlier resumes an edit of apps that is already committed. It changes no file, but checks the edit again, and
+// pushes and waits as the flags say.
 func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error {
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
@@ -38,7 +38,8 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error 
 	return o.finishEdit(ctx, edits)
 }
 
-// pushRebased goes on after a push for which the branch was rebased. The edit is checked again, on the remote's files.
+// pushRebased continues after a push has rebased the branch onto the remote. It checks the edit again on the rebased
+// files, and then pushes. It returns errFindings if the edit does not set all the requested fields of the objects.
 func (o *valuesOptions) pushRebased(ctx context.Context, edits *overrides.Edits) error {
 	o.warn("the remote has changed a managed file, so the branch was rebased, and the edit is checked again")
 	o.isRebased = true

@@ -12,8 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 )
 
-// loadFacts reads the recording that the repo names, and the cluster with --wait. Only then is the current context known to
-// be the app's cluster. Call it before the first use of the Helm version.
+// loadFacts sets o.known to the facts about the cluster, such as its Kubernetes version. It reads them from the
+// recording that the repo names. It asks the live cluster only with --wait, because only then is the current context
+// known to be the app's cluster. Call it before the first use of o.helm.
 func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err error) {
 	var live facts.Cluster
 	if o.has("wait") {
@@ -23,7 +24,8 @@ func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err
 	return err
 }
 
-// valuesRepo says how package overrides reads the apps of a tree.
+// valuesRepo returns the overrides.Repo through which package overrides reads and edits the apps in tree, configured
+// from the flags.
 func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) {
 	schemas, err := schemaCache(o.schemaDir)
 	if err != nil {
@@ -54,13 +56,15 @@ func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) 
 	return repo, nil
 }
 
-// repoToRender is valuesRepo for a command that renders apps. That makes much garbage on a small heap.
+// repoToRender is like valuesRepo, but also tunes the garbage collector, because rendering apps makes much garbage on a
+// small heap.
 func (o *valuesOptions) repoToRender(tree *repotree.Tree) (overrides.Repo, error) {
 	tuneGCForSmallHeap(o.env)
 	return o.valuesRepo(tree)
 }
 
-// openForSearch opens the repo for a command that searches the keys of a field. The caller closes its Tree.
+// openForSearch opens the values repo for a command, such as set or why, that searches for the values keys behind a
+// field of an object. The caller must close repo.Tree.
 func (o *valuesOptions) openForSearch(ctx context.Context) (repo overrides.Repo, err error) {
 	silenceHelm()
 	o.streams.busy(ctx, "finding the keys")

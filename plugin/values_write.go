@@ -16,7 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// editRequest returns a request without edits.
+// editRequest returns a request with the options that all edits share, such as the reason and whether to write. The
+// caller adds the changes themselves.
 func (o *valuesOptions) editRequest() overrides.EditRequest {
 	request := overrides.EditRequest{Write: o.write(), Reason: o.message, Manifests: o.view().Wide}
 	request.Helm = o.helm
@@ -49,7 +50,8 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 	return o.finish(r, editData(edits), false, o.unchanged(edits))
 }
 
-// editReport returns the report of an edit, with what the command has to say about it in the second line.
+// editReport returns the report of an edit. Its summary line holds o.caution and o.preface. If an earlier run has
+// committed the edit and there is no effect to show, the report only says so.
 func (o *valuesOptions) editReport(edits *overrides.Edits) *report.Report {
 	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
 		return &report.Report{Verdict: "OK: an earlier run has committed this edit.", Summary: o.caution}
@@ -59,7 +61,8 @@ func (o *valuesOptions) editReport(edits *overrides.Edits) *report.Report {
 	return r
 }
 
-// onlyShown returns the outcome of an edit that would change files, but was not to be written.
+// onlyShown returns the outcome of an edit that would change files, but was only previewed: with --dry-run, or without
+// --write.
 func (o *valuesOptions) onlyShown() outcome {
 	wouldWrite := o.asksToPush || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")
 	switch {
@@ -71,7 +74,8 @@ func (o *valuesOptions) onlyShown() outcome {
 	return outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"}
 }
 
-// editData returns what -o json prints.
+// editData returns what -o json prints: the result of the one app for a plain edit of a single app, and otherwise all
+// of edits.
 func editData(edits *overrides.Edits) any {
 	if single := edits.Single(); single != nil && edits.Objects == nil {
 		return single
@@ -86,7 +90,9 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 			o.deps().WarnIfUncommitted(repo, a.Change.File)
 		}
 	}
-	switch sets, several := edits.Apps[0].Sets, len(edits.Apps) > 1; {
+	sets := edits.Apps[0].Sets
+	several := len(edits.Apps) > 1
+	switch {
 	case o.finished.text != "":
 		return o.finished
 	case edits.Objects != nil, o.isFinishing:
@@ -101,13 +107,15 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 	return outcome{text: "Nothing to do: the custom file does not set this."}
 }
 
-// writeEdit writes an edit whose report is r. Before a loss of data or a push, it prints that report first.
+// writeEdit asks for the confirmations that an edit needs, writes the edit, and prints the outcome. r is the report of
+// the edit. It is printed before the write if the edit is to be pushed, deletes data, or needs a question about a key
+// that the chart does not read.
 func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r *report.Report) error {
-	first := edits.Apps[0] // Of several apps, none has an unread key.
+	first := edits.Apps[0] // Only an edit of a single app can have a key that the chart does not read.
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
 	mayAsk := o.streams.interactive() && !o.yes
-	isUnread := len(first.Unknown) > 0 && first.Changes && mayAsk
-	printsFirst := o.push || losesData || isUnread
+	asksAboutUnreadKey := len(first.Unknown) > 0 && first.Changes && mayAsk
+	printsFirst := o.push || losesData || asksAboutUnreadKey
 	switch {
 	case o.humanReadable() && printsFirst:
 		if err := o.print(r, false); err != nil {
@@ -115,10 +123,10 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		}
 		fmt.Fprintln(o.streams.Out)
 		r = &report.Report{}
-	case losesData, isUnread, o.asksBeforePush():
+	case losesData, asksAboutUnreadKey, o.asksBeforePush():
 		o.printStderr(r)
 	}
-	if isUnread {
+	if asksAboutUnreadKey {
 		question := fmt.Sprintf("The chart does not read %s. Write it anyway? [y/N]", first.Unknown[0].Path)
 		if err := o.streams.confirm(ctx, question, "y", "yes"); err != nil {
 			return fmt.Errorf("the chart does not read the key: %w; nothing was written", err)
@@ -139,29 +147,29 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 	if err != nil { // "OK" must not stand beside the error.
 		r.Verdict = ""
 	}
-	did := o.gitOutcome(written, err)
-	did.partial = true
+	ending := o.gitOutcome(written, err)
+	ending.partial = true
 	if written.Pushed != nil && !errors.Is(err, gitrepo.ErrNotPushed) {
 		edits.Pushed = written.Branch.Upstream.String()
-		did.undo = ""
+		ending.undo = ""
 		if written.Files > 0 && edits.ChangesValues() {
-			did.undo = history.UndoCommand(written.Pushed.Commit, edits.Changed()) + " --push"
+			ending.undo = history.UndoCommand(written.Pushed.Commit, edits.Changed()) + " --push"
 			if o.allowImmutable {
-				did.undo += " --allow-immutable"
+				ending.undo += " --allow-immutable"
 			}
 		}
 	}
 	pushedNothing := !o.push || (written.Pushed != nil && written.Pushed.Already)
 	if written.Status == workflow.Unchanged && pushedNothing {
 		unchanged := o.unchanged(edits)
-		did.text = unchanged.text
-		did.next = cmp.Or(unchanged.next, did.next)
+		ending.text = unchanged.text
+		ending.next = cmp.Or(unchanged.next, ending.next)
 		if written.Synced > 0 {
-			did.text += " Argo CD has synced the app."
+			ending.text += " Argo CD has synced the app."
 		}
-		did.undo = unchanged.undo
+		ending.undo = unchanged.undo
 	}
-	return o.finish(r, editData(edits), edits.MissesFields(), did)
+	return o.finish(r, editData(edits), edits.MissesFields(), ending)
 }
 
 // confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.
@@ -177,7 +185,8 @@ func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits
 	return o.confirmPush(ctx, edits.Effect)
 }
 
-// confirmLoss asks on a terminal. A script may commit without --yes, but not push, because Argo CD would act on that.
+// confirmLoss asks for confirmation if the edit deletes data, unless --yes is set. Without a terminal, such an edit may
+// be committed without --yes, but not pushed, because Argo CD would then delete the data.
 func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits) error {
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
 	mayCommit := !o.push && !o.streams.interactive()
@@ -203,7 +212,7 @@ func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) 
 	case effect != nil && effect.Uncertain():
 		question = "The effect of this change is not fully known."
 		cause = "the effect is not fully known"
-	case effect != nil && o.allowImmutable && effect.OnlyImmutable(): // The flag has answered.
+	case effect != nil && o.allowImmutable && effect.OnlyImmutable(): // --allow-immutable has accepted this risk.
 		return nil
 	case effect != nil && effect.MayBreak():
 		question = "This change " + view.Danger(effect) + "."
@@ -219,7 +228,8 @@ func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) 
 	return nil
 }
 
-// asksBeforePush reports whether even a harmless change needs a yes.
+// asksBeforePush reports whether the user must confirm the push even of a harmless change. That is so for kubectl apl
+// edit at a terminal, because the user has not seen the effect before.
 func (o *valuesOptions) asksBeforePush() bool {
 	return o.asksToPush && o.push && !o.yes && o.streams.interactive()
 }

@@ -48,7 +48,8 @@ func newTable() apicheck.ListKeys {
 	return table
 }
 
-// addType returns the name of a type in the table, or "" if it has no list with keys. No built-in type has itself as a field.
+// addType adds a type to the table and returns its name there. If the type has no list with keys at any depth, addType
+// adds nothing and returns "". The recursion ends because no built-in type contains itself.
 func addType(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) string {
 	atom, _ := all.Resolve(ref)
 	if atom.Map == nil || ref.NamedType == nil {
@@ -68,6 +69,8 @@ func addType(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) st
 	return name
 }
 
+// fieldOf returns the table entry for a field of the type ref. It also adds that type to the table or, for a list, the
+// type of the items.
 func fieldOf(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) apicheck.ListField {
 	atom, _ := all.Resolve(ref)
 	list := atom.List
@@ -91,7 +94,8 @@ func fieldOf(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) ap
 	return field
 }
 
-// write gives each kind and each type a line, so that an upgrade of client-go has a diff that can be read.
+// write saves the table as JSON. It puts each kind and each type on its own line, so that an upgrade of client-go gives a
+// readable diff.
 func write(file string, table apicheck.ListKeys) error {
 	kinds, err := lines(table.Kinds)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// restart finds a workload whose pods are replaced.
+// restart returns a risk if the change replaces the pods of a workload, and the API server accepts the change.
 func restart(c change) []Risk {
 	if !canRestart(c) || c.answer.Refused() || !changesPods(c) {
 		return nil
@@ -17,7 +17,8 @@ func restart(c change) []Risk {
 	return []Risk{newRisk(Restart, "", "")}
 }
 
-// mayRestart reports whether a workload that the API server refuses can restart once it is corrected.
+// mayRestart reports whether the API server refuses a change to a workload, and the change may restart the pods once the
+// user has corrected it.
 func mayRestart(c change) bool {
 	if !canRestart(c) || !c.answer.Refused() {
 		return false
@@ -25,6 +26,7 @@ func mayRestart(c change) bool {
 	return changesPods(c) || len(c.answer.Invalid) > 0
 }
 
+// canRestart reports whether the object has changed, is not a hook, and has fields whose change restarts pods.
 func canRestart(c change) bool {
 	return len(c.differences) > 0 && !c.after.Hook && restartingFields(c) != nil
 }
@@ -33,6 +35,7 @@ func restartingFields(c change) []values.Path {
 	return workload.RestartingFields(manifest.Object{ID: c.id, Tree: c.after.Tree})
 }
 
+// changesPods reports whether the workload is recreated, or a field changes that restarts its pods.
 func changesPods(c change) bool {
 	return c.recreatedFor != "" || slices.ContainsFunc(restartingFields(c), c.changes)
 }

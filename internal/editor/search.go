@@ -122,7 +122,9 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 // layers holds the maps at one path of the defaults, the managed values and the custom values.
 type layers [3]map[string]any
 
-// masker hides the secrets of all layers. A default such as "admin" is public, so it is hidden only at its own path.
+// masker returns a masker that hides the secrets of the three layers: l[0] has the chart's defaults, l[1] the managed
+// values and l[2] the custom values. A default such as "admin" is public, so it is hidden only at its own path, not
+// wherever the text appears.
 func (l layers) masker(detector *secret.Detector) *mask.Masker {
 	user := values.Merge(l[1], l[2])
 	m := mask.New(detector, l[1], l[2], user)
@@ -132,8 +134,9 @@ func (l layers) masker(detector *secret.Detector) *mask.Masker {
 	return m
 }
 
-// maskers returns a function that gives the masker for a value and its path. Only a render shows which generated values
-// reach a Secret, so the app is rendered once one of them is to be shown. The release may lack a chart.
+// maskers returns a function that gives the masker with which to show a value at a path. A generated value is secret if it
+// ends up in a Secret, and only a render shows that. So the function renders the app lazily, the first time that it gets a
+// value that may be such a secret. release.Chart may be nil.
 func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, release helmtemplate.Input) func(values.Path, any) *mask.Masker {
 	scanned := sync.OnceValue(func() *mask.Masker { return l.masker(b.detector) })
 	candidates := sync.OnceValue(func() redact.Index { return redact.NewIndex(secretvalues.Candidates(a, b.coalesced)) })
@@ -163,7 +166,8 @@ type searcher struct {
 	found     []Key
 }
 
-// walk searches the keys of the map at a path, whose schema is n.
+// walk searches the keys of the map at the path at, recursively, and adds the matches to s.found. n is the schema of that
+// map, and here holds the map as each layer sets it.
 func (s *searcher) walk(at values.Path, n node, here layers) {
 	properties := propertiesOf(n)
 	names := slices.Concat(values.Keys(properties, here[0]), values.Keys(here[1], here[2]))
@@ -200,11 +204,14 @@ func propertiesOf(n node) node {
 	return all
 }
 
+// hasAll reports whether text contains every search word, ignoring case.
 func (s *searcher) hasAll(text string) bool {
 	text = strings.ToLower(text)
 	return !slices.ContainsFunc(s.words, func(word string) bool { return !strings.Contains(text, word) })
 }
 
+// match returns where a key has all the search words: in its name, in its path, or in its path and description together. A
+// key outside s.below never matches.
 func (s *searcher) match(path merge.Path, description string) match {
 	text := itempath.String(path)
 	switch {
@@ -222,8 +229,9 @@ func (s *searcher) isBelow(path merge.Path) bool {
 	return len(path) >= len(s.below) && itempath.String(path[:len(s.below)]) == itempath.String(s.below)
 }
 
-// searchValue searches the value that wins at a path, and returns how it matches. Of a list, it adds the fields that match.
-// Only masked values count, or a search could guess a secret.
+// searchValue searches the value at path, taken from the highest layer that sets it. It returns inValue if the value
+// itself matches. If fields inside a list match, it adds those fields to s.found and returns noMatch. A value must also
+// match after masking, or a user could guess a secret by searching for it.
 func (s *searcher) searchValue(path values.Path, parent layers) match {
 	layer, value := -1, any(nil)
 	for i := range parent {
@@ -247,13 +255,15 @@ func (s *searcher) searchValue(path values.Path, parent layers) match {
 			return inValue
 		}
 		key := Key{App: s.app, Path: itempath.String(leaf.Path), Type: cmp.Or(typeOf(leaf.Value), "any"), match: min(s.match(leaf.Path, ""), inValue)}
-		*[]**any{&key.Default, &key.Managed, &key.Custom}[layer] = &leaf.Value
+		fieldOfLayer := []**any{&key.Default, &key.Managed, &key.Custom}
+		*fieldOfLayer[layer] = &leaf.Value
 		s.found = append(s.found, key)
 	}
 	return noMatch
 }
 
-// add completes a key with its type and values. The layers are those of the map that has it.
+// add fills in key with its path, its type and its masked value in each layer, and appends it to s.found. n is the key's
+// schema, and parent holds the map that contains the key, as each layer sets it.
 func (s *searcher) add(path values.Path, n node, parent layers, key Key) {
 	shown := s.maskerFor(path, nil).Path(path)
 	key.App = s.app
@@ -270,7 +280,8 @@ func (s *searcher) add(path values.Path, n node, parent layers, key Key) {
 	s.found = append(s.found, key)
 }
 
-// declaredTypes leaves out null, which a custom file may give to any key.
+// declaredTypes returns the sorted names of the types that a schema or its anyOf alternatives allow. It leaves out null,
+// because a custom file may set any key to null.
 func declaredTypes(n node) (types []string) {
 	for _, item := range list(n["type"]) {
 		if name, ok := item.(string); ok && name != "null" {

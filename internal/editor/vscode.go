@@ -66,13 +66,15 @@ func readSettings(tree *repotree.Tree) (*settings, error) {
 // errorPlace matches the place in an error of the parser. The rest of it can quote the file, which may hold a token.
 var errorPlace = regexp.MustCompile(`line \d+, column \d+`)
 
+// parse parses s.text into s.root, and detects the file's line ending and indentation. It points s.schemas at the
+// yaml.schemas setting, which it adds if the file lacks it.
 func (s *settings) parse() (err error) {
 	switch {
 	case charset.IsUTF16(s.text):
 		return errors.New(charset.UTF16Message)
 	case len(s.text) > maxSettings:
 		return fmt.Errorf("it is larger than %d MiB", maxSettings>>20)
-	case bytes.Count(s.text, []byte("\r")) > bytes.Count(s.text, []byte("\r\n")): // The parser would read on in a comment.
+	case bytes.Count(s.text, []byte("\r")) > bytes.Count(s.text, []byte("\r\n")): // The parser does not end a comment at a lone CR.
 		return errors.New("a line ends in CR alone, instead of LF or CRLF")
 	}
 	text := strings.TrimPrefix(string(s.text), charset.ByteOrderMark)
@@ -84,10 +86,11 @@ func (s *settings) parse() (err error) {
 	if match := firstIndent.FindStringSubmatch(text); match != nil {
 		s.indent = match[1]
 	}
-	if text != "" && !strings.HasSuffix(text, "\n") { // The parser needs the end of a comment's line.
+	if text != "" && !strings.HasSuffix(text, "\n") { // The parser needs a newline after a final comment.
 		text += s.newline
 	}
-	s.root, err = hujson.Parse([]byte(text + "{}" + s.newline)) // This succeeds only if the file has no value yet.
+	// A file that is empty, or has only comments, gets an empty object. For any other file, this first parse fails.
+	s.root, err = hujson.Parse([]byte(text + "{}" + s.newline))
 	if err != nil {
 		s.root, err = hujson.Parse([]byte(text))
 	}
@@ -101,14 +104,16 @@ func (s *settings) parse() (err error) {
 	if !isObject {
 		return errors.New("it is not a JSON object")
 	}
-	s.schemas, isObject = s.member(top, 1, schemasSetting, &hujson.Object{}).Value.(*hujson.Object)
+	setting := s.member(top, 1, schemasSetting, &hujson.Object{})
+	s.schemas, isObject = setting.Value.(*hujson.Object)
 	if !isObject {
 		return fmt.Errorf("%q is not an object", schemasSetting)
 	}
 	return nil
 }
 
-// member returns the value of a key in an object at some depth. It adds a missing key as the last, with the given value.
+// member returns the value of key in object. If the key is missing, member appends it with the given value, on a new line
+// that is indented depth times.
 func (s *settings) member(object *hujson.Object, depth int, key string, value hujson.ValueTrimmed) *hujson.Value {
 	for i, m := range slices.Backward(object.Members) { // Of two equal keys, the last counts.
 		if textOf(m.Name) == key {
@@ -141,8 +146,8 @@ func (s *settings) associate(schema, file string) {
 	files.Value = list
 }
 
-// dropStale removes the entries of schemas in Dir that do not exist, and keeps the comments before them. An entry
-// with a comment inside stays.
+// dropStale removes each entry of yaml.schemas that names a missing schema file in Dir. Comments before a removed entry
+// are kept, and move to the next entry. An entry with a comment inside is not removed.
 func (s *settings) dropStale(root string) {
 	var kept []hujson.ObjectMember
 	var comments hujson.Extra

@@ -7,7 +7,8 @@ import (
 
 const rulePinKept = "upgrade-pin-kept"
 
-// removePins removes the pins to the new default revision, and reports each such pin that has to stay.
+// removePins plans to remove the pins that hold single environments at u.To, the new default revision. It adds a finding
+// for each pin that has to stay. A pin of a whole app always stays, and is reported once.
 func (p *Plan) removePins(u Upgrade) {
 	f := p.fleet
 	reportedApps := map[string]bool{}
@@ -26,13 +27,14 @@ func (p *Plan) removePins(u Upgrade) {
 	}
 }
 
-// pinsDefaultTo reports whether a block itself sets the revision, for a chart in the default's repo.
+// pinsDefaultTo reports whether the chart block b pins the default chart to revision: b sets that revision itself, and
+// names no other repo than the default one. b may be nil.
 func (f *Fleet) pinsDefaultTo(b *block, revision string) bool {
 	return b != nil && b.own[Revision] == revision && !f.isOwnRepo(b)
 }
 
-// canaryPins returns the blocks in which a user has pinned the environment to the revision. If its request was not read,
-// identity.yaml stands in for that.
+// canaryPins returns the chart blocks in which a user has pinned the environment to revision. It looks in cicd.yaml and in
+// the environment's request file. If no request was read, it looks in identity.yaml instead of the request.
 func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
 	if e.request == nil && f.pinsDefaultTo(e.identity, revision) {
 		pins = append(pins, e.identity)
@@ -40,7 +42,7 @@ func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
 	if f.pinsDefaultTo(e.declared, revision) {
 		pins = append(pins, e.declared)
 	}
-	// A request that repeats its app's pin is no canary: chart sync has copied that pin.
+	// If the request only repeats the pin of the whole app, the command chart sync has copied it there, not a user.
 	isCopy := e.declared != nil && e.declared.own[Revision] == "" && f.pinsDefaultTo(f.apps[e.App], revision)
 	if f.pinsDefaultTo(e.request, revision) && !isCopy {
 		pins = append(pins, e.request)
@@ -48,7 +50,8 @@ func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
 	return pins
 }
 
-// finishCanary removes all pins of an environment, or none.
+// finishCanary plans to remove all the given pins of an environment. If the pins have to stay, it removes nothing and adds
+// a finding with the reason.
 func (p *Plan) finishCanary(e *Environment, pins []*block, u Upgrade) {
 	if kept, mustStay := p.fleet.whyPinStays(e, u.To); mustStay {
 		kept.Rule = rulePinKept
@@ -93,8 +96,8 @@ func isPinnedToOther(b *block, revision string) bool {
 	return b != nil && b.own[Revision] != "" && b.own[Revision] != revision
 }
 
-// unpinCommand returns a colon and the command that removes an app's pin. It returns "" if the block has more than the
-// revision, because the command removes all of it.
+// unpinCommand returns the end of a sentence of advice: a colon and the command that removes an app's pin. It returns ""
+// if the app's chart block sets more than the revision, because the command removes the whole block.
 func (f *Fleet) unpinCommand(app string) string {
 	if len(f.apps[app].own) > 1 {
 		return ""
@@ -102,7 +105,8 @@ func (f *Fleet) unpinCommand(app string) string {
 	return ": kubectl apl chart set " + app + " --unset"
 }
 
-// checkCanary warns if a canary's pin has not reached its identity.yaml, or its Application.
+// checkCanary warns if an environment that was pinned to try u.To never ran that revision: its identity.yaml or its live
+// Application does not have it.
 func (p *Plan) checkCanary(e *Environment, pin *block, u Upgrade) {
 	a, isLive := argocd.Find(u.Live, e.Application())
 	f := finding.Finding{Rule: ruleUnproven, Severity: finding.Warning, App: e.ID(), Next: "push or merge its pin, and watch it run before you push this"}

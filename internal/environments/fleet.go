@@ -59,6 +59,8 @@ func (e *Environment) ID() string { return e.App + "/" + e.Name }
 // Application returns the name of the environment's Application, which is also its Helm release name.
 func (e *Environment) Application() string { return e.App + "-" + e.Name }
 
+// exists reports whether the environment is deployed. A Ground environment always is. A Flight environment is deployed
+// once it has an identity.yaml.
 func (e *Environment) exists() bool { return e.Tier == ground || e.identity != nil }
 
 // blocks returns the chart blocks of cicd.yaml, the request and identity.yaml. Each can be nil.
@@ -107,6 +109,8 @@ func Read(in Inputs) (*Fleet, error) { return read(in, nil) }
 // With reads the inputs again. For each file in the texts map, it uses the given content instead of the file on disk.
 func (f *Fleet) With(texts map[string][]byte) (*Fleet, error) { return read(f.Inputs, texts) }
 
+// read builds a Fleet from the inputs. For a file that the edited map has, it uses that content instead of the file on
+// disk.
 func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 	f := &Fleet{Inputs: in, apps: map[string]*block{}, byID: map[string]*Environment{}, edited: edited}
 	f.appIdentities = map[string]node{}
@@ -152,8 +156,11 @@ func (f *Fleet) sortFindings() {
 	f.Findings = slices.CompactFunc(f.Findings, func(a, b finding.Finding) bool { return finding.Compare(a, b) == 0 })
 }
 
+// resolve sets the environment's cluster and its current chart. If the request file or cicd.yaml asks for a chart that
+// identity.yaml does not have yet, resolve also sets e.Pending.
 func (f *Fleet) resolve(e *Environment) {
-	e.Cluster, e.Resolved = cmp.Or(e.Cluster, f.cluster), cmp.Or(e.identity, e.request, e.declared).Resolved
+	e.Cluster = cmp.Or(e.Cluster, f.cluster)
+	e.Resolved = cmp.Or(e.identity, e.request, e.declared).Resolved
 	if e.identity == nil {
 		return
 	}
@@ -161,7 +168,8 @@ func (f *Fleet) resolve(e *Environment) {
 		e.identity.warn("identityValues needs the cluster's name", "set clusterName in "+f.Defaults)
 	}
 	asked := cmp.Or(e.request, e.identity)
-	if maps.Equal(asked.Chart, e.Chart) && !maps.Equal(e.wanted(asked.own, false), asked.own) { // request is stale
+	requestIsDeployed := maps.Equal(asked.Chart, e.Chart)
+	if requestIsDeployed && !maps.Equal(e.wanted(asked.own, false), asked.own) { // cicd.yaml is ahead of the request.
 		asked = e.declared
 	}
 	if !maps.Equal(asked.Chart, e.Chart) {

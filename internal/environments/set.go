@@ -32,8 +32,10 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 			return fmt.Errorf("app %q not found in --apps%s", target, phrase.Suggest(target, slices.Sorted(maps.Keys(f.apps))))
 		}
 		want := fields
+		// If the chart stays in the same repo, the block keeps its other fields. Otherwise fields replaces the block.
 		if len(fields) > 0 && cmp.Or(fields[RepoURL], b.Chart[RepoURL]) == b.Chart[RepoURL] {
-			want = fields.with(RepoURL, "").over(b.own).with(RepoURL, cmp.Or(fields[RepoURL], b.own[RepoURL]))
+			merged := fields.with(RepoURL, "").over(b.own)
+			want = merged.with(RepoURL, cmp.Or(fields[RepoURL], b.own[RepoURL]))
 		}
 		for _, e := range affected {
 			switch {
@@ -48,7 +50,8 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 	})
 }
 
-// Sync plans to copy the chart settings in cicd.yaml into the request files of Flight environments.
+// Sync plans to copy the chart settings in cicd.yaml into the request files of Flight environments. An override that only
+// a request file has is kept and listed in Plan.Kept, unless prune is true.
 func (f *Fleet) Sync(prune bool, live Cluster) (*Plan, error) {
 	return f.plan("Sync the charts of Flight environments from cicd.yaml", live, func(p *Plan) error {
 		for _, e := range f.all {

@@ -27,7 +27,8 @@ type tenantFolder struct {
 	linked    bool     // a symbolic link, which Argo CD does not follow when it lists files
 }
 
-// tenantFolders lists the folders at every depth, also hidden ones, as the pattern of a git files generator does.
+// tenantFolders lists the folders and symbolic links below tenants/ in each tenants repo. It includes every depth and
+// hidden folders, because the pattern of an ApplicationSet's git files generator matches them too.
 func (f *Fleet) tenantFolders() (list []tenantFolder, err error) {
 	for _, repo := range f.Tenants {
 		err := fs.WalkDir(os.DirFS(filepath.Join(repo, TenantsDir)), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -65,9 +66,10 @@ func (f *Fleet) readAppIdentities(folders []tenantFolder) {
 	}
 }
 
+// readPlatformIdentity returns the platformIdentity block of a file, and adds a finding for each mistake in it.
 func readPlatformIdentity(root node) node {
 	identity := root.key("platformIdentity")
-	identity.key("appRepoUrl").text()
+	identity.key("appRepoUrl").text() // This only checks the type.
 	identity.checkURLs()
 	identity.refuse("a chart is not read here", "set deploy.chart in "+AppFile, "chart")
 	return identity
@@ -127,6 +129,8 @@ func (f *Fleet) flight(at node, app, name string) *Environment {
 	return e
 }
 
+// readIdentity checks the file tenants/APP/ENV/identity.yaml, whose top node is root, and records its chart and cluster in
+// the Flight environment APP/ENV.
 func (f *Fleet) readIdentity(root node, folder tenantFolder) {
 	isBroken := root.file.broken
 	e := f.flight(root, folder.names[0], folder.names[1])
@@ -175,14 +179,16 @@ func (f *Fleet) readRequests(repo, name string) {
 	}
 }
 
-// readRequest reads one request. If several clusters request an environment, the request for the chosen cluster counts.
+// readRequest records one ApplicationEnvironment as the request of its Flight environment. If the environment has requests
+// for several clusters, the request for f.cluster wins. A second request for the same cluster is an error, and so is any
+// second request if f.cluster is not set.
 func (f *Fleet) readRequest(root node) {
 	for _, n := range []node{root, root.child("metadata")} {
 		n.refuse("this key is outside the spec block, and is not read", "write it in spec.chart", Fields()...)
 	}
 	spec := root.key("spec")
 	spec.checkURLs()
-	spec.key("configMapGenerator").boolean()
+	spec.key("configMapGenerator").boolean() // This only checks the type.
 	e := f.flight(spec, spec.key("appName").name(), spec.key("env").name())
 	cluster := spec.key("cluster").text()
 	request := readBlock(spec.chart(), levelEnvironment, f.defaults.Resolved)

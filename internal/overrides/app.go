@@ -105,7 +105,8 @@ func (a App) typedForHelm(supplied map[string]any) map[string]any {
 	return render.WithIntegers(supplied, layers)
 }
 
-// applicationName returns the name of the app's Application. Without one, it returns the name that the platform gives it.
+// applicationName returns the name of the app's Application. If the app has no Application, it returns the name that the
+// platform would give it.
 func (a App) applicationName() string {
 	if a.Application == nil {
 		return a.ID.Name()
@@ -113,7 +114,8 @@ func (a App) applicationName() string {
 	return a.Application.Name()
 }
 
-// applicationFile is like applicationName, for the path of the file.
+// applicationFile returns the path of the file of the app's Application. If the app has no Application, it returns the path
+// that the platform would use.
 func (a App) applicationFile() string {
 	if a.Application == nil {
 		return layout.ApplicationFile(a.ID)
@@ -127,7 +129,7 @@ func (a App) hasWholeChart() bool { return a.Chart != nil && a.Chart.Incomplete(
 // editable returns the layer that takes an edit.
 func (a App) editable() Layer { return a.Layers[a.Editable] }
 
-// withLayer returns the app with another text and other values in one layer.
+// withLayer returns a copy of the app in which the layer at index has the given text and parsed values.
 func (a App) withLayer(index int, text []byte, parsed *values.Document) App {
 	a.Layers = slices.Clone(a.Layers)
 	a.Layers[index].Text = text
@@ -135,7 +137,7 @@ func (a App) withLayer(index int, text []byte, parsed *values.Document) App {
 	return a
 }
 
-// withValues returns the app with other values in its editable layer. They can be nil.
+// withValues returns a copy of the app whose editable layer has the parsed values, and keeps its text. parsed can be nil.
 func (a App) withValues(parsed *values.Document) App {
 	return a.withLayer(a.Editable, a.editable().Text, parsed)
 }

@@ -31,7 +31,8 @@ type arrival struct {
 	changes map[*EditResult]*livefields.Change // A change is nil if the app cannot be rendered.
 }
 
-// look implements workflow.Look.
+// look implements workflow.Look. It reads the cluster once, and reports which changes of the edited apps are still missing
+// there, and which objects could not be read.
 func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, before workflow.Branch) (workflow.Seen, error) {
 	if a.checker == nil {
 		if err := a.prepare(ctx, client, repo, before); err != nil {
@@ -72,7 +73,8 @@ type lacks struct {
 	next string
 }
 
-// lookAt adds what the cluster lacks of one app's change.
+// lookAt compares the change of one edited app with the cluster. It adds the missing fields and the unreadable objects to
+// found.
 func (a *arrival) lookAt(ctx context.Context, client *cluster.Client, edited *EditResult, found *lacks) error {
 	application, err := liveapps.Get(ctx, client, a.namespace, edited.before.applicationName())
 	if err != nil {
@@ -101,6 +103,7 @@ func otherManagers(m livefields.Missing) []string {
 	return slices.DeleteFunc(slices.Clone(m.Managers), livefields.IsArgoCD)
 }
 
+// nextFor returns the advice for a field that the cluster lacks.
 func nextFor(m livefields.Missing, app string) string {
 	if len(otherManagers(m)) > 0 {
 		return "make that manager leave the field alone"
@@ -108,6 +111,7 @@ func nextFor(m livefields.Missing, app string) string {
 	return "see what a sync would do with kubectl apl diff " + app + " --manifests"
 }
 
+// describeMissing says how an object in the cluster differs from the pushed one. hidden masks the secrets in the text.
 func describeMissing(m livefields.Missing, hidden hider) string {
 	object := hidden.text(m.Object.String())
 	others := otherManagers(m)
@@ -143,8 +147,9 @@ func (e *EditResult) pushedChange(ctx context.Context, repo *gitrepo.Repo, remot
 	return objectChange(ctx, before, after)
 }
 
-// commitBefore returns the commit that a push has changed some files from, or "". Mostly that is the one that the remote had.
-// If the remote had these files already, as for a repeated command, it is the parent of their last change.
+// commitBefore returns the commit that has the files as they were before the pushed change, or "" if there is no such
+// commit. Usually that is remoteBefore, the commit that the remote had before the push. If remoteBefore has the same files
+// as HEAD, as when a command is repeated, it is the parent of the last commit that changed the files.
 func commitBefore(ctx context.Context, log *filelog.Log, remoteBefore string, files []string) string {
 	isNew := func(file string) bool { return !log.SameAt(remoteBefore, log.Head, file) }
 	if remoteBefore != "" && slices.ContainsFunc(files, isNew) {
@@ -163,12 +168,12 @@ func objectChange(ctx context.Context, before, after App) *livefields.Change {
 	if err != nil {
 		return nil
 	}
-	noise, err := random.Fields(ctx, later.Render, later.Output)
+	randomFields, err := random.Fields(ctx, later.Render, later.Output)
 	if err != nil {
 		return nil
 	}
 	_, earlier, _ := before.Release().TryApplied(ctx) // If the app did not render, all its objects count as new.
 	return &livefields.Change{
-		Before: assess.IndexObjects(earlier.Texts, later.Texts, false), After: assess.IndexObjects(later.Texts, earlier.Texts, false), Random: noise,
+		Before: assess.IndexObjects(earlier.Texts, later.Texts, false), After: assess.IndexObjects(later.Texts, earlier.Texts, false), Random: randomFields,
 	}
 }

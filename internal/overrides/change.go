@@ -54,8 +54,8 @@ type changeRequest struct {
 	keepGoing bool
 }
 
-// changeObjects finds the edits that give objects their wanted fields, and checks and previews them. With keepGoing, it
-// does that again without the apps that refuse their edit.
+// changeObjects finds the edits that give objects their wanted fields, and checks and previews the edits. If an app refuses
+// its edit and request.keepGoing is set, it tries again without that app.
 func (r Repo) changeObjects(ctx context.Context, request changeRequest) (*Edits, error) {
 	apps, err := searchApps(ctx, request.wanted)
 	if err != nil {
@@ -74,8 +74,8 @@ func (r Repo) changeObjects(ctx context.Context, request changeRequest) (*Edits,
 	}
 }
 
-// editFound checks and previews the edits that the search has found. It checks none if a field is missed, unless the request
-// keeps going and some other object can be changed.
+// editFound checks and previews the edits that the search has found. If some wanted field cannot be set, it returns an empty
+// result, unless request.keepGoing is set and another object can be changed.
 func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRequest) (*Edits, error) {
 	isMissed := len(request.missed) > 0 || slices.ContainsFunc(apps, func(a *appChange) bool { return len(a.found.Missed) > 0 })
 	changing := slices.DeleteFunc(slices.Clone(apps), func(a *appChange) bool { return len(a.reached) == 0 })
@@ -98,7 +98,7 @@ func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRe
 	return edits, nil
 }
 
-// plan returns each app with a copy of an empty request that has the app's edits.
+// plan pairs each app with its own request: a copy of empty, to which the edits found for the app are added.
 func plan(apps []*appChange, empty customedit.Request) (each []plannedEdit) {
 	for _, a := range apps {
 		request := empty
@@ -118,7 +118,8 @@ func (e *Edits) resultOf(a App) *EditResult {
 	return nil
 }
 
-// prove renders the app as its files are going to be. The search has tried the same edits, but a killed run can have left others.
+// prove renders the app as its files are going to be, and returns an error if an object lacks a wanted field. The search has
+// tried the same edits already, but a killed run can have left other edits in the files.
 func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	edited := edits.resultOf(a.App)
 	if len(edits.LeftAlone) > 0 || !edited.isValid {
@@ -136,7 +137,8 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	return nil
 }
 
-// leaveOutRefused turns the refusal of an app into a miss for each of its objects. It reports whether there was one.
+// leaveOutRefused drops the edits of each app whose checks have found an error, and records the app's objects as missed. It
+// reports whether it dropped the edits of any app.
 func leaveOutRefused(apps []*appChange, edits *Edits) (found bool) {
 	for _, a := range apps {
 		edited := edits.resultOf(a.App)
@@ -169,8 +171,8 @@ func describeChange(apps []*appChange, edits *Edits, missed []MissedField) *Obje
 	return all
 }
 
-// commands returns the commands that make the app's edits by their keys: one of values for all that a flag can say, and
-// one of edit for each other edit.
+// commands returns the command lines with which a user can make the app's edits by naming their keys. The first is one
+// "kubectl apl values" command for all edits that a flag can express. Each other edit gets a "kubectl apl edit" command.
 func (a *appChange) commands(edited *EditResult) []string {
 	var flags, followFlags, inEditor []string
 	for _, edit := range a.edits {
@@ -181,7 +183,7 @@ func (a *appChange) commands(edited *EditResult) []string {
 		flags = append(flags, edit.Flag())
 		key := itempath.Key(edit.Path)
 		namesIndex := len(key) < len(edit.Path) && !itempath.HasSelector(edit.Path)
-		// Helm's --set with an index copies the list, which does not follow by itself.
+		// Helm's --set with an index copies the whole list. The copy needs --follow to get the platform's later changes.
 		if edit.Operation == customedit.Set && namesIndex && edited.choices.Follows(key) {
 			followFlags = append(followFlags, "--follow "+phrase.ShellQuote(edited.hidden.path(itempath.Of(key))))
 		}

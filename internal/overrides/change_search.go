@@ -40,7 +40,8 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 	return apps, cmp.Or(failures...)
 }
 
-// search finds the edits of one app. An object that has its fields already is part of the search, so that no edit takes them away.
+// search finds the edits that give the wanted objects of one app their fields, and stores the result in a. An object that
+// has its fields already is also passed to the search, so that no edit takes those fields away.
 func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 	defer a.input.Engine.Parsed.Clear()
 	allowed, err := a.dropRefused(ctx, wanted)
@@ -72,7 +73,8 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 	return nil
 }
 
-// dropRefused returns the objects that may be searched for, and records a miss for each other one.
+// dropRefused returns the wanted objects that the search may try to change. It records each other object as missed: the
+// object has a refusal, or a wanted field of it is secret or random.
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
 		masked, err := w.maskedField(ctx)
@@ -91,13 +93,14 @@ func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (all
 	return allowed, nil
 }
 
-// record keeps the result of the search for some objects.
+// record stores the result of a search in a: the edits, the missed fields, the searched objects that get all their fields,
+// and the other objects that the edits change.
 func (a *appChange) record(result keysearch.Result, searched []wantedObject) {
 	a.edits = result.Edits
 	for _, miss := range result.Misses {
 		a.found.Missed = append(a.found.Missed, a.describeMiss(miss))
 	}
-	a.found.Missed = slices.Compact(a.found.Missed) // An item can go, and another one take its index.
+	a.found.Missed = slices.Compact(a.found.Missed) // A removed list item and the item that takes its index have the same path.
 	a.reached = slices.DeleteFunc(searched, func(w wantedObject) bool {
 		return slices.ContainsFunc(result.Misses, func(miss keysearch.Miss) bool { return miss.Object == w.Object.ID })
 	})
@@ -116,6 +119,7 @@ func (a *appChange) giveUp(reason string) {
 	a.found.Others = nil
 }
 
+// describeMiss explains to the user why the search found no edit for a field.
 func (a *appChange) describeMiss(miss keysearch.Miss) MissedField {
 	missed := MissedField{ObjectName: ObjectName{App: a.Name, Object: a.objectName(miss.Object)}, Field: a.shownPath(miss.Field)}
 	switch {
@@ -133,8 +137,9 @@ func (a *appChange) describeMiss(miss keysearch.Miss) MissedField {
 	return missed
 }
 
-// describeSwitch explains a field that a switch keeps the keys from. The command flips the switch, or lists the keys beside
-// it if one of them does the job instead.
+// describeSwitch explains a field that no key reaches because of a boolean value of the chart, miss.Switch. The returned
+// command flips that boolean. If the user should set other keys instead (miss.Instead), the command lists the keys next to
+// the boolean.
 func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string) {
 	key := a.Detector.MaskPath(miss.Switch)
 	reason = fmt.Sprintf("no key reaches it while %s is %t", key, miss.IsOn)

@@ -13,8 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// reader returns the function that reads the files of an app. An edit that is going to be committed starts from HEAD, since
-// a killed run leaves its files in the work tree. Override then accepts a work tree that has this very edit, and no other.
+// reader returns the function that reads the files of an app. For an edit that is going to be committed, the function
+// returns HEAD's text of the files that an edit can change, because a killed run leaves its changes in the work tree.
+// Override later accepts uncommitted changes only if they are exactly this edit.
 func (r Repo) reader(id app.ID) func(file string) ([]byte, error) {
 	committed := r.committedFiles(id)
 	return func(file string) ([]byte, error) {
@@ -29,8 +30,9 @@ func (r Repo) reader(id app.ID) func(file string) ([]byte, error) {
 	}
 }
 
-// committedFiles returns HEAD's text of each file of an app that an edit can have changed in the work tree. The text is nil
-// if HEAD lacks the file. It returns no file if a value file is missing on either side, or if HEAD's cannot be parsed.
+// committedFiles returns, by path, HEAD's text of each file of the app that an edit can have changed in the work tree. The
+// text is nil if HEAD lacks the file. The whole result is nil if a file cannot be read, if the custom or the managed file is
+// missing in HEAD or in the work tree, or if HEAD's text cannot be parsed.
 func (r Repo) committedFiles(id app.ID) map[string][]byte {
 	if r.Head == nil {
 		return nil
@@ -42,12 +44,13 @@ func (r Repo) committedFiles(id app.ID) map[string][]byte {
 		isUnreadable := errWorkTree != nil && !errors.Is(errWorkTree, fs.ErrNotExist)
 		isMissing := errWorkTree != nil || !isCommitted
 		isOptional := file == platform.OverridesFile(id)
+		lacksRequiredFile := isMissing && !isOptional
 		switch {
-		case errHead != nil, isUnreadable, isMissing && !isOptional:
+		case errHead != nil, isUnreadable, lacksRequiredFile:
 			return nil
 		case charset.SameText(inHead, inWorkTree):
 			continue
-		case file == layout.ManagedFile(id) && removeSameKeys(inHead, inWorkTree): // No edit has changed the file.
+		case file == layout.ManagedFile(id) && removeSameKeys(inHead, inWorkTree): // An edit changes only which keys this file leaves out.
 			continue
 		}
 		if _, err := valuesinput.For(r.Helm).Skim(file, inHead); err != nil {

@@ -41,7 +41,8 @@ type Draft struct {
 	Check func(ctx context.Context, repo Repo, saved []byte, request EditRequest) (*Edits, error)
 }
 
-// DraftValues returns the draft of an app's overrides. With a path, it returns that of one effective value.
+// DraftValues returns the text that the user edits: all overrides of the named app or, if path is not empty, the effective
+// value at path.
 func DraftValues(ctx context.Context, repo Repo, name string, path merge.Path) (*Draft, error) {
 	opened, text, err := readDraft(ctx, repo, name, path)
 	if err != nil {
@@ -82,8 +83,9 @@ func readDraft(ctx context.Context, repo Repo, name string, path merge.Path) (Ap
 	return a, text, err
 }
 
-// valueText returns a YAML document whose only key is a path, with the effective value. A followed key has the platform's
-// latest changes there, and its conflicts stand between the markers of git.
+// valueText returns the YAML document that the user edits for a path: its only key is the path, and its value is the
+// effective value. A key that follows the platform is shown with the platform's latest changes, and a conflict is shown
+// between git's conflict markers.
 func valueText(ctx context.Context, a App, path merge.Path) ([]byte, error) {
 	layers, conflicts, err := caughtUp(ctx, a, path)
 	if err != nil {
@@ -132,7 +134,8 @@ func editFromSaved(ctx context.Context, a App, path merge.Path, saved []byte) (c
 	if err != nil {
 		return customedit.Request{}, err
 	}
-	for _, c := range conflicts { // Any saved value answers the conflict, so it has to count as a change even if the app has it.
+	// Any saved value resolves a conflict, even the value that the app has now. Clearing the key makes that count as a change.
+	for _, c := range conflicts {
 		layers.Effective = tree.With(layers.Effective, c.key, nil)
 	}
 	return layers.Replacing(path, value), nil
@@ -161,8 +164,9 @@ func parseSavedValue(major helm.Major, path merge.Path, text []byte) (any, error
 	return value, nil
 }
 
-// firstWarning turns a mistake that Helm accepts into an error, such as a key that stands twice. The saved text is not kept,
-// so nothing would show what was lost.
+// firstWarning returns the first parser warning of a saved text as an error, or nil. A warning is a mistake that Helm
+// accepts, such as a duplicate key. It has to be an error here because the saved text is not kept, so nothing would show
+// what was lost.
 func firstWarning(saved *values.Document) error {
 	if len(saved.Warnings) == 0 {
 		return nil
@@ -170,7 +174,7 @@ func firstWarning(saved *values.Document) error {
 	return fmt.Errorf("%s:%d: %s", savedName, saved.Warnings[0].Line, saved.Warnings[0].Message)
 }
 
-// encodedLike gives a text with LF the line endings and the byte order mark of another text.
+// encodedLike returns text, which has LF line endings, with the line endings and the byte order mark of other.
 func encodedLike(text, other []byte) []byte {
 	if bytes.Contains(other, []byte("\r\n")) {
 		text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
@@ -181,7 +185,8 @@ func encodedLike(text, other []byte) []byte {
 	return text
 }
 
-// caughtUp returns the values of an app once its followed keys have caught up, and the conflicts at or below a path.
+// caughtUp returns the values that an app would have if the followed keys that overlap path had the platform's latest
+// changes. It also returns the keys at or below path for which those changes conflict with the user's edits.
 func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
 	supplied, conflicts, err := followAt(ctx, a, path)
 	if err != nil {
@@ -195,7 +200,9 @@ func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.La
 	return layers, conflicts, err
 }
 
-// overDefaults returns the effective values, with the types of a parsed file. The user's numbers keep all their digits.
+// overDefaults returns the supplied values merged over the chart's defaults. A round trip through JSON gives the defaults
+// the Go types of a parsed values file. The supplied values are merged in again afterwards, so that their numbers keep all
+// digits.
 func overDefaults(loaded *chart.Chart, supplied map[string]any) (map[string]any, error) {
 	effective, err := loaded.Effective(supplied)
 	if err != nil {

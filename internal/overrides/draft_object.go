@@ -52,7 +52,8 @@ func (t Target) text(ctx context.Context) ([]byte, error) {
 	return []byte(text + "\n"), err
 }
 
-// wantedAs returns the object that a user wants, from the text that the editor has shown and the text that was saved.
+// wantedAs returns the target object as the user wants it, from the text that the editor showed and the text that the user
+// saved. A mask that the user left in the text stands for the field's real value.
 func (t Target) wantedAs(shownText, savedText []byte) (wantedObject, error) {
 	shown, err := values.Parse("", shownText)
 	if err != nil {

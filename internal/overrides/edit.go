@@ -97,7 +97,8 @@ func edit(ctx context.Context, before App, request EditRequest) (*EditResult, er
 	return edited, nil
 }
 
-// apply returns an app as a request leaves it, and what the request has done. It checks nothing.
+// apply applies a request to the app in memory. It returns the edited app, and the record of what the request did. It does
+// not validate the new values.
 func apply(ctx context.Context, before App, request customedit.Request) (App, *customedit.Edit, error) {
 	layer := before.editable()
 	request.Chart = before.Chart
@@ -116,7 +117,7 @@ func apply(ctx context.Context, before App, request customedit.Request) (App, *c
 	return after, applied, err
 }
 
-// check sets the report of an edit: the values that it leads to, its lines, and its findings.
+// check validates an applied edit, and fills e.Report with the resulting values, the changed lines and the findings.
 func (e *EditResult) check(ctx context.Context, request customedit.Request, applied *customedit.Edit) error {
 	keys := applied.Set
 	if len(keys) == 0 { // The values are set already, so the report tells where they come from.
@@ -148,8 +149,9 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	return nil
 }
 
-// reportValues reports the values at the edited keys. Only these keys can be reported as unknown, so an edit of keys that
-// the chart defines needs no render here.
+// reportValues returns a report of the values at the edited keys. The report lists a key as unknown only if the chart
+// neither defines nor reads it. Finding out what the chart reads takes a render, which is not needed if the chart defines
+// all the keys.
 func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*origin.Report, error) {
 	undefined := undefinedKeys(prunedTo(e.after, keys))
 	report, err := traceAt(e.after, e.hidden, keys, undefined)

@@ -41,9 +41,10 @@ type UnreadKey struct {
 	Next string `json:"next,omitempty"`
 }
 
-// EditApps makes the same edit in each named app, and previews the effect of all together. Of several apps, it leaves alone
-// each whose chart does not read one of the keys. If one of the others refuses the edit, it is refused for all. If an earlier
-// run of the command is Unfinished, EditApps returns what FinishEdit does.
+// EditApps makes the same edit in each named app, and previews the effect of all edits together. If several apps are named,
+// it skips each app whose chart does not read one of the keys. If any remaining app refuses the edit, the edit is refused
+// for all. If an earlier run of the same command committed the edit but did not finish (see Unfinished), EditApps returns
+// the result of FinishEdit.
 func EditApps(ctx context.Context, repo Repo, names []string, request EditRequest) (*Edits, error) {
 	if unfinished := Unfinished(repo.Head, request.Command); unfinished != nil {
 		return FinishEdit(ctx, repo, unfinished, request)
@@ -105,7 +106,8 @@ func newEdits(request EditRequest) *Edits {
 	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override}
 }
 
-// editAll checks the edit of each app, and previews all together. Every command that edits comes here. It empties the list.
+// editAll checks the edit of each app, and previews all edits together. Every command that edits values calls it. It zeroes
+// the elements of each, so that their parsed files can be freed.
 func (r Repo) editAll(ctx context.Context, each []plannedEdit, request EditRequest) (*Edits, error) {
 	edits := newEdits(request)
 	isOfSeveral := len(each) > 1
@@ -144,7 +146,8 @@ func (r Repo) editAll(ctx context.Context, each []plannedEdit, request EditReque
 	return edits, nil
 }
 
-// editOne checks the edit of one app. If the app waits for a new chart, a rename is checked against that chart.
+// editOne makes and checks the edit of one app. If the app waits for an upgrade to a new chart version, an edit with a
+// rename is checked against the new chart.
 func (r Repo) editOne(ctx context.Context, a App, request EditRequest) (_ *EditResult, err error) {
 	awaited := r.awaitedVersion(a)
 	isForUpgrade := awaited != "" && len(request.Rename) > 0
@@ -175,7 +178,8 @@ func (e *Edits) IDs() (ids []app.ID) {
 	return ids
 }
 
-// Single returns the edit of the only app that was named, with the effect. It returns nil for several apps.
+// Single returns the result of the app if exactly one app was named, and nil otherwise. It copies Effect and Pushed into
+// that result.
 func (e *Edits) Single() *EditResult {
 	if len(e.Apps) != 1 || e.LeftAlone != nil {
 		return nil
@@ -203,7 +207,7 @@ func (e *Edits) Changed() (names []string) {
 	return names
 }
 
-// ChangesValues reports whether Argo CD gets other value files for an app.
+// ChangesValues reports whether the edit changes a value file that Argo CD reads, for any app.
 func (e *Edits) ChangesValues() bool {
 	return slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.changeValues() })
 }
@@ -231,7 +235,8 @@ func (e *Edits) message(reason string) string {
 	return overrideMessage(e.Changed(), clauses, reason)
 }
 
-// preview sets the effect, unless there can be none, and judges the edit by it.
+// preview computes e.Effect, the change of the rendered objects, and judges the edit by it, which can refuse the edit. It
+// skips that if the edit is refused already, or if no value file changes and no earlier commit is pushed with it.
 func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) error {
 	base, err := e.previewBase(ctx, repo.Deps, request.Write)
 	if err != nil {

@@ -44,8 +44,9 @@ func (e *Edits) previewBase(ctx context.Context, deps workflow.Deps, write workf
 	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
 }
 
-// checkCommitted returns an error if a file that the edit is judged by has uncommitted changes. These are the files of the
-// edited apps, or of all apps, and .apl.yaml if it accepts secrets. Override checks the files that it writes.
+// checkCommitted returns an error if a file that the checks have read has uncommitted changes. It looks at the files of the
+// edited apps, or of all apps if allApps is set, and at .apl.yaml if that file lists accepted secrets. It skips the files
+// that the edit writes, because Override checks those.
 func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allApps bool) error {
 	var files, written []string
 	for _, edited := range e.Apps {
@@ -69,7 +70,8 @@ func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allA
 	return tree.CheckCommitted(files)
 }
 
-// effect previews the work tree with the edited files. If it cannot, an app counts as not compared.
+// effect previews what the edited files change in the rendered objects. If no preview is possible, it returns a report that
+// lists one edited app as not compared, with the reason.
 func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
 	for _, edited := range e.Apps {
 		layer := edited.files.editable()

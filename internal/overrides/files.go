@@ -15,7 +15,7 @@ type file struct {
 
 func (f file) differs() bool { return !bytes.Equal(f.before, f.after) }
 
-// has reports whether a text is that of the file, before or after the edit.
+// has reports whether text equals the file's content either before or after the edit.
 func (f file) has(text []byte) bool {
 	return charset.SameText(text, f.before) || charset.SameText(text, f.after)
 }
@@ -30,6 +30,7 @@ type appFiles struct {
 	application string
 }
 
+// filesOf returns the files of an app, each with its text before and after an edit.
 func filesOf(before, after App) appFiles {
 	files := appFiles{application: before.applicationFile()}
 	for i, layer := range before.Layers {
@@ -52,7 +53,8 @@ func (f appFiles) editable() file { return f.owned[0] }
 // all returns each file that an edit can change.
 func (f appFiles) all() []file { return slices.Concat(f.owned, f.otherLayers) }
 
-// written returns the files that the commit is made of: the user's own, and each other one that changes.
+// written returns the files to commit: the files that the user maintains, and each file of another layer that the edit
+// changes.
 func (f appFiles) written() []file {
 	changed := slices.DeleteFunc(slices.Clone(f.otherLayers), func(layer file) bool { return !layer.differs() })
 	return slices.Concat(f.owned, changed)
@@ -64,7 +66,7 @@ func (f appFiles) onlyRead() []string {
 	return append([]string{f.application}, pathsOf(unchanged)...)
 }
 
-// changeValues reports whether Argo CD gets other value files.
+// changeValues reports whether the edit changes a value file that Argo CD reads. overrides.yaml is not such a file.
 func (f appFiles) changeValues() bool {
 	return f.editable().differs() || slices.ContainsFunc(f.otherLayers, file.differs)
 }

@@ -39,6 +39,8 @@ type intent struct {
 	written []values.Leaf
 }
 
+// checkIntent returns findings where an edit probably does not do what its author meant, such as a null that removes
+// nothing. It skips a file above maxPreviewed.
 func checkIntent(ctx context.Context, before, after App, applied *customedit.Edit) []finding.Finding {
 	if len(applied.Text) > maxPreviewed {
 		return nil
@@ -68,7 +70,8 @@ func findingAt(a App, key values.Path, rule string, severity finding.Severity, m
 	}
 }
 
-// changedObjects returns the objects that differ between two states, on each side. It returns none if one does not render.
+// changedObjects renders before and after, and returns the old and the new version of the objects that differ. It returns
+// nil maps if either render fails.
 func changedObjects(ctx context.Context, before, after blame.App) (old, now map[manifest.ID]manifest.Object) {
 	_, earlier, errBefore := before.TryPinned(ctx)
 	_, later, errAfter := after.TryPinned(ctx)
@@ -78,7 +81,8 @@ func changedObjects(ctx context.Context, before, after blame.App) (old, now map[
 	return assess.IndexObjects(earlier.Texts, later.Texts, false), assess.IndexObjects(later.Texts, earlier.Texts, false)
 }
 
-// keptNulls warns of each new null that removes nothing, and reaches an object.
+// keptNulls returns a warning for each null that the edit writes, if the null stays in the effective values and changes a
+// rendered object. Helm drops a null only where it removes a default of the chart.
 func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 	nulls := slices.DeleteFunc(slices.Clone(i.written), func(leaf values.Leaf) bool { return leaf.Value != nil })
 	if len(nulls) == 0 {
@@ -101,7 +105,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 	return found
 }
 
-// neededKeys refuses a removal after which a template writes an empty value.
+// neededKeys returns an error finding if the edit removes keys, and a template then writes an empty value into an object.
 func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []finding.Finding {
 	if len(removed) == 0 {
 		return nil
@@ -134,8 +138,9 @@ func firstGap(old, now map[manifest.ID]manifest.Object) (kind string, field valu
 // emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
 var emptySetting = regexp.MustCompile(`[:=] *(""|''|null|<nil>)?,?$`)
 
-// leavesGap reports whether a scalar becomes empty, or a text gets a line without a value. A null in place of a map or a list
-// is as good as no field.
+// leavesGap reports whether a field that had the scalar before is left without a value: after is null or "", or has a new
+// line such as "limit:". It returns false if before is a map or a list, because a null in their place is the same as no
+// field.
 func leavesGap(before, after any) bool {
 	switch before.(type) {
 	case nil, merge.Absent, map[string]any, []any:

@@ -17,7 +17,8 @@ import (
 // goMap matches the start of a map as a template prints it without toYaml.
 var goMap = regexp.MustCompile(`\bmap\[[^\]\s]+:`)
 
-// newMaps checks the leaves for which the edit makes a map that the app did not have.
+// newMaps checks the written values that create a map where the app had no map. It returns findings if a key with dots was
+// split by mistake, or if a template prints the new map as map[...].
 func (i *intent) newMaps(ctx context.Context) []finding.Finding {
 	leaves := slices.DeleteFunc(slices.Clone(i.written), func(leaf values.Leaf) bool { return !addsMap(i.before.Values, leaf) })
 	if len(leaves) == 0 { // Most edits end here, without the chart's defaults.
@@ -58,7 +59,8 @@ func (i *intent) printedMaps(ctx context.Context, key values.Path) []finding.Fin
 		"a template expects a plain value here, and prints the new map as map[...]", `if the key has dots, write each as \. in the path; otherwise set a plain value`)}
 }
 
-// addsMap reports whether a leaf puts a map with keys where a tree has none: around the leaf, or among the items of its list.
+// addsMap reports whether setting leaf in root creates a map. That is so if the leaf's parent in root is not a map with
+// keys, or if the leaf is a list with maps where root has no such list.
 func addsMap(root map[string]any, leaf values.Leaf) bool {
 	hasMaps := func(value any) bool {
 		items, _ := value.([]any)
@@ -70,8 +72,8 @@ func addsMap(root map[string]any, leaf values.Leaf) bool {
 	return isInNewMap || addsMapsToList
 }
 
-// withDots returns the path at which a tree has a value if some steps are joined by dots, or nil. For the path a.b.c, that
-// can be "a.b".c.
+// withDots returns the path of an existing value in root that is spelled like path, where neighbouring steps may be joined
+// into one key with dots. For the path a.b.c, the result can be "a.b".c. It returns nil if there is no such value.
 func withDots(root map[string]any, path values.Path) values.Path {
 	var names []string
 	for i, step := range path {

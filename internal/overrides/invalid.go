@@ -35,7 +35,8 @@ func errorsOfLayer(a App, found []finding.Finding) []finding.Finding {
 	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity != finding.Error || f.File != a.editable().File })
 }
 
-// renderErrors returns what the editable layer breaks: the templates, or else an object.
+// renderErrors returns the errors that the editable layer causes in a render: a template that fails, or else the objects
+// that the API server would refuse.
 func renderErrors(ctx context.Context, a App) []finding.Finding {
 	checker := newChecker(a, recreatingServer{&apicheck.Server{}})
 	result, err := checker.CheckChange(ctx, a.withValues(nil).Release(), a.Release())

@@ -138,7 +138,8 @@ func (l *overrideLister) loadChart(ctx context.Context, application *argocd.Appl
 	return source, loaded
 }
 
-// chartState returns what an app's chart tells about its overrides, or nil.
+// chartState returns what the states of overrides need from the app's chart: the values without overrides, and the keys
+// that the chart does not read. It returns nil if there is no chart, or those values cannot be computed.
 func chartState(ctx context.Context, a App, loaded state.App) *state.Chart {
 	if a.Chart == nil {
 		return nil

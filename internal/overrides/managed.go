@@ -76,8 +76,8 @@ func loadState(a App) (state.App, error) {
 	return state.Load(a.platform.files, a.split(), a.platform.history())
 }
 
-// withChoices adds to a request what the app follows and removes before the edit. Reading the history is slow, so the
-// request gets it only if the edit can need it.
+// withChoices returns request with the app's managed file and its choices: the keys that overrides.yaml follows or removes
+// before the edit. Reading the git history is slow, so the request gets the history only if the edit can need it.
 func withChoices(a App, request customedit.Request) (customedit.Request, error) {
 	if a.platform == nil {
 		return request, nil
@@ -116,8 +116,9 @@ type keyInConflict struct {
 	key values.Path
 }
 
-// followAt returns the user-supplied values of an app, in which each followed key that overlaps a path has the platform's
-// latest changes. A key with a conflict keeps its value. It is returned too if the path covers all of it.
+// followAt returns the user-supplied values of an app, after merging the platform's latest changes into each followed key
+// at, above or below path. A key whose merge has a conflict keeps its value. Such a key is listed in conflicts if it is at
+// or below path.
 func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]any, conflicts []keyInConflict, err error) {
 	supplied = a.Supplied()
 	if a.platform == nil {
@@ -170,8 +171,8 @@ func describeChoices(before, after App, choices state.Choices) *ChoicesChange {
 	return &ChoicesChange{File: edited.path, Followed: keyNames(after.Detector, choices.Followed()), Removed: keyNames(after.Detector, choices.Removed())}
 }
 
-// removedLeaves reports the keys that the managed file leaves out. No render shows whether their values are secret, so each
-// value that looks generated is masked.
+// removedLeaves returns a leaf for each value that overrides.yaml removes from the managed file. These values are in no
+// render, so no render can show whether they are secret. Each value that looks generated is therefore masked.
 func removedLeaves(a App, hidden secret.Texts) (leaves []origin.Leaf) {
 	if a.platform == nil {
 		return nil
@@ -235,8 +236,9 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 	return a.withLayer(managedLayer, body, managed), err
 }
 
-// awaitedVersion returns the version of the platform that the settings name, if the app's chart has not got there yet.
-// Otherwise it returns "". The header of the managed file shows whether the chart has the platform's version at all.
+// awaitedVersion returns the platform version from the settings if the app's chart is still to be upgraded to that
+// version. Otherwise it returns "". A chart that has a version of its own, as the header of the managed file shows, never
+// waits.
 func (r Repo) awaitedVersion(a App) string {
 	text, _ := r.Tree.Read(layout.SettingsFile) // The file is optional.
 	settings, _ := values.DecodeObject(layout.SettingsFile, text)
@@ -268,7 +270,8 @@ func (r Repo) withChartAt(ctx context.Context, a App, version string) (App, erro
 	return a, nil
 }
 
-// warnIfWaiting advises on a refused --unset, which the chart that the app waits for may take.
+// warnIfWaiting prints advice if an --unset was refused while the app waits for an upgrade of its chart, because the new
+// chart may accept the edit.
 func (r Repo) warnIfWaiting(edit *EditResult, request EditRequest) {
 	isRefusedUnset := edit.Change.Refused && len(request.Unset) > 0
 	if !isRefusedUnset || edit.isForUpgrade {

@@ -38,7 +38,8 @@ func overrideMessage(apps []string, clauses []customedit.Clause, reason string) 
 	return phrase.Join("\n\n", subject, reason, allKeys, appList)
 }
 
-// shortSummary returns the summary with the most keys that fit a subject, and at least one for each verb.
+// shortSummary returns the summary that names as many keys as fit in subjectWidth. It names at least one key for each
+// verb, even if the summary is then too long.
 func shortSummary(clauses []customedit.Clause, target string) string {
 	most := 1
 	for most < maxSubjectKeys && len(summarize(clauses, target, most+1)) <= subjectWidth {

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// AppsOf returns some names, with its app in place of each name of an object or a pod. The namespace can be "". It keeps
-// any other unknown name, which is mostly a typo that the caller reports.
+// AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". Any
+// other unknown name is returned unchanged: it is usually a typo, which the caller reports.
 func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([]string, error) {
 	f, err := newFinder(ctx, repo, namespace)
 	if err != nil {

@@ -16,7 +16,7 @@ func keepDigits(a App, assignments []values.Assignment) (kept []values.Assignmen
 	for i, assignment := range assignments {
 		hasType := assignment.String || assignment.JSON
 		switch {
-		case hasType || !argo.PrintsOtherwise(assignment.Value):
+		case hasType || !argo.PrintsOtherwise(assignment.Value): // The user chose the type, or the value prints as it was typed.
 		case strings.HasSuffix(strings.ToLower(assignment.Name), "tag"), replacesString(a, assignment):
 			kept[i].String = true
 		default:
@@ -27,8 +27,8 @@ func keepDigits(a App, assignments []values.Assignment) (kept []values.Assignmen
 	return kept, warnings
 }
 
-// replacesString reports whether an assignment replaces a string. An empty one does not count, since charts use "" as the
-// default of any type.
+// replacesString reports whether an assignment replaces a string that is not empty. An empty string does not count,
+// because charts use "" as the default of any type.
 func replacesString(a App, assignment values.Assignment) bool {
 	effective, _ := a.Effective() // The edit reports this error, and that of the assignment.
 	assigned, err := (&values.Document{Values: effective}).Set([]values.Assignment{assignment})

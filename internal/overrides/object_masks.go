@@ -48,8 +48,8 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	return r.maskedObjects[o.ID], ctx.Err()
 }
 
-// shown returns an object as why and edit show it. Beside the masks of masked, it has each mask that kubectl apl render
-// prints, which also knows the secrets of other apps.
+// shown returns an object as the commands why and edit show it. The result has the masks that r.masked adds, and also each
+// mask that kubectl apl render prints, because that command knows the secrets of other apps too.
 func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]any, error) {
 	masked, err := r.masked(ctx, o)
 	if err != nil {
@@ -90,8 +90,9 @@ func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Docume
 	return export.Document{}, false
 }
 
-// withMasksOf copies masks into a value. They are the places where a plain and a masked version of the value differ. The masked
-// version keeps the types of its fields, so it can have 0 or a word in place of a secret.
+// withMasksOf returns value with a mask wherever plain and masked differ. These two are versions of the same value, with
+// and without its secrets. They are compared because masked keeps the types of its fields, and so can have 0 or a word in
+// place of a secret.
 func withMasksOf(value, plain, masked any) any {
 	if values.Equal(plain, masked) {
 		return value
@@ -110,6 +111,7 @@ func withMasksOf(value, plain, masked any) any {
 	return redact.Mask
 }
 
+// fieldsWithMasksOf is withMasksOf for a map. It also masks a key that is in plain but not in masked.
 func fieldsWithMasksOf(fields map[string]any, plain, masked any) map[string]any {
 	plainFields, _ := plain.(map[string]any)
 	maskedFields, _ := masked.(map[string]any)
@@ -126,7 +128,8 @@ func fieldsWithMasksOf(fields map[string]any, plain, masked any) map[string]any 
 	return out
 }
 
-// itemsWithMasksOf masks the whole list if the three versions differ in length, since their items cannot be paired then.
+// itemsWithMasksOf is withMasksOf for a list. It masks the whole list if items, plain and masked differ in length, because
+// their items cannot be paired then.
 func itemsWithMasksOf(items []any, plain, masked any) any {
 	plainItems, _ := plain.([]any)
 	maskedItems, _ := masked.([]any)

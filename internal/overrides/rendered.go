@@ -37,7 +37,8 @@ type renderedApp struct {
 	maskedObjects map[manifest.ID]map[string]any
 }
 
-// render renders an app for a search. It fails if the Application has values that are none of the app's layers.
+// render renders an app for a search. It returns an error if the Application has inline values that are not a layer of the
+// app, because those values win over the value files.
 func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
 	for _, field := range inlineValues(a.Source) {
 		isLayer := slices.ContainsFunc(a.Layers, func(layer Layer) bool { return layer.Field == field })
@@ -78,7 +79,8 @@ func (r *renderedApp) command(name, flags string) string {
 	return "kubectl apl " + name + " " + r.Name + " " + flags
 }
 
-// objects returns the objects of the kinds that pass a test. It parses no document that plainly has another kind.
+// objects returns the app's rendered objects for which isWanted is true. To save parsing, it first calls isWanted with
+// only the kind and group of a document, if plainKind can read them.
 func (r *renderedApp) objects(isWanted func(manifest.ID) bool) (targets []Target) {
 	for _, text := range r.output.Texts {
 		if kind, isPlain := plainKind(text.Content); isPlain && !isWanted(kind) {
@@ -97,7 +99,8 @@ func (r *renderedApp) objects(isWanted func(manifest.ID) bool) (targets []Target
 	return targets
 }
 
-// plainKind reads the kind and the group from the lines of a document. It reports false unless the document is plainly one object.
+// plainKind reads the kind and the API group of a YAML document without parsing it. It reports false unless the document
+// has exactly one top-level kind and apiVersion, and is not a List.
 func plainKind(document string) (id manifest.ID, isPlain bool) {
 	kind, version := topLevelWord(document, "kind"), topLevelWord(document, "apiVersion")
 	if kind == "" || version == "" || strings.HasSuffix(kind, "List") {

@@ -151,7 +151,7 @@ func (r Repo) checkValueFiles(a App, files []string) error {
 	return nil
 }
 
-// loadChart returns the source of an app's chart, and the chart. That is nil if charts are skipped.
+// loadChart returns the source of an app's chart, and the chart. With --skip-charts, it warns and returns a nil chart.
 func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart, error) {
 	const without = "--skip-charts shows only the value files"
 	if r.Charts == nil {

@@ -57,13 +57,14 @@ func keyNames(detector *secret.Detector, keys []values.Path) (names []string) {
 // everyKey returns the path that all keys are below.
 func everyKey() []values.Path { return []values.Path{nil} }
 
-// generatedSecrets returns the values that look generated and reach a Secret: those of the editable layer, and those of
-// lower layers at some keys. If the app does not render, it returns all that may be secret, and isKnown is false.
+// generatedSecrets returns the values that look generated, such as random passwords, and that end up in a rendered Secret.
+// It searches the whole editable layer, and the lower layers only at keys. If the app does not render, it returns every
+// value that may be secret, and isKnown is false.
 func generatedSecrets(ctx context.Context, a App, keys []values.Path) (found []marker.Value, isKnown bool) {
 	return secretvalues.Find(ctx, a.split(), a.Release().Input, keys)
 }
 
-// secretWords returns the plain words at some keys that are entries of the app's Secrets.
+// secretWords returns the values at keys that look like plain words, but are entries of the app's rendered Secrets.
 func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
 	return secrets.Words(ctx, a.split(), a.Release().Input, keys)
 }
@@ -74,8 +75,9 @@ func hideAll(ctx context.Context, a App) hider {
 	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()))
 }
 
-// hideBeforeEdit returns the hider for the values that an edit replaces. What the scan finds in the editable layer stays
-// hidden too, since the edit can change the key that marks a value as secret.
+// hideBeforeEdit returns a hider that masks the secrets among the values that request is about to replace. The hider also
+// masks every secret that the detector finds in the editable layer now, because the edit can change the key that marks a
+// value as secret.
 func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()))
@@ -85,8 +87,9 @@ func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hide
 	return hidden
 }
 
-// hideAfterEdit adds the values at the edited keys that reach a Secret. It also returns the key of each such value that git
-// lacks and that passes the scan: nothing but a warning keeps it out of git.
+// hideAfterEdit returns hidden, extended by the values at the edited keys that end up in a Secret. newSecrets has the key of
+// each such generated value that is not in git yet and that the detector does not recognize. The caller must warn about
+// these keys, because nothing else keeps their values out of git.
 func hideAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)

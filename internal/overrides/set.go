@@ -31,8 +31,9 @@ type SetRequest struct {
 	KeepGoing bool
 }
 
-// Set finds the edits that make a change in some workloads, and checks and previews them as EditApps does. Unless the result
-// is refused, a render of the edited files has shown every field of its changed objects.
+// Set finds the edits of Helm values that make request.Change in the target workloads. It checks and previews the edits as
+// EditApps does. Unless the result is refused, a render of the edited files has confirmed every field of the changed
+// objects.
 func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	targets, missed, err := findTargets(ctx, repo, request)
 	if err != nil {
@@ -54,6 +55,8 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	return edits, nil
 }
 
+// findTargets returns the objects that request names. If it names no target, findTargets returns the workloads of all apps,
+// and a MissedField for each app that does not render.
 func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, []MissedField, error) {
 	f, err := newFinder(ctx, repo, request.Namespace)
 	if err != nil {
@@ -66,15 +69,16 @@ func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, 
 	return targets, nil, err
 }
 
-// wantedBy returns what a change makes of some targets. If only its app was named, it passes over a workload that lacks the
-// field or the container, or that the change spares. If it passes over all, the error says why for the last.
+// wantedBy returns each target as it should be after change. The change may not apply to a workload: the workload lacks the
+// field or the container, or the change spares it. Such a workload is skipped if the user named only its app, and is an
+// error otherwise. If all targets are skipped, the error gives the reason for the last target.
 func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, err error) {
 	whyNone := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
 	for _, t := range targets {
-		one, err := t.changedBy(change)
+		changed, err := t.changedBy(change)
 		switch {
 		case err == nil:
-			wanted = append(wanted, one)
+			wanted = append(wanted, changed)
 		case t.isOfApp:
 			whyNone = err
 		default:
@@ -106,10 +110,11 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 	return wanted, nil
 }
 
+// isSparedBy reports whether change leaves the target alone. A target that the user has named directly is never spared.
 func (t Target) isSparedBy(change workload.Change) bool { return t.isOfApp && change.Spares(t.Object) }
 
-// passedOver returns the targets that a change spares. It leaves out a target that changes anyway, because it shares a key
-// with another workload.
+// passedOver returns the names of the targets that change spares. It leaves out the targets in changedAnyway, which change
+// because they share a values key with another workload.
 func passedOver(change workload.Change, targets []Target, changedAnyway []ObjectName) (names []ObjectName) {
 	for _, t := range targets {
 		if t.isSparedBy(change) && !slices.Contains(changedAnyway, t.objectName()) {
@@ -119,7 +124,8 @@ func passedOver(change workload.Change, targets []Target, changedAnyway []Object
 	return names
 }
 
-// platformSettings names the platform's own settings that do what a subcommand of set does to some objects.
+// platformSettings returns the platform's own settings with which the user could make the same change as subcommand: the
+// setting for all apps, if it exists, and the settings of the apps of the wanted objects.
 func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedObject) (settings []string) {
 	if subcommand.Setting != "" {
 		settings = append(settings, subcommand.Setting+" in "+layout.SettingsFile+", for all apps")
@@ -134,7 +140,8 @@ func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedOb
 	return settings
 }
 
-// appSettings returns "KEY in FILE" for each of some keys that the platform's settings of an app have.
+// appSettings returns "KEY in FILE" for each key in keys that is set under spec in one of the platform's settings files for
+// the app.
 func (r Repo) appSettings(id app.ID, keys []string) (settings []string) {
 	for _, file := range rawvalues.Files(id) {
 		text, _ := r.Tree.Read(file) // Most of these files do not exist.

@@ -11,8 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// withSecretTrace lets the messages about overrides quote the generated values that reach no Secret. Without the whole chart,
-// they quote none: a missing subchart could have a Secret.
+// withSecretTrace returns loaded with a Trace, which finds out by rendering which values end up in a Secret. Messages about
+// overrides may then quote the other generated-looking values. If the chart is incomplete, no Trace is set and no such value
+// is quoted, because a missing subchart could have a Secret.
 func withSecretTrace(ctx context.Context, loaded state.App, a App) state.App {
 	if a.hasWholeChart() {
 		loaded.Trace = secretvalues.NewTracer(ctx, a.Release().Input)
@@ -20,8 +21,9 @@ func withSecretTrace(ctx context.Context, loaded state.App, a App) state.App {
 	return loaded
 }
 
-// withRenderedStates adds the states that only a render shows: an override can be idle or invalid. The keys that the
-// chart does not read are not tried.
+// withRenderedStates returns loaded with the functions that render the app to find idle and invalid overrides. The search
+// for idle overrides skips the keys in unread, which the chart does not read. If the chart is incomplete, loaded is returned
+// unchanged.
 func withRenderedStates(ctx context.Context, loaded state.App, a App, unread []origin.Key) state.App {
 	if !a.hasWholeChart() {
 		return loaded
@@ -34,8 +36,8 @@ func withRenderedStates(ctx context.Context, loaded state.App, a App, unread []o
 	return loaded
 }
 
-// overrideFindings reports the overrides that are stale, in conflict, idle or invalid. It leaves out the unread keys, which
-// the report of the values has.
+// overrideFindings returns the findings about an app's overrides that are stale, in conflict, idle or invalid. It has no
+// findings for the keys in unread, which the chart does not read, because the report of the values already lists them.
 func overrideFindings(ctx context.Context, a App, unread []origin.Key) []finding.Finding {
 	if a.platform == nil {
 		return nil
@@ -49,7 +51,8 @@ func overrideFindings(ctx context.Context, a App, unread []origin.Key) []finding
 	return loaded.Findings(ctx, a.Detector)
 }
 
-// conflictsAt reports the followed keys at or below a key that have not caught up with the platform.
+// conflictsAt returns the conflict findings at or below key. Each is about an override that should follow the platform, but
+// lacks the platform's latest change.
 func conflictsAt(ctx context.Context, a App, key values.Path) []finding.Finding {
 	if a.platform == nil {
 		return nil

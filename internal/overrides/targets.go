@@ -73,7 +73,8 @@ func (f *finder) isInNamespace(namespace string) bool {
 	return f.namespace == "" || f.namespace == namespace
 }
 
-// deployed returns the apps that have an Application. A file that cannot be read counts, so that its error is reported.
+// deployed returns the apps that have an Argo CD Application. It includes an app whose Application cannot be read, so that
+// the error is reported later.
 func (f *finder) deployed() []app.ID {
 	return slices.DeleteFunc(f.files.Apps(), func(id app.ID) bool {
 		if slices.Contains(f.files.Files, layout.ApplicationFile(id)) {
@@ -84,7 +85,8 @@ func (f *finder) deployed() []app.ID {
 	})
 }
 
-// read reads an app, once.
+// read loads an app on the first call, and caches the result. The app's warnings are collected in the candidate, not
+// printed.
 func (f *finder) read(ctx context.Context, id app.ID) *candidate {
 	if f.apps[id] != nil {
 		return f.apps[id]
@@ -97,7 +99,8 @@ func (f *finder) read(ctx context.Context, id app.ID) *candidate {
 	return c
 }
 
-// render renders each app that is not rendered yet. To save memory, it frees the parsed templates of more than a few apps.
+// render renders, in parallel, each app in ids that is not rendered yet. An app's error is stored in its candidate. When it
+// renders more than a few apps, it frees their parsed templates to save memory.
 func (f *finder) render(ctx context.Context, ids []app.ID) error {
 	const few = 3
 	var unrendered []*candidate
@@ -129,7 +132,8 @@ func (f *finder) objects(ids []app.ID, isWanted func(manifest.ID) bool) (targets
 	return slices.DeleteFunc(targets, func(t Target) bool { return !f.isInNamespace(t.namespace()) })
 }
 
-// printWarnings prints the warnings of an app that the command goes on with, once.
+// printWarnings prints the warnings that were collected while the app was read, and clears them so that they are printed
+// once.
 func (f *finder) printWarnings(id app.ID) {
 	for _, text := range f.apps[id].warnings {
 		f.repo.Deps.Warn("%s", text)
@@ -137,7 +141,8 @@ func (f *finder) printWarnings(id app.ID) {
 	f.apps[id].warnings = nil
 }
 
-// object returns the object of a KIND/NAME, or the workload of a pod. It renders all apps only if no likely app has it.
+// object returns the object that text names as KIND/NAME, or the workload of the pod that text names. It searches the likely
+// apps first, and renders all apps only if the object is not found there.
 func (f *finder) object(ctx context.Context, text string) (Target, error) {
 	target, err := f.inLikelyApps(ctx, text)
 	if !errors.Is(err, errNoObject) {
@@ -146,7 +151,8 @@ func (f *finder) object(ctx context.Context, text string) (Target, error) {
 	return f.among(ctx, f.deployed(), text)
 }
 
-// among returns the object of some apps that fits a name best.
+// among renders the apps in ids, and returns their object that best matches the name in text. It returns an error if no
+// object matches, or if several match equally well.
 func (f *finder) among(ctx context.Context, ids []app.ID, text string) (Target, error) {
 	if err := f.render(ctx, ids); err != nil {
 		return Target{}, err
@@ -198,7 +204,8 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 	return distinct(append(targets, f.workloadsOf(apps)...)), nil
 }
 
-// allWorkloads returns the workloads of all apps, and a miss for each app that does not render.
+// allWorkloads returns the workloads of all deployed apps, and a MissedField for each app in the namespace that does not
+// render.
 func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []MissedField, err error) {
 	apps := f.deployed()
 	if err := f.render(ctx, apps); err != nil {
@@ -225,7 +232,7 @@ func (f *finder) workloadsOf(apps []app.ID) []Target {
 	return targets
 }
 
-// appNamed returns the app of a name. The namespace decides between several.
+// appNamed returns the app that name refers to. If several apps match, it prefers the app in f.namespace.
 func (f *finder) appNamed(name string) (app.ID, error) {
 	matches := appname.Matches(name, f.files.Apps())
 	for _, id := range matches {

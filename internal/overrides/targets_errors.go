@@ -43,7 +43,8 @@ func (f *finder) notFound(text string, known []Target) error {
 	return fmt.Errorf("%w %s%s", errNoObject, text, hint)
 }
 
-// similarObjects returns the KIND/NAME of the objects that a name can be a typo of, and then of the objects whose names contain it.
+// similarObjects returns suggestions for a name that was not found, each as KIND/NAME. The known objects with the closest
+// spelling come first, and then the objects whose names contain the name's stem.
 func similarObjects(name workload.Name, known []Target) (similar []string) {
 	var names []string
 	for _, t := range known {

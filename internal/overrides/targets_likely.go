@@ -15,7 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
-// inLikelyApps is like object, but searches only the apps that a name points to, the likeliest first.
+// inLikelyApps returns the object that text names, searching only the apps that are likely to have it. It tries, in order:
+// the apps in f.namespace that are named like the object, all apps in f.namespace, all apps named like the object, and the
+// apps that mention each word of the name. The error wraps errNoObject if the object is not found.
 func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) {
 	stem := workload.ParseName(text).Stem()
 	named := f.namedLike(stem)
@@ -30,8 +32,9 @@ func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) 
 	return f.among(ctx, withWords, text)
 }
 
-// namedLike returns the apps whose objects are likely to have a name. Without a namespace, it adds the other apps of their
-// charts: they can have an object of the same name, which makes the name ambiguous.
+// namedLike returns the apps that are likely to have an object called name, because name begins with their release name or
+// name override. If f.namespace is empty, it adds the other apps that use the same charts. These apps can have an object of
+// the same name, which makes the name ambiguous.
 func (f *finder) namedLike(name string) []app.ID {
 	beginsName := func(prefix string) bool { return strings.HasPrefix(name+"-", prefix+"-") }
 	named := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return !slices.ContainsFunc(f.namePrefixes(id), beginsName) })
@@ -71,7 +74,8 @@ func (f *finder) sharingCharts(ids []app.ID) []app.ID {
 	})
 }
 
-// hasWords reports whether each word of an object's name stands in an app's own name, in its values or in its chart.
+// hasWords reports whether each dash-separated word of name, an object's name, occurs in the app's name, values or chart
+// files.
 func (f *finder) hasWords(ctx context.Context, id app.ID, name string) bool {
 	c := f.read(ctx, id)
 	if c.err != nil {

@@ -20,7 +20,8 @@ func traceAll(ctx context.Context, a App, hidden hider) (*origin.Report, error) 
 	return trace(a, hidden, unreadKeys(ctx, a, undefinedKeys(a)))
 }
 
-// trace reports the values of an app, each with its file and line. The findings name the keys that the chart does not know.
+// trace returns a report of an app's values, each with its file and line. unknown holds the findings about keys that the
+// chart does not know, which the report lists too.
 func trace(a App, hidden hider, unknown []finding.Finding) (*origin.Report, error) {
 	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: keysOf(unknown)}
 	if a.Chart != nil {
@@ -48,8 +49,8 @@ func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding)
 	return report, nil
 }
 
-// traceLarge is traceAt for a large layer. It traces only the part that can affect the keys. The report names no removable
-// keys, because finding them needs the whole layer.
+// traceLarge does the work of traceAt when the editable layer is large. It traces only the part of the layer that can affect
+// keys. The report lists no removable keys, because finding them needs the whole layer.
 func traceLarge(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	needed := keys
 	if a.Chart != nil {

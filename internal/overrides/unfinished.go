@@ -46,7 +46,8 @@ func unfinishedFile(repo *gitrepo.Repo) string {
 	return filepath.Join(dir, unfinishedName)
 }
 
-// noteUnfinished describes the edit that is about to be committed.
+// noteUnfinished writes the file unfinishedName for the edit that is about to be committed. It records digests of the
+// command and of the edited files, so that a later run can tell that it repeats a failed command.
 func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
 	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}}
 	for _, edited := range r.edits {
@@ -61,7 +62,8 @@ func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
 	return os.Rename(path+".new", path)
 }
 
-// readUnfinished returns the note of a command, or an empty one if the last edit has succeeded or was another.
+// readUnfinished returns the note that noteUnfinished wrote for command. It returns an empty note if the last edit has
+// succeeded, or if another command made that edit.
 func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
 	text, _ := os.ReadFile(unfinishedFile(repo)) // Mostly there is no such file.
 	if json.Unmarshal(text, &note) != nil || note.Command != digest([]byte(command)) {
@@ -70,8 +72,8 @@ func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
 	return note
 }
 
-// Unfinished returns the apps that an earlier run of a command has edited, if that run has failed after its commit, and
-// HEAD still has its files. The command is EditRequest.Command.
+// Unfinished returns the apps that an earlier run of command has edited, if that run failed after its commit and the edited
+// files are unchanged in HEAD. Otherwise it returns nil. command is EditRequest.Command.
 func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
 	if repo == nil {
 		return nil
@@ -89,7 +91,7 @@ func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
 	return apps
 }
 
-// HasFailed reports whether the last edit in a clone was begun by a command, and has not succeeded.
+// HasFailed reports whether the last edit in the clone was begun by the given command, and has not succeeded.
 func HasFailed(repo *gitrepo.Repo, command string) bool {
 	return repo != nil && readUnfinished(repo, command).Files != nil
 }

@@ -17,7 +17,8 @@ func undefinedKeys(a App) []finding.Finding {
 	return a.Checks.Unknown(a.Chart, a.ID, a.split().Managed, a.editable().Document)
 }
 
-// unreadKeys takes the findings of undefinedKeys, and drops each whose key a template reads. It renders the app to find out.
+// unreadKeys returns the findings in undefined whose key no template reads. It renders the app to find out. undefined is the
+// result of undefinedKeys.
 func unreadKeys(ctx context.Context, a App, undefined []finding.Finding) []finding.Finding {
 	if len(undefined) == 0 {
 		return nil

@@ -19,8 +19,10 @@ type unmasker struct {
 	replaced merge.Path
 }
 
-// value returns a saved value without masks. The draft is what the editor has shown at its path, and rendered is what that
-// has stood for.
+// value returns saved with each mask replaced by the real value behind it. The parameters are three versions of the field at
+// the path at: rendered is the real value, draft is the masked copy that the editor showed, and saved is what the user
+// saved. If the user has overwritten a masked value, u.replaced records the path. It is an error if the user has added a
+// mask.
 func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error) {
 	if !merge.IsAbsent(draft) && values.Equal(saved, draft) {
 		return rendered, nil
@@ -47,12 +49,16 @@ func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error)
 	return saved, nil
 }
 
+// replace records that the user has changed the masked field at the path at. Only the first such field is recorded.
 func (u *unmasker) replace(at merge.Path) {
 	if u.replaced == nil {
 		u.replaced = at
 	}
 }
 
+// fields returns the map saved with the real values in place of its masks. draft is the masked map that the editor showed,
+// and rendered is the real map. An entry whose key is masked is copied from rendered. If the user has changed or deleted
+// such an entry, u.replaced records its path.
 func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) (map[string]any, error) {
 	out := map[string]any{}
 	for key, value := range rendered {
@@ -80,18 +86,20 @@ func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) 
 	return out, nil
 }
 
-// items finds the items of a list again. One that has got another name is a new item, whose masks stand for nothing.
+// items returns the list saved with the real values in place of its masks. It pairs each saved item with its item in draft,
+// the masked list that the editor showed, and takes the real values from the same index of rendered. A renamed item counts
+// as a new item, so its masks have no real values.
 func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, error) {
 	savedSteps, draftSteps := merge.Steps(saved), merge.Steps(draft)
 	pairs := merge.Pair(draft, saved)
 	out := make([]any, len(saved))
 	for i, partner := range pairs {
-		var was, plain any = merge.Absent{}, merge.Absent{}
+		var draftItem, renderedItem any = merge.Absent{}, merge.Absent{}
 		if partner != merge.None {
-			was, plain = draft[partner], rendered[partner]
+			draftItem, renderedItem = draft[partner], rendered[partner]
 		}
 		var err error
-		out[i], err = u.value(slices.Concat(at, savedSteps[i:i+1]), saved[i], was, plain)
+		out[i], err = u.value(slices.Concat(at, savedSteps[i:i+1]), saved[i], draftItem, renderedItem)
 		if err != nil {
 			return nil, err
 		}
@@ -100,7 +108,8 @@ func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, er
 		_, isMap := item.(map[string]any)
 		hasName := isMap && !draftSteps[i].IsIndex && !keysearch.HasMask(itempath.String(draftSteps[i:i+1]))
 		isMasked := keysearch.HasMask(item) && !keysearch.HasMask(rendered[i])
-		if isMasked && !hasName && !slices.Contains(pairs, i) { // Among equal masks, nothing tells which one has gone.
+		// Masked items without a name look alike, so it is not known which of them the user has deleted.
+		if isMasked && !hasName && !slices.Contains(pairs, i) {
 			u.replace(slices.Concat(at, merge.Path{{Index: i, IsIndex: true}}))
 		}
 	}

@@ -18,7 +18,8 @@ type findingKey struct{ rule, path, message string }
 
 func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.Message} }
 
-// validate sets the warnings and errors that the edit adds to the values. An error refuses the edit.
+// validate checks the values before and after the edit, and stores the warnings and errors that the edit adds in
+// e.Change.Findings. An error among them marks the edit as refused.
 func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	e.after = e.after.withValues(nil) // The checks parse the text again, and a large file does not fit in memory twice.
 	before, earlier := checkText(ctx, e.before)
@@ -46,8 +47,9 @@ func withoutNotes(found []finding.Finding) []finding.Finding {
 	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
 }
 
-// countsAgain reports whether a finding counts against an edit, although the old file had it too. An incomplete check
-// counts, because it has not validated the new values. So does a secret at an edited key, which has replaced another secret.
+// countsAgain reports whether f should be reported for an edit, although the file had the same finding before the edit. That
+// is so if f says that a check could not run, because the new values are then unchecked. It is also so if f is about a
+// secret at an edited key, because a new secret has replaced the old secret.
 func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.Path) bool {
 	switch {
 	case f.Rule != check.RuleSecret:

@@ -68,6 +68,8 @@ type selection struct {
 	unread []origin.Key
 }
 
+// selectValues loads the app of request, and returns the values that match request.Path and request.Origin, with secrets
+// masked. It is an error if the app has no value at the path.
 func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (selection, error) {
 	a, err := repo.App(ctx, request.App)
 	if err != nil {

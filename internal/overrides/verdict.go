@@ -20,8 +20,9 @@ import (
 
 const ruleRender = "values-render"
 
-// judge refuses the edit if its effect is certain to fail a sync. With earlier commits in the effect, a failure there does not
-// refuse it: only findProblems can tell whether the edit is the cause.
+// judge refuses the edit if its effect is certain to fail a sync. If the edit stands, judge warns of keys that reach no
+// object. When the effect includes earlier commits, a failure in the effect is not enough to refuse the edit, because only
+// findProblems can tell whether the edit is the cause.
 func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable bool) {
 	for _, edited := range e.Apps {
 		if edited.isValid && edited.files.changeValues() {
@@ -48,8 +49,8 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 	}
 }
 
-// judgeObjects takes the verdict on an app's objects from the effect. The app is only rendered again to find the key behind
-// a problem, or if the effect does not cover it.
+// judgeObjects records the verdict on the objects of an edited app. It copies the verdict from the effect where it can. It
+// renders the app again only to find the key that causes a problem, or if the effect does not cover the app.
 func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmutable bool) {
 	entry := e.entryOf(edited)
 	mayBeLeftOut := entry == nil && e.Effect.Uncertain()
@@ -62,11 +63,12 @@ func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmut
 	}
 }
 
-// warnOfIdle warns of each written key that reaches no object. The only key of an edit that changes objects needs no trial.
+// warnOfIdle warns of each written key that reaches no object, which it finds by trial renders. If the edit writes a
+// single key and changesObjects is true, that key must have reached an object, so no trial is needed.
 func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	var keys []values.Path
-	read := slices.DeleteFunc(slices.Clone(e.written), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
-	for _, leaf := range leavesAt(e.after, read) {
+	knownKeys := slices.DeleteFunc(slices.Clone(e.written), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
+	for _, leaf := range leavesAt(e.after, knownKeys) {
 		keys = append(keys, leaf.Path)
 	}
 	isKnownToReach := len(keys) == 1 && changesObjects
@@ -89,14 +91,16 @@ func (e *Edits) entryOf(edited *EditResult) *result.App {
 	return nil
 }
 
-// hasProblem reports whether an app is not compared, or the API server has something against an object.
+// hasProblem reports whether the app was not compared, its sync may fail, or the API server's dry run objects to one of
+// its objects.
 func hasProblem(entry result.App) bool {
 	isObjection := func(f finding.Finding) bool { return f.Rule == dryrun.RuleDropped || f.Rule == dryrun.RuleSuspect }
 	alone := result.Report{Apps: []result.App{entry}}
 	return entry.Reason != "" || alone.MayFailSync() || slices.ContainsFunc(entry.Findings, isObjection)
 }
 
-// findProblems adds the problems that the edit gives to the app's objects, each at its key.
+// findProblems checks the app's objects with the edit applied. It adds a finding for each problem that the edit causes,
+// located at the key that causes the problem.
 func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 	var server dryrun.Server = &apicheck.Server{}
 	if allowImmutable {
@@ -108,8 +112,8 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 	e.add(withoutNotes(found))
 }
 
-// add adds findings about the objects to those of the checks. An error refuses the edit, which drops the findings that only
-// describe it.
+// add inserts findings about the objects after the findings of the checks. If found has an error, add refuses the edit,
+// and drops the later findings, which only describe the edit.
 func (e *EditResult) add(found []finding.Finding) {
 	e.hidden.findings(found)
 	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindings, found...)
@@ -122,8 +126,8 @@ func (e *EditResult) add(found []finding.Finding) {
 	}
 }
 
-// refuseFailures refuses what only the effect shows, such as an object that another app applies too. A failure of an app
-// that is not edited counts against the first app that is.
+// refuseFailures refuses the edit for failures that only the effect shows, such as an object that another app applies too.
+// If the failing app was not edited, the failure is blamed on the first edited app that is valid.
 func (e *Edits) refuseFailures(allowImmutable bool) {
 	valid := slices.DeleteFunc(slices.Clone(e.Apps), func(edited *EditResult) bool { return !edited.isValid })
 	if len(valid) == 0 {
@@ -140,8 +144,9 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 	}
 }
 
-// failedRender returns the errors of an entry that renders only without the edit of an app. It returns none if the cause can
-// be an API that the cluster has, and that the effect was rendered without.
+// failedRender returns the errors of an entry that rendered before the edit of app a, and fails to render after it. It
+// returns nil if .apl.yaml lowers the rule. It also returns nil if the cluster's API versions are unknown and the chart
+// asks for some, because the render may then fail only for lack of an API that the cluster has.
 func failedRender(a App, entry result.App) (found []finding.Finding) {
 	mayLackAPI := len(a.Cluster.APIVersions) == 0 && len(a.Chart.APIVersions()) > 0
 	isNew := entry.Result == result.Failed && !entry.FailsInBase
@@ -182,7 +187,8 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 	return found
 }
 
-// isLowered reports whether .apl.yaml makes a rule less than an error. A push then asks in place of the refusal.
+// isLowered reports whether .apl.yaml gives a rule a severity below error. The edit is then not refused, and a push asks
+// for confirmation instead.
 func isLowered(settings *config.Config, rule string) bool {
 	return slices.ContainsFunc(settings.Rules, func(r config.Rule) bool { return r.Rule == rule && r.Severity != finding.Error })
 }

@@ -25,8 +25,9 @@ const ofSecret = "a Secret's data does not belong in git; give the chart the nam
 // isSecret reports whether the object is a Secret, which no command shows or changes.
 func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Object.ID.Group == "" }
 
-// maskedField returns a field whose secret or random value would be replaced, or nil. Such a value may only be removed, and
-// only by its name: an index could name another item.
+// maskedField returns the path of a masked field (a secret or a random value) that the user wants to replace, or nil if
+// there is no such field. The user may only remove a masked value, and only by its name, because an index could point to
+// another item.
 func (w wantedObject) maskedField(ctx context.Context) (merge.Path, error) {
 	if w.want.Shown != nil { // The editor has shown the masks.
 		return w.replaced, nil

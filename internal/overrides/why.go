@@ -68,7 +68,7 @@ func Why(ctx context.Context, repo Repo, request WhyRequest) (*FieldOrigin, erro
 	return target.why(ctx, request.Field, past)
 }
 
-// why finds the keys that set a field of the object. The history can be nil.
+// why finds the keys that set a field of the object. If past is nil, the keys are returned without their last commits.
 func (t Target) why(ctx context.Context, field merge.Path, past *history.History) (*FieldOrigin, error) {
 	masked, err := t.maskedFor(ctx, field)
 	if err != nil {
@@ -98,13 +98,14 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 	return result, nil
 }
 
-// maskedFor returns the object with the masks that a field needs. It returns an error if the field names an item that the object lacks.
+// maskedFor returns a copy of the object that is masked enough to show the given field. It returns an error if the object
+// is a Secret, or if the field names a list item that the object lacks.
 func (t Target) maskedFor(ctx context.Context, field merge.Path) (map[string]any, error) {
 	if t.isSecret() {
 		return nil, fmt.Errorf("%s: the fields of a Secret are not shown; kubectl apl values %s lists the keys", t.Name(), t.app.Name)
 	}
 	conceal := t.app.shown
-	if isSetting(merge.At(t.Object.Tree, field)) { // No other app can make it a secret, so none has to be rendered.
+	if isSetting(merge.At(t.Object.Tree, field)) { // A plain setting is no secret of another app, so no other app is rendered.
 		conceal = t.app.masked
 	}
 	masked, err := conceal(ctx, t.Object)
@@ -117,13 +118,19 @@ func (t Target) maskedFor(ctx context.Context, field merge.Path) (map[string]any
 	return masked, nil
 }
 
-// isSetting reports whether a field has only values such as 3, true and 512Mi, or does not exist.
+// isSetting reports whether a field's value holds only plain settings, such as 3, true and 512Mi, at any depth. It also
+// returns true for a field that does not exist.
 func isSetting(value any) bool {
 	switch v := value.(type) {
 	case map[string]any:
 		return isSetting(slices.Collect(maps.Values(v)))
 	case []any:
-		return !slices.ContainsFunc(v, func(item any) bool { return !isSetting(item) })
+		for _, item := range v {
+			if !isSetting(item) {
+				return false
+			}
+		}
+		return true
 	}
 	return !slices.ContainsFunc(mask.Spellings(value), maybeSecret)
 }
@@ -136,7 +143,9 @@ func maybeSecret(text string) bool {
 	return mayBePIN || !mask.Ordinary(text)
 }
 
-// byIdentity returns a path that names its items by their identity where they have one, since a marker can add items.
+// byIdentity returns a copy of path that selects list items by their identity, such as a container's name, instead of by
+// index. An item without an identity keeps its index. An index is unreliable because the search renders with test values
+// (markers), which can add items to a list.
 func byIdentity(tree map[string]any, path merge.Path) merge.Path {
 	path = slices.Clone(path)
 	for i, step := range path {
@@ -148,7 +157,8 @@ func byIdentity(tree map[string]any, path merge.Path) merge.Path {
 	return path
 }
 
-// missingStep suggests a key for the first step of a path that a tree lacks. It returns the end of a sentence, or "".
+// missingStep finds the first key of path that tree lacks, and returns a "did you mean" hint to append to a message. It
+// returns "" if no key is missing, or if tree has no similar key there.
 func missingStep(tree map[string]any, path merge.Path) string {
 	for i, step := range path {
 		fields, isMap := merge.At(tree, path[:i]).(map[string]any)

@@ -47,7 +47,8 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 	return keys
 }
 
-// describe returns a key with its value, its file and its last commit, as far as a file has it.
+// describe returns the source's key with the command that changes it. If a values file has the key, the result also has
+// the value, the file and, if the history is known, the last commit.
 func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
 	listed := *d.all
@@ -69,11 +70,12 @@ func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	return key
 }
 
-// placeOf returns where the effective values have a key. Some charts keep their defaults below a private key, and merge them
-// into the top level when they render.
+// placeOf returns the path at which the effective values hold key. Some charts keep their defaults below a private
+// top-level key, such as "_defaults", and merge them into the top level when they render. So if key is not set at the top
+// level, placeOf puts the private key in front of it.
 func (d keyDescriber) placeOf(key merge.Path) values.Path {
 	at, err := itempath.Resolve(d.effective, key)
-	if err != nil { // The item stands in a string.
+	if err != nil { // The key selects an item of a list that is written inside a string.
 		at = itempath.Key(key)
 	}
 	for _, private := range keysearch.PrivateKeys(d.effective) {
@@ -84,9 +86,12 @@ func (d keyDescriber) placeOf(key merge.Path) values.Path {
 	return at
 }
 
-// valueInField returns the value to show for a key. A value that a mask has taken out of the key's field is masked here too.
+// valueInField returns what to show as the value of the source's key, which is usually value itself. If masking has
+// removed that value from the object's field that the key sets, valueInField returns a mask, so that the key does not
+// reveal what the field hides.
 func (d keyDescriber) valueInField(source keysearch.Source, value any) any {
-	if _, err := itempath.Resolve(d.effective, source.Key); err != nil { // The item stands in a string, which has other items too.
+	if _, err := itempath.Resolve(d.effective, source.Key); err != nil {
+		// The key selects one item of a list that is written inside a string. Show that item's field, not the whole string.
 		value = merge.At(d.masked, source.Field)
 	}
 	at, err := itempath.Resolve(d.Object.Tree, source.Field) // The masked object may hide the name of an item.
@@ -112,7 +117,7 @@ func (d keyDescriber) commandFor(source keysearch.Source) string {
 	}
 	var flag string
 	switch source.Takes.(type) {
-	case nil:
+	case nil: // The key takes a string of several lines, which is best changed in an editor.
 		return d.app.command("edit", "--path "+phrase.ShellQuote(d.hidden.path(source.Key)))
 	case map[string]any:
 		flag = "--set-string " + phrase.ShellQuote(name+".NAME=VALUE")

@@ -44,7 +44,8 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 	return written, err
 }
 
-// begin returns the plan of the commit. If there is something to commit or to push, it notes that the edit is unfinished.
+// begin returns the plan of the commit. If there is something to commit or to push, it also records in the git folder that
+// the edit is unfinished.
 func (r OverrideRequest) begin(repo *gitrepo.Repo) (git.Plan, error) {
 	plan, err := r.plan(repo)
 	if err != nil || plan.Refusal != nil {
@@ -52,7 +53,7 @@ func (r OverrideRequest) begin(repo *gitrepo.Repo) (git.Plan, error) {
 	}
 	commits := len(plan.Changes) > 0 && !r.NoCommit
 	if commits || r.Push {
-		_ = r.noteUnfinished(repo) // If the git folder takes no file, a commit fails too, and says why.
+		_ = r.noteUnfinished(repo) // If the git folder is not writable, the commit fails too, and reports why.
 	}
 	return plan, nil
 }
@@ -73,6 +74,7 @@ func (r OverrideRequest) checkEarlierCommits(ctx context.Context, deps workflow.
 	return deps.CheckEarlierCommits(ctx, repo, plan.Changes)
 }
 
+// plan returns the git plan that writes the edited files of all apps.
 func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 	plan := git.Plan{Message: r.Message, Edit: true, NoCommit: r.NoCommit}
 	for _, edited := range r.edits {
@@ -87,7 +89,8 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 	return plan, nil
 }
 
-// planEdit adds the change of a file to a plan, or a refusal.
+// planEdit adds the change of the edited file to plan. It sets plan.Refusal instead if the file has changed since the edit
+// was checked, or if it has uncommitted changes that are in the way.
 func planEdit(repo *gitrepo.Repo, plan *git.Plan, edited file) error {
 	now, exists, err := repo.ReadFile(edited.path) // From this read on, the repo detects changes to the file.
 	if err != nil {

@@ -53,7 +53,7 @@ type description struct {
 	isUpgradeChecked bool
 }
 
-// start returns the entry of a compared app, which has only its name and its place yet.
+// start returns a new description of a compared app. So far, its entry holds only the app's name and location.
 func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *description {
 	return &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
 }
@@ -114,13 +114,14 @@ func (c *description) describeObjects(synced assess.Assessment) {
 	}
 }
 
-// trial returns a release for the searches that remove keys from its values.
+// trial returns the loaded release as a blame.App, which the searches render again with keys removed from its values.
 func (c *description) trial(loaded *rendered.Release) blame.App {
 	app := blame.App{Input: loaded.Input}
 	app.Schemas = c.schemas
 	return app
 }
 
+// warn adds a warning about the app's input, unless message is empty or the app already has that warning.
 func (c *description) warn(message string) {
 	f := finding.Finding{Rule: ruleInput, Severity: finding.Warning, App: c.Name, Message: message}
 	if message != "" && !slices.Contains(c.Findings, f) {
@@ -128,7 +129,8 @@ func (c *description) warn(message string) {
 	}
 }
 
-// setResult sets the result as far as it is known without the objects.
+// setResult sets c.Result to Same, Added, Removed or Changed. It does not look at failed renders: explain corrects the
+// result for them afterwards.
 func (c *description) setResult() {
 	c.Result = result.Same
 	before, after := c.Pair.Before, c.Pair.After
@@ -150,7 +152,8 @@ func (c *description) setResult() {
 	}
 }
 
-// explain records why the objects are unknown, if they are.
+// explain handles an app whose objects are unknown, because its render failed or was skipped on either side. It records
+// the reason and corrects c.Result. It does nothing if both sides have rendered.
 func (c *description) explain(ctx context.Context) {
 	before, after := c.Before.Failed, c.After.Failed
 	failsAlike := before != nil && after != nil && before.Error() == after.Error()
@@ -199,11 +202,12 @@ func (c *description) onlyDocumentationChanges() bool {
 	return true
 }
 
-// leaveOut records the reason why objects are unknown, and the result if nothing else is known to differ.
-func (c *description) leaveOut(err error, otherwise result.Result) {
+// leaveOut records err as the reason why the app's objects are unknown. If no other difference has been found, so that the
+// result is still Same, it sets the result to fallback.
+func (c *description) leaveOut(err error, fallback result.Result) {
 	c.Reason = c.mask.Hide(err.Error())
 	c.Cause = graph.CauseOf(err)
 	if c.Result == result.Same {
-		c.Result = otherwise
+		c.Result = fallback
 	}
 }

@@ -60,7 +60,7 @@ type Request struct {
 	Worker string
 	// Core is the clone of --helmfile, or nil.
 	Core operator.Core
-	// History returns that of the work tree, or nil. It tells what an override's author saw. The function may be nil.
+	// History returns the git log of the work tree, or nil. The log tells what an override's author saw. History may be nil.
 	History func() *filelog.Log
 	// Server judges the added and changed objects.
 	Server dryrun.Server
@@ -68,8 +68,8 @@ type Request struct {
 	argoCD argoversion.Version // the version of one comparison
 }
 
-// Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The
-// numbers are those of the steps in docs/design/architecture.md.
+// Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The numbered
+// comments here and in compareSides match the steps in docs/design/architecture.md.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
 	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
 		return nil, err
@@ -99,14 +99,14 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 	return withAssumedVersion(compare)
 }
 
-// compareSides takes the steps that depend on the version of Argo CD.
+// compareSides runs steps 3 to 11 of Run, which depend on the version of Argo CD, and returns the report.
 func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Changes, operated *platform, workers *tools.Tools, request Request) (*result.Report, error) {
 	// 3. Find the roots, and all that they own.
 	apps := graph.New(repo, changed, request.loader(workers), request.optionsWith(operated))
 	base, work := apps.FindForests(ctx)
 	assume.Roots(ctx, apps, base, work)
 
-	// 4. Pair the two trees, and assume apps for the changed files that none reads.
+	// 4. Pair the two trees, and guess an app for the changed files that no known app reads.
 	pairs, failedGuesses := pairApps(ctx, apps, base, work, request.Apps)
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -133,7 +133,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	judge := request.judge(repo.Work.Tree, effect.NewDefinitions(apps, pairs, compared), comparisons)
 	effects := effect.Predict(ctx, judge, comparisons, answers)
 
-	// 8. Find what the change breaks between objects and apps, and add the unchanged apps that this hits.
+	// 8. Find what the change breaks between objects and apps, and add the unchanged apps that are affected.
 	problems := relations.Find(ctx, relations.Change{Apps: apps, Pairs: pairs, Compared: comparisons, Effects: effects, Judge: judge})
 	hit, others := splitHit(others, problems)
 	for _, p := range hit {

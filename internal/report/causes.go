@@ -38,8 +38,8 @@ func bySeverity(a, b finding.Finding) int {
 	return cmp.Compare(slices.Index(order, a.Severity), slices.Index(order, b.Severity))
 }
 
-// causes combines similar findings, worst first. The last argument limits how many apps and places each cause lists.
-func causes(findings []finding.Finding, most int) (out []cause) {
+// causes combines similar findings, worst first. Each cause lists no more than limit apps and places.
+func causes(findings []finding.Finding, limit int) (out []cause) {
 	findings = slices.SortedStableFunc(slices.Values(findings), bySeverity)
 	for _, ofRule := range GroupBy(findings, func(f finding.Finding) string { return string(f.Severity) + f.Rule }) {
 		alike := GroupBy(ofRule, func(f finding.Finding) string { return f.Message })
@@ -47,7 +47,7 @@ func causes(findings []finding.Finding, most int) (out []cause) {
 			alike = [][]finding.Finding{ofRule}
 		}
 		for _, same := range alike {
-			out = append(out, newCause(same, most))
+			out = append(out, newCause(same, limit))
 		}
 	}
 	return out
@@ -57,9 +57,12 @@ func appsOf(findings []finding.Finding) []string {
 	return Distinct(findings, func(f finding.Finding) string { return f.App })
 }
 
-func newCause(same []finding.Finding, most int) cause {
+// newCause combines findings of one rule and severity into a cause that lists no more than limit apps, places and fixes. A
+// message or path that all findings share goes into the cause's message. A message or path that differs is shown at each
+// place.
+func newCause(same []finding.Finding, limit int) cause {
 	first, apps := same[0], appsOf(same)
-	c := cause{Severity: string(first.Severity), Rule: first.Rule, Apps: phrase.List(apps, most), Message: first.Message}
+	c := cause{Severity: string(first.Severity), Rule: first.Rule, Apps: phrase.List(apps, limit), Message: first.Message}
 	if first.Severity == finding.Info {
 		c.Severity = "note"
 	}
@@ -86,8 +89,9 @@ func newCause(same []finding.Finding, most int) cause {
 			c.Places = append(c.Places, p)
 		}
 	}
-	c.Places, c.More = c.Places[:min(len(c.Places), most)], max(len(c.Places)-most, 0)
-	c.Fixes = Distinct(same[:min(len(same), most)], func(f finding.Finding) string { return f.Next })
+	c.More = max(len(c.Places)-limit, 0)
+	c.Places = c.Places[:min(len(c.Places), limit)]
+	c.Fixes = Distinct(same[:min(len(same), limit)], func(f finding.Finding) string { return f.Next })
 	return c
 }
 
@@ -96,6 +100,7 @@ func (c cause) repeatsFixes(above cause) bool {
 	return len(c.Fixes) > 0 && c.Severity == above.Severity && slices.Equal(c.Fixes, above.Fixes)
 }
 
+// meaning returns the description of the cause's rule, or the rule's ID if it has no description.
 func (c cause) meaning() string {
 	rule, _ := rules.Lookup(c.Rule)
 	return cmp.Or(rule.Meaning, c.Rule)

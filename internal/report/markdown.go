@@ -35,11 +35,12 @@ type markdown struct {
 	shortened, omitted int
 }
 
-// Markdown returns the report as a comment that GitHub takes.
+// Markdown returns the report as a comment that fits GitHub's length limit.
 func Markdown(r *Report) string { return MarkdownWithin(r, GitHubLimit) }
 
-// MarkdownWithin returns the report as a comment of at most a length, in UTF-16 units. If it is too long, the longest
-// listings are cut first, and then the longest diffs, so that one large change does not crowd out the others.
+// MarkdownWithin returns the report as a comment of at most limit UTF-16 units. It renders the report with ever tighter
+// cuts until everything fits. The longest listings are cut first, and then the longest diffs, so that one large change
+// does not crowd out the others.
 func MarkdownWithin(r *Report, limit int) (text string) {
 	const all = math.MaxInt
 	for _, c := range []cuts{{all, all}, {all, 300}, {1000, 100}, {400, 40}, {200, 15}, {200, 0}, {100, 0}, {40, 0}, {15, 0}, {5, 0}} {
@@ -52,6 +53,8 @@ func MarkdownWithin(r *Report, limit int) (text string) {
 	return text
 }
 
+// report renders r with the cuts of m, in about room UTF-16 units. The closing steps are always included, and the preface
+// may use only three quarters of the room.
 func (m *markdown) report(r *Report, room int) string {
 	mark, steps := "✅", ""
 	if r.Failed {
@@ -67,10 +70,12 @@ func (m *markdown) report(r *Report, room int) string {
 		m.room -= room / 4 // reserved for what follows the preface
 		m.write("## " + prose(preface.Title) + "\n")
 		preface.Title = ""
-		if m.groups(r, []Group{preface}); m.omitted > 0 {
+		m.groups(r, []Group{preface})
+		if m.omitted > 0 {
 			m.out.WriteString("\n… the rest does not fit: `-o html` shows every app.\n")
 		}
-		m.room, m.omitted = max(m.room, 0)+room/4, 0
+		m.room = max(m.room, 0) + room/4 // The reserved quarter is available again.
+		m.omitted = 0
 		m.write("\n## For the platform team\n\n")
 	}
 	m.write(phrase.Join("\n\n", "### "+mark+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
@@ -116,11 +121,13 @@ func (m *markdown) fold(title string, isOpen bool, content func()) {
 	title = html.EscapeString(phrase.Cut(oneLine(title), maxCode)) // In HTML, Markdown's escapes do not work.
 	opened := m.write("\n" + tag + "\n<summary><code>" + title + "</code></summary>\n")
 	content()
-	if end := "\n</details>\n"; opened && !m.write(end) {
-		m.out.WriteString(end)
+	end := "\n</details>\n"
+	if opened && !m.write(end) {
+		m.out.WriteString(end) // An opened tag must be closed, even if there is no room left.
 	}
 }
 
+// content writes all of a group except its title, shortened by the cuts of m.
 func (m *markdown) content(r *Report, g Group) {
 	lines := g.Lines
 	if g.Folded {
@@ -130,7 +137,7 @@ func (m *markdown) content(r *Report, g Group) {
 		m.write("\n" + prose(line) + "\n")
 	}
 	diff, listings := g.Diff, g.Listings
-	if m.listing == 0 { // Their titles take less room as lines of the diff.
+	if m.listing == 0 { // Only the listings' titles are kept, and they take less room as lines of the diff.
 		for _, l := range listings {
 			diff = append(slices.Clip(diff), l.Title)
 			m.shortened += len(l.Lines)
@@ -148,14 +155,15 @@ func (m *markdown) content(r *Report, g Group) {
 	m.groups(r, g.Groups)
 }
 
-// first returns the first lines, and one that counts the rest.
-func (m *markdown) first(lines []string, most int) []string {
-	more := len(lines) - most
+// first shortens lines to limit lines, and appends a line that says how many were left out. If only one line would be left
+// out, it returns all lines.
+func (m *markdown) first(lines []string, limit int) []string {
+	more := len(lines) - limit
 	if more <= 1 {
 		return lines
 	}
 	m.shortened += more
-	return append(lines[:most:most], fmt.Sprintf("  … %d lines do not fit", more))
+	return append(lines[:limit:limit], fmt.Sprintf("  … %d lines do not fit", more))
 }
 
 // codeBlock writes the first lines of a diff. Its fence is longer than any run of backticks in them.

@@ -124,7 +124,7 @@ func (r *Report) Steps() (steps []Step) {
 	return steps
 }
 
-// labelled returns a step for each line of some advice.
+// labelled returns a Step with the given label for each line of the advice.
 func (r *Report) labelled(label string, advice []string) (steps []Step) {
 	for _, text := range advice {
 		for _, line := range r.adviceLines(text) {

@@ -49,10 +49,11 @@ func (t *Text) Render(r *Report) string {
 	for _, line := range closing {
 		t.prose("", line, false)
 	}
-	label := ""
+	previousLabel := ""
 	for _, step := range steps {
-		t.prose(fmt.Sprintf("%-7s", strings.TrimPrefix(step.Label, label)), step.Text, true)
-		label = step.Label
+		label := strings.TrimPrefix(step.Label, previousLabel) // A repeated label is left blank.
+		t.prose(fmt.Sprintf("%-7s", label), step.Text, true)
+		previousLabel = step.Label
 	}
 	return t.out.String()
 }
@@ -130,8 +131,12 @@ func diffTone(line string) string {
 	return ""
 }
 
+// findings prints the findings of a group, combined into causes. Causes in a row that concern the same apps share one
+// heading with the apps' names. Without -o wide, notes are printed in brief form, and on a terminal so are the warnings of
+// a Brief group.
 func (t *Text) findings(r *Report, g Group) {
-	most, apps := Few, ""
+	most := Few
+	heading := "" // the apps that the previous cause was printed under
 	if t.Wide {
 		most = math.MaxInt
 	}
@@ -142,7 +147,7 @@ func (t *Text) findings(r *Report, g Group) {
 		}
 		isBriefWarning := c.Severity == "warning" && g.Brief && t.Width > 0
 		brief := !t.Wide && (c.Severity == "note" || isBriefWarning)
-		if apps != "" && (brief || c.Apps == "") {
+		if heading != "" && (brief || c.Apps == "") {
 			t.gap() // otherwise the entry would seem to belong to the app above
 		}
 		if brief {
@@ -152,33 +157,35 @@ func (t *Text) findings(r *Report, g Group) {
 					t.advice(r, "    next: ", fix)
 				}
 			}
-			apps = ""
+			heading = ""
 			continue
 		}
-		if c.Apps != apps {
+		if c.Apps != heading {
 			t.prose("", c.Apps, false)
 		}
-		apps = c.Apps
+		heading = c.Apps
 		t.cause(r, c)
 	}
 }
 
-// brief prints a cause but not where it occurs. If the message does not fit on one line, it prints the rule's title.
+// brief prints a cause without its list of places. The apps, or else the only place, follow the message in parentheses. If
+// the message does not fit on one line, brief prints the rule's meaning instead.
 func (t *Text) brief(c cause) {
-	of := c.Apps
+	suffix := c.Apps
 	if len(c.Places) == 1 {
-		of = cmp.Or(of, c.Places[0].Where)
+		suffix = cmp.Or(suffix, c.Places[0].Where)
 	}
-	if of != "" {
-		of = " (" + of + ")"
+	if suffix != "" {
+		suffix = " (" + suffix + ")"
 	}
-	text := oneLine(c.Message + of)
-	if room := t.Width - width("  "+c.Severity+":  []"+c.Rule); t.Width > 0 && width(text) > room {
+	text := oneLine(c.Message + suffix)
+	room := t.Width - width("  "+c.Severity+":  []"+c.Rule)
+	if t.Width > 0 && width(text) > room {
 		switch {
 		case len(c.Places) == 1 && c.Places[0].finding.Line > 0:
-			text = phrase.Join(": ", c.Places[0].finding.Path, c.meaning()) + of
+			text = phrase.Join(": ", c.Places[0].finding.Path, c.meaning()) + suffix
 		case c.Apps != "":
-			text = c.meaning() + of
+			text = c.meaning() + suffix
 		default:
 			text = cut(oneLine(c.meaning()), room)
 		}
@@ -198,13 +205,16 @@ func (t *Text) headline(c cause, message string) {
 	}
 	const rightmost = 120 // keeps the rule near its message on wide terminals
 	last := &lines[len(lines)-1]
-	*last += strings.Repeat(" ", max(min(t.Width, rightmost)-width(*last)-width(rule), 1)) + t.paint("faint", rule)
+	padding := max(min(t.Width, rightmost)-width(*last)-width(rule), 1)
+	*last += strings.Repeat(" ", padding) + t.paint("faint", rule)
 	lines[0] = strings.Replace(lines[0], c.Severity, t.paint(tone(c.Severity), c.Severity), 1)
 	for _, line := range lines {
 		t.line(line)
 	}
 }
 
+// cause prints a cause in full: its headline, its places and its fixes. If there are only a few places, each is followed
+// by its source line.
 func (t *Text) cause(r *Report, c cause) {
 	t.headline(c, c.Message)
 	for _, p := range c.Places {
@@ -218,13 +228,13 @@ func (t *Text) cause(r *Report, c cause) {
 	if c.More > 0 {
 		t.line(fmt.Sprintf("    and %d more (-o wide lists them)", c.More))
 	}
-	advice := ""
+	previousAdvice := ""
 	for _, fix := range c.Fixes {
-		before, entry, found := strings.Cut(fix, " - {") // put a .apl.yaml entry on its own line, for copying
-		if before != advice {
-			t.advice(r, "    fix: ", before)
+		advice, entry, found := strings.Cut(fix, " - {") // put a .apl.yaml entry on its own line, for copying
+		if advice != previousAdvice {
+			t.advice(r, "    fix: ", advice)
 		}
-		advice = before
+		previousAdvice = advice
 		if found {
 			t.prose("      - ", "{"+entry, false)
 		}
@@ -239,7 +249,8 @@ func (t *Text) advice(r *Report, label, text string) {
 	}
 }
 
-// prose prints a prefix and wrapped text. Continuation lines are indented by the width of the prefix.
+// prose prints a prefix and wrapped text. Continuation lines are indented by the width of the prefix. If commands is true,
+// a line break inside a command gets a backslash.
 func (t *Text) prose(prefix, text string, commands bool) {
 	for _, line := range wrap(text, t.Width-len(prefix), commands) {
 		if strings.TrimSpace(prefix) == "" {
@@ -251,11 +262,12 @@ func (t *Text) prose(prefix, text string, commands bool) {
 	}
 }
 
-// hanging prints wrapped text with a hanging indent: the first line and the other lines have separate indents.
+// hanging prints wrapped text. The first line is indented by first spaces, and the other lines by rest spaces. If commands
+// is true, a line break inside a command gets a backslash.
 func (t *Text) hanging(first, rest int, text string, commands bool) {
 	room := t.Width - rest
 	if first+width(oneLine(text)) <= t.Width {
-		room = 0
+		room = 0 // The text fits on the first line, and 0 turns wrapping off.
 	}
 	for _, line := range wrap(text, room, commands) {
 		t.line(t.indented(first, line))
@@ -279,6 +291,7 @@ func (t *Text) line(text string) {
 	t.out.WriteString(strings.ReplaceAll(text, "##[", `#\x23[`) + "\n")
 }
 
+// gap prints an empty line, unless nothing has been printed yet.
 func (t *Text) gap() {
 	if t.out.Len() > 0 {
 		t.line("")

@@ -18,6 +18,8 @@ func Rewrite(root map[string]any, edit Edit) map[string]any {
 	return rewrite(root, nil, edit).(map[string]any)
 }
 
+// rewrite returns a copy of v, the value at path, with edit applied to everything below v. It edits a parent before its
+// children.
 func rewrite(v any, path values.Path, edit Edit) any {
 	switch v := v.(type) {
 	case map[string]any:
@@ -82,8 +84,8 @@ func With(root map[string]any, key values.Path, value any) map[string]any {
 	return values.Merge(root, Nested(key, value))
 }
 
-// Reset returns a copy of a tree in which each path of keys has its value from a lower layer, or none if that layer lacks
-// it. A map that loses all its keys is reset too.
+// Reset returns a copy of root in which each of the paths has the value that it has in lower. A path that lower lacks
+// is deleted. If that leaves a map empty, the map itself is reset in the same way. The paths must consist of keys only.
 func Reset(root, lower map[string]any, paths []values.Path) map[string]any {
 	root = maps.Clone(root)
 	resetKey := func(key string) {

@@ -29,8 +29,8 @@ func readOverrides(repo *gitrepo.Repo, read readFile, id app.ID, major helm.Majo
 	return state.Load(files, a, repo.FileLog())
 }
 
-// CheckEarlierCommits returns the error with which Commit would refuse to push some changes, because of an unpushed commit
-// that the branch has already.
+// CheckEarlierCommits checks the unpushed commits that the branch already has. If one of these commits would make
+// Commit refuse to push the changes, it returns the error that Commit would return.
 func (d Deps) CheckEarlierCommits(ctx context.Context, repo *gitrepo.Repo, changes []gitrepo.Change) error {
 	plan := git.Plan{Changes: changes}
 	if err := d.guardFollowed(ctx, repo, &plan); err != nil {
@@ -39,9 +39,11 @@ func (d Deps) CheckEarlierCommits(ctx context.Context, repo *gitrepo.Repo, chang
 	return plan.Refusal
 }
 
-// guardFollowed refuses a push whose earlier commits set a followed key that does not fit today's managed value, unless
-// the plan mends that key. A rebase leaves such a key, and pushing it would take back a change of the platform.
-// The managed files of the other keys become inputs, so that the push does not rebase over their changes either.
+// guardFollowed keeps a push from undoing a change of the platform. A followed key is an override that takes over the
+// platform's changes. After a rebase, an unpushed commit can set such a key to a value that conflicts with the current
+// managed value. guardFollowed then sets plan.Refusal, unless the plan resolves the conflict. It also adds the managed
+// file of each app with an unpushed followed key to plan.Inputs, so that the push does not rebase over a new change of
+// that file.
 func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.Plan) error {
 	head, err := repo.Head()
 	if err != nil {
@@ -79,12 +81,14 @@ type followGuard struct {
 	plan     *git.Plan
 }
 
-// check is guardFollowed for one app.
+// check does the work of guardFollowed for one app. If unpushed commits change followed keys of the app, it adds the
+// app's managed file to the plan's inputs. It refuses the plan for each of these keys that conflicts with the managed
+// value both in HEAD and after the plan's changes.
 func (g followGuard) check(ctx context.Context, id app.ID) {
 	head := readFile(g.repo.HeadFile)
 	committed, errCommitted := readOverrides(g.repo, head, id, g.helm)
 	planned, errPlanned := readOverrides(g.repo, head.after(g.plan.Changes), id, g.helm)
-	if errCommitted != nil || errPlanned != nil { // Nothing follows in files that cannot be read, and validate reports them.
+	if errCommitted != nil || errPlanned != nil { // Unreadable files have no followed keys, and validate reports the files.
 		return
 	}
 	var pushed map[string]any
@@ -95,8 +99,8 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 		old, found := values.Lookup(pushed, key)
 		return found && values.Equal(old, tree.At(committed.Custom.Values, key))
 	}
-	keys := slices.DeleteFunc(committed.Choices.Followed(), isPushed)
-	if len(keys) == 0 {
+	unpushedKeys := slices.DeleteFunc(committed.Choices.Followed(), isPushed)
+	if len(unpushedKeys) == 0 {
 		return
 	}
 	g.plan.Inputs = append(g.plan.Inputs, layout.ManagedFile(id))
@@ -108,7 +112,7 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 		staysInConflict[o.Path.String()] = o.State == state.Conflict
 	}
 	for _, o := range committed.Overrides(ctx, detector) {
-		isUnpushed := slices.ContainsFunc(keys, o.Path.HasPrefix)
+		isUnpushed := slices.ContainsFunc(unpushedKeys, o.Path.HasPrefix)
 		isUnmended := o.State == state.Conflict && staysInConflict[o.Path.String()]
 		if isUnpushed && isUnmended {
 			const format = "an unpushed commit sets %s of %s without the platform's latest change, so nothing was written or pushed; first: %s"

@@ -28,8 +28,8 @@ type MigrateRequest struct {
 	All     bool
 	Objects Objects
 	SkipCI  bool // see git.SkipCI
-	// Unattended ignores the exceptions for secrets. One covers the value that a person saw and git has, and git has none of
-	// an app that is still inline. It also leaves .apl.yaml alone.
+	// Unattended ignores the exceptions for secrets. An exception covers a value that a person saw in git, but git has no
+	// values of an app that is still inline. An unattended run also leaves .apl.yaml alone.
 	Unattended bool
 
 	FixRootApp FixRootApp
@@ -47,8 +47,9 @@ type MigrateResult struct {
 	OffersFix bool
 }
 
-// Migrate moves live apps to value files in git. It plans, applies the root app's remedy and plans again, writes the
-// backup, commits, pushes and waits, in that order.
+// Migrate moves live apps to value files in git. It plans the migration, writes the backup, commits, pushes and waits,
+// in that order. If the push could stall the root app and the user wants to prevent that, Migrate first applies a
+// remedy (a setting of Argo CD) and plans again.
 func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateResult, error) {
 	m, plan, err := planMigration(ctx, deps, request)
 	if err != nil {
@@ -99,6 +100,7 @@ type migration struct {
 	configChanges []gitrepo.Change
 }
 
+// planMigration opens the repo, reads the inputs and plans the migration. It returns the state of the run and the plan.
 func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*migration, *migrate.Plan, error) {
 	r, err := deps.open(ctx, request.Write)
 	if err != nil {
@@ -138,7 +140,8 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 	return m, plan, m.planHelmSetting(ctx, plan)
 }
 
-// withSameHelmfile returns deps that repeat the output of helmfile, which is slow and may have come from a pipe.
+// withSameHelmfile returns a copy of deps whose Helmfile function returns the output that m has already read. Running
+// helmfile again would be slow, and output that came from a pipe cannot be read twice.
 func (m *migration) withSameHelmfile(deps Deps) Deps {
 	if deps.Helmfile != nil {
 		deps.Helmfile = func(context.Context) (*release.Registry, migrate.Managed, error) {
@@ -163,6 +166,8 @@ func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix s
 	return result, err
 }
 
+// apply writes the backup and commits the plan. If the request asks for it, apply also pushes and waits for the apps.
+// It records the commit in plan, and removes the backup again if nothing was written.
 func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {
 	backup := m.request.Backup
 	files := git.Plan{Changes: slices.Concat(m.configChanges, plan.Changes()), Message: plan.Message(), Explain: true}
@@ -173,7 +178,8 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 		files.Message = git.SkipCI(files.Message)
 	}
 	files.Inputs = []string{layout.SettingsFile}
-	if len(files.Changes) == 0 { // "Nothing to do" has to hold for the remote too, where the apps may be rolled back.
+	if len(files.Changes) == 0 {
+		// The result "nothing to do" must be true of the remote too, where someone may have rolled the apps back.
 		for _, name := range appsToAwait(plan) {
 			files.Inputs = append(files.Inputs, layout.Application{Name: name}.Path())
 		}
@@ -207,7 +213,8 @@ func appsToAwait(plan *migrate.Plan) []string {
 	for _, a := range plan.Apps {
 		// An app that reads a former values repo never gets this commit.
 		readsOtherRepo := slices.ContainsFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "values-repo-other" })
-		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged && !readsOtherRepo {
+		alreadyReadsThisRepo := a.Action == migrate.Unchanged && !readsOtherRepo
+		if a.Action == migrate.Migrate || alreadyReadsThisRepo {
 			names = append(names, a.Application)
 		}
 	}

@@ -42,7 +42,7 @@ type remedy struct {
 // restartsArgoCD reports whether the remedy goes through Argo CD's chart, which restarts the pods for a new argocd-cm.
 func (r *remedy) restartsArgoCD() bool { return r.settings != nil }
 
-// action completes the phrase "This will".
+// action describes the remedy in words that can follow "This will".
 func (r *remedy) action() string {
 	if r.settings == nil {
 		return "patch " + remedyOption + " into argocd-cm"
@@ -52,8 +52,10 @@ func (r *remedy) action() string {
 
 func isStallWarning(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls }
 
-// chooseRemedy returns the remedy that this run is to apply, or nil. If the user has not decided on it, the plan's
-// warning offers it.
+// chooseRemedy decides whether this run applies the remedy that keeps the root app from stalling. It returns the remedy
+// if the user passed --fix-root-app or agrees when asked, and nil otherwise. A run that does not push, or whose plan is
+// held, does not ask. It sets m.isRemedyOffered, and a dry run or a held plan also names the flag in the plan's
+// warning.
 func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*remedy, error) {
 	warning := slices.IndexFunc(plan.Preflight, isStallWarning)
 	if warning < 0 {
@@ -69,14 +71,14 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 		return nil, ctx.Err()
 	case fix.Wanted && !plan.Held():
 		return r, nil
-	case !m.write.Push && !m.write.DryRun && !plan.Held(): // The commit will be in the remedy's way.
+	case !m.write.Push && !m.write.DryRun && !plan.Held(): // This run's unpushed commit will block the remedy.
 		m.isRemedyOffered = true
 		return nil, nil
 	case m.write.DryRun || plan.Held():
 		m.isRemedyOffered = true
 		plan.Preflight[warning].Next = "add --fix-root-app to --push, which prevents that first; or " + plan.Preflight[warning].Next
 		return nil, nil
-	case fix.Ask == nil:
+	case fix.Ask == nil: // There is nobody to ask.
 		return nil, nil
 	}
 	agreed, err := fix.Ask(ctx, r.action())
@@ -86,7 +88,8 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 	return r, nil
 }
 
-// planRemedy writes nothing. Its error says why this run cannot apply the remedy.
+// planRemedy works out how to get remedyOption into argocd-cm: by a raw value in git if an app owns the compare
+// options, and otherwise by a patch. It writes nothing. An error says why this run cannot apply the remedy.
 func (m *migration) planRemedy(ctx context.Context) (*remedy, error) {
 	current, err := m.readArgoSettings(ctx)
 	if err != nil {
@@ -124,7 +127,9 @@ func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, er
 	return configMap.Data, nil
 }
 
-// checkRawValueArrives returns an error unless a raw value would reach argocd-cm, and do so before the Application files.
+// checkRawValueArrives checks that the remedy can go through git. It returns an error if a value under _rawValues in
+// argoSettingsFile would not reach argocd-cm, or if pushing that value would also push Application files, which must
+// arrive later. owner is the Application that manages argocd-cm.
 func (m *migration) checkRawValueArrives(ctx context.Context, owner *argocd.Application) error {
 	const byHand = "; leave out the flag, and run the command that the plan gives for " + preflight.RuleRootStalls
 	switch {

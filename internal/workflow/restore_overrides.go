@@ -22,10 +22,10 @@ import (
 // word matches the parts of a host name, without short ones such as those of a version.
 var word = regexp.MustCompile(`[[:alnum:]]{3,}`)
 
-// checkOldOverrides gives an app an error for each override that keeps a setting of the lost cluster. It returns the
-// commands that give those keys their new values. The errors do not hold the plan, because --keep and an edit by hand
-// need the new managed values in git.
-func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helm.Major) (answers []string) {
+// checkOldOverrides adds an error to planned.Findings for each override that still has a setting of the lost cluster,
+// such as its domain. It returns the commands that give these keys their new values. The errors do not stop the plan
+// from being written, because the user can run --keep or edit by hand only once the new managed values are in git.
+func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helm.Major) (commands []string) {
 	id, _ := app.Parse(planned.App) // A plan has only valid IDs.
 	read := readFile(r.repo.HeadFile)
 	if r.write.NoCommit {
@@ -45,23 +45,24 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 		if canFollow(ctx, a, o) {
 			flag, afterwards = "--follow", ""
 		}
-		answer := fmt.Sprintf("kubectl apl values %s %s %s --write", id, flag, phrase.ShellQuote(key))
-		answers = append(answers, answer)
+		command := fmt.Sprintf("kubectl apl values %s %s %s --write", id, flag, phrase.ShellQuote(key))
+		commands = append(commands, command)
 
 		f := finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: planned.App, File: a.Custom.Name, Path: key,
-			Message: "the new cluster would get the old setting: " + o.Why, Next: answer + afterwards + "; or --keep if the value is meant"}
+			Message: "the new cluster would get the old setting: " + o.Why, Next: command + afterwards + "; or --keep if the value is meant"}
 		f.Line, f.Column = a.Custom.Position(o.Path)
 		planned.Findings = slices.DeleteFunc(planned.Findings, func(other finding.Finding) bool {
 			return other.Path == key && slices.Contains([]string{state.RuleStale, state.RuleConflict, state.RuleUnknown}, other.Rule)
 		})
 		planned.Findings = append(planned.Findings, f)
 	}
-	return answers
+	return commands
 }
 
-// keepsOldSetting reports whether an override holds on to something that the platform has changed. A scalar does so if the
-// platform has dropped its key, if it repeats the old managed value, or if it has a word that the managed value has lost,
-// as a host name under the old domain does.
+// keepsOldSetting reports whether an override still has something that the platform has changed. That is true of every
+// override that needs attention. It is true of a stale override in three cases: the platform has dropped the key, the
+// override equals the old managed value, or the override contains a word that only the old managed value had. For
+// example, the override is "shop.old.org", and the managed value went from "app.old.org" to "app.new.org".
 func keepsOldSetting(ctx context.Context, a state.App, o state.Override) bool {
 	if o.NeedsAttention() {
 		return true
@@ -85,7 +86,8 @@ func wordsOf(value any) []string {
 	return word.FindAllString(text, -1)
 }
 
-// canFollow reports whether --follow brings in all changes of the platform. In a conflict, it would prefer the user's edit.
+// canFollow reports whether --follow can merge all changes of the platform into a stale override. It reports false if
+// the changes conflict with the user's edit, because --follow would then keep the user's edit.
 func canFollow(ctx context.Context, a state.App, o state.Override) bool {
 	managed := tree.At(a.Managed.Values, o.Path)
 	if o.State != state.Stale || !state.IsMergeable(o.Value) || !state.IsMergeable(managed) {

@@ -24,7 +24,8 @@ const (
 	judgeBudget = 20 * time.Second
 )
 
-// within returns a context for the rest of a budget. Its stop function adds the time used to spent.
+// within returns a context that times out when the rest of budget (budget minus *spent) is used up. Calling stop adds
+// the elapsed time to *spent. Only the controller has a time limit: other runs get ctx unchanged.
 func (r *reviewer) within(ctx context.Context, budget time.Duration, spent *time.Duration) (_ context.Context, stop func()) {
 	if !r.controller {
 		return ctx, func() {}
@@ -44,7 +45,8 @@ func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart
 	return r.cache.Chart(ctx, source)
 }
 
-// AppCharts implements repofiles.ChartLoader.
+// AppCharts returns the chart of an app before and after the changes. A chart that is not available is nil. AppCharts
+// implements repofiles.ChartLoader.
 func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.Change) (before, after *chart.Chart) {
 	c := r.readChange(ctx, id, changes)
 	if c.after.application == nil {
@@ -58,8 +60,9 @@ func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.C
 	return r.oldChart(ctx, c), after
 }
 
-// oldChart returns the chart from before a change, or nil. Without it, every failure counts as new. A checkout that
-// lacks its revision would pass off the new chart as the old one, and so excuse every failure that the new one brings.
+// oldChart returns the chart that the app used before a change, or nil if that chart is not available. With nil, every
+// failure counts as new. oldChart also returns nil if the chart would come from a local checkout that lacks the old
+// revision: the checkout would supply the new chart instead, and the new chart's failures would all seem old.
 func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
 	if c.before.application == nil {
 		return nil
@@ -73,8 +76,8 @@ func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
 	return old
 }
 
-// prepare sets up the checks, once it is known that there is a chart to check. A run without charts thus asks the
-// cluster for nothing more. The error says why the source's chart is not available.
+// prepare sets up the chart cache and the checkers of r. It first locates the chart of source, and returns an error if
+// the chart is not available. A run without any chart to check therefore makes no further requests to the cluster.
 func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error) {
 	if r.store == nil {
 		r.store, err = r.Charts()
@@ -101,8 +104,9 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	return nil
 }
 
-// readFacts completes the flags from the run's recording, or else from the cluster and the recording that .apl.yaml names.
-// With other files as its input, a run reads no cluster: the current context may be another one.
+// readFacts sets r.known, the facts about the cluster, and r.helm. Facts from flags come first. The other facts come
+// from the run's own recording, or else from the cluster and then from the recording that .apl.yaml names. A run whose
+// input comes from files does not read the cluster, because the current context may point to a different cluster.
 func (r *reviewer) readFacts(ctx context.Context) (err error) {
 	r.known = r.flags.Facts()
 	recorded := r.recorded

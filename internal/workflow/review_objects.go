@@ -31,7 +31,9 @@ func unchecked(cause string) finding.Finding {
 	return finding.Finding{Rule: RuleUnchecked, Severity: finding.Info, Message: "objects are not checked: " + cause}
 }
 
-// judgeObjects renders an app and dry-runs its objects. The old chart may be nil. It fails if it cannot finish.
+// judgeObjects renders an app with the chart loaded, dry-runs the objects, and returns findings for the problems that
+// the change c causes. old is the chart from before the change, and may be nil. An error means that the check could not
+// be completed; a chart that fails to render gives a finding instead.
 func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *chart.Chart) ([]finding.Finding, error) {
 	valueFiles, _ := c.after.source.Helm()["valueFiles"].([]any)
 	switch {
@@ -67,7 +69,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 			return nil, err
 		}
 		found = slices.Concat(found, ofOverrides, gaps(c, result, old))
-	case ctx.Err() == nil:
+	case ctx.Err() == nil: // A timeout is reported below.
 		return nil, err
 	}
 	r.blameRemovals(ctx, c, loaded, found)
@@ -77,7 +79,9 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	return r.configured(c, found), nil
 }
 
-// blameRemovals turns the warnings that an app will not sync into errors, if it would sync with its removed keys.
+// blameRemovals checks whether an app fails to sync only because overrides.yaml removes keys from its managed values.
+// It renders the app with these keys put back. If the app would then sync, it changes the warnings about the sync in
+// found to errors, in place.
 func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Chart, found []finding.Finding) {
 	failsSync := func(f finding.Finding) bool {
 		return f.Severity == finding.Warning && (f.Rule == ruleRender || f.Rule == blame.RuleChart)
@@ -100,17 +104,21 @@ func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Ch
 	}
 }
 
+// state returns the app in the form that the checker renders. files is one side of the change, such as c.before or
+// c.after.
 func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) blame.App {
 	a := inventory.App{ID: c.id, Application: files.application, Managed: files.managed, Custom: files.custom}
 	return blame.NewApp(a, loaded, r.known)
 }
 
-// problems returns the findings for what a change brings.
+// problems returns findings for the problems in result that the change introduces. A problem that the custom values do
+// not cause counts only if it makes the API server refuse an object.
 func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 	var certain, doubtful []blame.Problem
 	for _, p := range result.Problems {
 		switch {
-		case !p.New, !p.Custom && !p.Refuses():
+		case !p.New: // The app had this problem before the change.
+		case !p.Custom && !p.Refuses(): // The custom values are not the cause, and the sync still works.
 		case p.Type == dryrun.Immutable && c.stuck: // The change may go back to what the cluster has.
 			doubtful = append(doubtful, p)
 		default:
@@ -122,7 +130,7 @@ func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 	for i := range found {
 		f := &found[i]
 		switch {
-		case f.Rule != blame.RuleChart:
+		case f.Rule != blame.RuleChart: // Only findings that blame the chart are adjusted.
 		case r.submitted:
 			f.Rule = blame.RuleRefused
 			f.Severity = finding.Error
@@ -140,7 +148,8 @@ func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 	return found
 }
 
-// gaps returns the notes on what a dry run has left out.
+// gaps returns notes about what the dry run did not check: the objects that it skipped, and the updates of objects if
+// the old chart is not available.
 func gaps(c change, result blame.Result, old *chart.Chart) (notes []finding.Finding) {
 	reasons := slices.Sorted(maps.Keys(result.Unchecked))
 	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == assess.IsDefinition })
@@ -157,7 +166,10 @@ func gaps(c change, result blame.Result, old *chart.Chart) (notes []finding.Find
 	return notes
 }
 
-// renderFailure returns the finding for an app that does not render. before is nil if the earlier state is unknown.
+// renderFailure returns the finding for an app that does not render. The finding is an error if the change is to blame:
+// the user has submitted it, or the custom values cause the failure. It is only a warning if the app did not render
+// before either, unless the change edits the key that causes the failure. before is nil if the earlier state is
+// unknown.
 func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after blame.App, cause error) finding.Finding {
 	f, key := after.Failure(ctx, cause, func(key values.Path) string { return secret.New().MaskPath(key).String() })
 	f.Rule = ruleRender
@@ -181,7 +193,9 @@ func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after b
 	return f
 }
 
-// configured applies the rules of .apl.yaml. They can let a change through, but cannot hold back any other.
+// configured returns the findings with the severities that the rules in .apl.yaml set, and drops the findings whose
+// rule is off. A rule that sets the severity to error is ignored, so .apl.yaml can let a change through but can never
+// block a change.
 func (r *reviewer) configured(c change, found []finding.Finding) (out []finding.Finding) {
 	for _, f := range found {
 		for _, rule := range r.config.Rules {

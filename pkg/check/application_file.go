@@ -58,11 +58,11 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 }
 
 // locate adds the app, file, line and column to findings about the file's Application.
-func (a *applicationFile) locate(list []placed, who string) []finding.Finding {
+func (a *applicationFile) locate(list []placed, appName string) []finding.Finding {
 	var out []finding.Finding
 	for _, p := range list {
 		f := p.Finding
-		f.App, f.File, f.Path = who, a.path, p.at.String()
+		f.App, f.File, f.Path = appName, a.path, p.at.String()
 		f.Line, f.Column = a.position(p.at)
 		out = append(out, f)
 	}
@@ -85,13 +85,14 @@ func (r *run) appOf(a *applicationFile) app.ID {
 
 // unitOf returns an app's unit, which lists its files. It returns nil if the app is not in the repo or is excluded.
 func (r *run) unitOf(id app.ID) *unit {
-	i, there := slices.BinarySearchFunc(r.units, id, func(u *unit, id app.ID) int { return app.Compare(u.id, id) })
-	if !there {
+	i, found := slices.BinarySearchFunc(r.units, id, func(u *unit, id app.ID) int { return app.Compare(u.id, id) })
+	if !found {
 		return nil
 	}
 	return r.units[i]
 }
 
+// name returns an app's ID as text, or "" for the zero ID.
 func name(id app.ID) string {
 	if id == (app.ID{}) {
 		return ""
@@ -100,8 +101,8 @@ func name(id app.ID) string {
 }
 
 // unusable returns the finding for a file without a readable Application.
-func (a *applicationFile) unusable(who string) finding.Finding {
-	f := finding.Finding{Rule: RuleManifest, Severity: finding.Error, App: who, File: a.path,
+func (a *applicationFile) unusable(appName string) finding.Finding {
+	f := finding.Finding{Rule: RuleManifest, Severity: finding.Error, App: appName, File: a.path,
 		Next: "fix the file: it stops Argo CD from syncing its folder"}
 	var at *values.Error
 	switch {
@@ -109,7 +110,7 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
 		f.Next = "add the Application, or remove the file: git rm " + phrase.ShellQuote(a.path)
 	case a.object != nil:
-		p := a.whyInvalid(who)
+		p := a.whyInvalid(appName)
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next
 		f.Line, f.Column = a.position(p.at)
 	case errors.As(a.err, &at):
@@ -120,12 +121,13 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 	return f
 }
 
-// whyInvalid explains why an object that resembles an Application is not a valid one. The name of its app may be empty.
-func (a *applicationFile) whyInvalid(who string) placed {
+// whyInvalid returns a finding that explains why the file's object is not a valid Application. appName is the app that
+// the file belongs to, or "" if that is unknown.
+func (a *applicationFile) whyInvalid(appName string) placed {
 	version, _ := a.object["apiVersion"].(string)
 	kind, _ := a.object["kind"].(string)
 	metadata, _ := a.object["metadata"].(map[string]any)
-	label, _ := metadata["name"].(string)
+	objectName, _ := metadata["name"].(string)
 	switch {
 	case a.object["items"] != nil:
 		return errorAt(tree.Path("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
@@ -133,12 +135,12 @@ func (a *applicationFile) whyInvalid(who string) placed {
 		return errorAt(tree.Path("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
 	case version != argocd.APIVersion:
 		return errorAt(tree.Path("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
-	case label == "":
+	case objectName == "":
 		return errorAt(tree.Path("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
 	}
 	next := "restore the file from git"
-	if who != "" { // Without a name, migrate would move all apps.
-		next = "regenerate it: kubectl apl migrate " + who
+	if appName != "" { // Without a name, migrate would move all apps.
+		next = "regenerate it: kubectl apl migrate " + appName
 	}
 	return errorAt(tree.Path("spec"), RuleShape, "spec is missing or not a map", next)
 }

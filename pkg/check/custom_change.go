@@ -13,8 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Edit renders an app whose custom values were others before, and returns sorted findings for what the edit breaks: the
-// render, an object, or the update of one. The app must have an Application and custom values, and before may be nil.
+// Edit checks an edit of an app's custom values. a has the values after the edit, and must have an Application and
+// custom values. before has the custom values before the edit, and may be nil. Edit renders both versions, and returns
+// sorted findings for what the edit breaks: the render, an object, or the update of an object.
 func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a apps.App, before *values.Document) ([]finding.Finding, gate.Counts) {
 	source, err := a.Application.ChartSource()
 	if err != nil || !renderable(source, loaded) {

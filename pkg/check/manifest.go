@@ -65,6 +65,7 @@ type manifestReader struct {
 	done        bool
 }
 
+// readFile reads the manifest at m.path, and records its objects and findings in m.
 func (m *manifestReader) readFile(ctx context.Context) {
 	name, folder := argocd.FolderAppOf(m.path)
 	m.applied = name != ""
@@ -82,7 +83,7 @@ func (m *manifestReader) readFile(ctx context.Context) {
 	case !m.applied:
 		m.warnUnapplied()
 		m.documents(ctx)
-	case m.json():
+	case m.json(): // The file is not a .json file, or its JSON is valid.
 		m.documents(ctx)
 	}
 }
@@ -95,15 +96,16 @@ func (m *manifestReader) jsonnet() {
 	}
 }
 
-// parameters reports an .argocd-source*.yaml file. Such a file overrides the source of the folder's Application (see
-// mergeSourceParameters in Argo CD's reposerver/repository). Argo CD reads the file only at the root of the folder.
+// parameters reports whether the file is an .argocd-source*.yaml file at the root of an Application's folder, and adds
+// an error if so. Such a file overrides the source of that Application (see mergeSourceParameters in Argo CD's
+// reposerver/repository). Argo CD reads the file only at the root of the folder.
 func (m *manifestReader) parameters() bool {
 	dir, name := path.Split(m.path)
-	root := dir == layout.GlobalDir+"/" || path.Dir(path.Clean(dir)) == layout.NamespacesDir
+	isAtRoot := dir == layout.GlobalDir+"/" || path.Dir(path.Clean(dir)) == layout.NamespacesDir
 	isForAllApps := name == ".argocd-source.yaml"
 	isForOneApp := strings.HasPrefix(name, ".argocd-source-") && strings.HasSuffix(name, ".yaml")
 	isSourceFile := isForAllApps || isForOneApp
-	if !root || !isSourceFile {
+	if !isAtRoot || !isSourceFile {
 		return false
 	}
 	m.fault(RuleStray, finding.Error, position{}, "this file overrides the source of the folder's Application, which can prune resources", "remove it")
@@ -127,23 +129,25 @@ func (m *manifestReader) warnUnapplied() {
 	m.silent = true
 }
 
+// documents reads each document of the file. At the end, it checks that Argo CD would split the file into the same
+// documents.
 func (m *manifestReader) documents(ctx context.Context) {
 	documents := stream.New("", bytes.NewReader(m.text), values.MaxSize)
 	followsJSON := false
-	unparted := 0 // the line of the first document that follows a JSON document
+	lineAfterJSON := 0 // the line of the first document that follows a JSON document
 	for !m.done {
 		d, err := documents.Next()
 		switch {
 		case errors.Is(err, io.EOF):
-			m.checkSplitting(unparted)
+			m.checkSplitting(lineAfterJSON)
 			return
 		case errors.Is(err, stream.ErrDocument):
 			m.unreadable(err)
 		case err != nil:
 			return // not reached: reading from memory cannot fail
 		default:
-			if followsJSON && unparted == 0 && !d.Blank() {
-				unparted = d.First()
+			if followsJSON && lineAfterJSON == 0 && !d.Blank() {
+				lineAfterJSON = d.First()
 			}
 			followsJSON = d.JSON
 			m.document(ctx, d) // parse blank documents too: they may hide an invalid invisible character
@@ -151,6 +155,7 @@ func (m *manifestReader) documents(ctx context.Context) {
 	}
 }
 
+// document parses one document of the file, and checks each object in it.
 func (m *manifestReader) document(ctx context.Context, d stream.Document) {
 	tree, doc, err := d.Parse()
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// newChecker returns a checker that knows the CRDs of the whole repo, whatever is selected.
+// newChecker returns a checker that knows the CRDs of the whole repo, even if the run checks only some apps.
 func (r *run) newChecker() blame.Checker {
 	repo := &blame.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
 	for _, file := range r.in.Files {
@@ -46,20 +46,22 @@ func (c *valueCheck) app(managed, custom *values.Document) blame.App {
 	return blame.NewApp(a, c.loaded, c.run.renderedFor())
 }
 
-// renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values
-// that violate the schema.
+// renders reports whether the check should render the app. It skips an app whose render could fail for a reason that
+// another rule reports, such as values that violate the schema.
 func (c *valueCheck) renders(source argocd.Source) bool {
 	invalid := slices.ContainsFunc(c.findings, func(f finding.Finding) bool { return f.Rule == RuleSchema })
 	return c.run.options.Render != nil && !invalid && renderable(source, c.loaded)
 }
 
-// renderable reports whether the chart and the two value files are all that Argo CD renders the app from.
+// renderable reports whether Argo CD renders the app only from a complete chart with templates and at most two value
+// files (managed and custom), without inline values.
 func renderable(source argocd.Source, loaded *chart.Chart) bool {
 	files, _ := source.Helm()["valueFiles"].([]any)
 	return loaded.HasTemplates() && loaded.Incomplete() == nil && len(source.Inline()) == 0 && len(files) <= 2
 }
 
-// render reports a chart that fails with the app's values, and the objects that the API server would refuse.
+// render renders the app. It adds a finding if the chart fails with the app's values, and a finding for each problem
+// for which the API server would refuse an object.
 func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, custom *values.Document) {
 	c.run.rendered.Add(1)
 	result := blame.Result{App: c.app(managed, custom)}
@@ -77,6 +79,8 @@ func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, 
 	c.objects(source, result, result.Problems)
 }
 
+// renderFailed adds a finding for the render error err. If no custom key is to blame, the finding points to the chart's
+// source in the Application.
 func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a blame.App, err error) {
 	f, key := a.Failure(ctx, err, c.run.safePath)
 	if key == nil {
@@ -88,7 +92,8 @@ func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a b
 	c.add(ruleRender, finding.Error, f)
 }
 
-// objects reports problems of rendered objects. Those that the custom file does not cause stand at the chart's source.
+// objects adds findings for the problems of rendered objects. If the custom file does not cause a problem, the finding
+// points to the chart's source in the Application.
 func (c *valueCheck) objects(source argocd.Source, result blame.Result, problems []blame.Problem) {
 	for _, f := range result.Findings(problems, c.run.in.Detector) {
 		if f.File == "" {
@@ -103,7 +108,8 @@ func (c *valueCheck) objects(source argocd.Source, result blame.Result, problems
 	}
 }
 
-// refuse records that a custom key has a finding, so that the key and its parents get no second one.
+// refuse records that a custom key has a finding, so that no second finding is added for the key or its parents. For
+// a.b.c, it records a, a.b and a.b.c.
 func (c *valueCheck) refuse(key values.Path) {
 	if c.refused == nil {
 		c.refused = map[string]bool{}

@@ -116,13 +116,14 @@ func (p *planner) setProofInfo(plan *Plan) {
 	}
 }
 
-// warnOfHelm warns if Argo CD's bundled Helm treats nulls differently from the Helm that verified the apps. With
-// VerifyValues, this affects only apps that gain keys: identical values give identical results in any version.
+// warnOfHelm warns if Argo CD's bundled Helm treats nulls differently from the Helm that verified the apps, and lists
+// the apps that this can affect. With VerifyValues, only an app that gains keys can be affected, because identical
+// values give identical results in any Helm version.
 func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	bundled := plan.Proof.ArgoCDHelm
-	differs, affectsChartDefaults := chart.NullsOf(bundled)
+	difference, affectsChartDefaults := chart.NullsOf(bundled)
 	bundledIs4 := strings.HasPrefix(bundled, "v4.")
-	agrees := differs == ""
+	agrees := difference == ""
 	if p.helm.Is4() {
 		agrees = bundledIs4
 	}
@@ -134,7 +135,7 @@ func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	case bundledIs4:
 		next = "pass --helm=4"
 	case p.helm.Is4():
-		differs = "keeps a null in chart defaults instead of dropping it"
+		difference = "keeps a null in chart defaults instead of dropping it"
 		affectsChartDefaults = true
 		next = "pass --helm=3"
 	}
@@ -155,10 +156,11 @@ func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	slices.Sort(apps)
 	plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleHelmNulls, Severity: finding.Warning,
 		Message: fmt.Sprintf("Argo CD %s uses Helm %s, but this proof used %s. Helm %s %s. This can affect %s",
-			p.in.ArgoCD, bundled, p.helm.Version(), bundled, differs, phrase.List(apps, 10)),
+			p.in.ArgoCD, bundled, p.helm.Version(), bundled, difference, phrase.List(apps, 10)),
 		Next: next})
 }
 
+// hasNull reports whether the app's live, managed or custom values contain a null.
 func (d *decision) hasNull() bool {
 	for _, tree := range []map[string]any{d.live.Values, d.managed.Values, d.custom} {
 		for _, leaf := range values.Leaves(tree, nil) {
@@ -170,7 +172,8 @@ func (d *decision) hasNull() bool {
 	return false
 }
 
-// prove verifies every app whose files are composed. It renders in parallel, because rendering is slow.
+// prove sets the Proof of each app for which needsProof is true. It renders the apps in parallel, because rendering is
+// slow.
 func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	var toRender []*decision
 	for _, d := range decisions {
@@ -205,10 +208,10 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	return nil
 }
 
-// needsProof reports whether an app is verified. A blocked app is not, unless its existing custom file conflicts with the
-// planned one: a render then shows what that file changes.
+// needsProof reports whether to verify an app. A blocked app is skipped, with one exception: if its existing custom
+// file conflicts with the planned custom file, VerifyManifests renders the app to show what the existing file changes.
 func (p *planner) needsProof(d *decision) bool {
-	if d.custom == nil { // The files are not composed.
+	if d.custom == nil { // No value files were planned for the app.
 		return false
 	}
 	rendersConflict := d.kept != nil && p.options.Verify == VerifyManifests
@@ -243,7 +246,8 @@ func (d *decision) allPinned() bool {
 	return d.options.Exact && !slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect != Pinned })
 }
 
-// checkProof blocks an app if it could not be verified, if a CRD change is breaking, or if a change was not accepted.
+// checkProof adds the findings of d.Proof to the app. It blocks the app if the app could not be verified, if a CRD
+// change is breaking, or if the app would change in a way that the user has not accepted.
 func (d *decision) checkProof() {
 	if d.blocked() {
 		return

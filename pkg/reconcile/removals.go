@@ -15,7 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// withoutRemoved returns the computed values as the managed file gets them.
+// withoutRemoved returns the computed values without the keys that the app's committed overrides file lists as removed.
+// These are the values for the managed file.
 func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, error) {
 	text, _, err := d.readCommitted(platform.OverridesFile(d.id))
 	if err != nil {
@@ -32,8 +33,10 @@ func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, 
 	return values.Parse(computed.Name, body)
 }
 
-// changeForms keeps each removed key away from the templates of a chart that has gained or lost its default. It returns the
-// choices after that.
+// changeForms keeps each removed key removed when the app's chart changes, and returns the updated choices. A removal
+// has two forms: a key with a chart default needs a null in the custom file, and any other key is left out of the
+// managed file. If the new chart gains or loses the default for a key, changeForms switches to the other form and plans
+// the edit of the custom file.
 func (f *follower) changeForms(ctx context.Context, choices state.Choices) (state.Choices, error) {
 	nulls := slices.DeleteFunc(values.Leaves(f.app.Custom.Values, nil), func(leaf values.Leaf) bool { return leaf.Value != nil })
 	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
@@ -52,23 +55,26 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	if i := f.plannedChange(file); i >= 0 {
 		text = f.changes[i].Data
 	}
-	user := values.Merge(f.managed.Values, f.app.Custom.Values)
+	userValues := values.Merge(f.managed.Values, f.app.Custom.Values)
+	// A left-out key that has gained a chart default now needs a null.
 	for _, key := range choices.Removed() {
 		isInCustom := !merge.IsAbsent(tree.At(f.app.Custom.Values, key))
-		if isInCustom || state.FormFor(key, user, after.Effective) != state.ByNull {
+		if isInCustom || state.FormFor(key, userValues, after.Effective) != state.ByNull {
 			continue
 		}
-		if edited, err := state.Rewrite(file, text, values.Leaf{Path: key}); err == nil { // Otherwise the removal is in conflict.
+		// If the null cannot be written, the removal stays as it is, and is in conflict.
+		if edited, err := state.Rewrite(file, text, values.Leaf{Path: key}); err == nil {
 			text = edited
 			choices = choices.Restoring(key)
 		}
 	}
+	// A null whose key has lost its chart default is deleted, and the key is left out instead.
 	for _, leaf := range nulls {
 		doc, err := f.in.Config.Helm.Parse(file, text)
 		if err != nil {
 			return choices, err
 		}
-		if !f.losesDefault(leaf.Path, user, before, after) {
+		if !f.losesDefault(leaf.Path, userValues, before, after) {
 			continue
 		}
 		if edited, err := rawvalues.Remove(doc, text, leaf.Path); err == nil {
@@ -84,21 +90,23 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	return choices, f.replace(file, f.customText, text)
 }
 
-// losesDefault reports whether a null has removed a key on the old chart, and would reach the templates of the new one. If the
-// new chart lacks the map around that key too, the null stays, so that it is reported as dead.
-func (f *follower) losesDefault(key values.Path, user map[string]any, before, after *chart.Chart) bool {
-	neededNull := before != nil && state.FormFor(key, user, before.Effective) == state.ByNull
-	if !neededNull || state.FormFor(key, user, after.Effective) != state.ByOmission {
+// losesDefault reports whether the null at key removed a default of the old chart (before), but would reach the
+// templates of the new chart (after) as a null. It returns false if the managed values lack the key and the key has no
+// parent map under the new chart either. The null then stays, so that it is reported as a dead key.
+func (f *follower) losesDefault(key values.Path, userValues map[string]any, before, after *chart.Chart) bool {
+	neededNull := before != nil && state.FormFor(key, userValues, before.Effective) == state.ByNull
+	if !neededNull || state.FormFor(key, userValues, after.Effective) != state.ByOmission {
 		return false
 	}
-	without, _ := after.Effective(f.managed.Values) // FormFor has coalesced these values.
+	withoutCustom, _ := after.Effective(f.managed.Values) // FormFor has already coalesced these values.
 	_, isManaged := values.Lookup(f.managed.Values, key)
-	_, hasParent := values.Lookup(without, key[:len(key)-1])
+	_, hasParent := values.Lookup(withoutCustom, key[:len(key)-1])
 	isInKnownMap := hasParent && len(key) > 1
 	return isManaged || isInKnownMap
 }
 
-// planRemovals makes the planned managed file leave out the keys of the final choices.
+// planRemovals updates the planned managed file so that it leaves out exactly the keys in choices.Removed(). It does
+// nothing if the app already had the same removals.
 func (f *follower) planRemovals(choices state.Choices) error {
 	if slices.EqualFunc(choices.Removed(), f.app.Choices.Removed(), slices.Equal) {
 		return nil

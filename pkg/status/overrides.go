@@ -11,7 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// checkOverrides adds the warnings about an app's overrides to its entry. They come from the repo, without a chart.
+// checkOverrides adds the warnings about an app's overrides to result. It finds the warnings from the repo alone,
+// without loading a chart.
 func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *entry) {
 	if found.Custom == nil || found.Managed == nil || found.Application == nil {
 		return
@@ -23,7 +24,8 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 	}
 	a.WarningsOnly = true
 	result.overrides = slices.DeleteFunc(a.Findings(ctx, r.in.Detector), func(f finding.Finding) bool { return f.Severity == finding.Info })
-	appArgument := " " + a.ID.String() // Each command for an override names its app, and then has a flag.
+	// Insert RepoFlags into each suggested command. Such a command always has the form "... APP --flag".
+	appArgument := " " + a.ID.String()
 	for i, f := range result.overrides {
 		result.overrides[i].Next = strings.ReplaceAll(f.Next, appArgument+" --", appArgument+r.in.RepoFlags+" --")
 	}
@@ -31,7 +33,8 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 
 func isConflict(f finding.Finding) bool { return f.Rule == state.RuleConflict }
 
-// conflict explains the first conflict that the repo or the controller knows of an app, or returns the zero reason.
+// conflict returns the reason for an app's first override conflict, or the zero reason if the app has no conflict. It
+// looks at the controller's findings first, and then at the findings inRepo.
 func (r *reporter) conflict(id app.ID, inRepo []finding.Finding) reason {
 	for _, f := range slices.Concat(r.in.Controller.ConflictsOf(id.String()), inRepo) {
 		if isConflict(f) {

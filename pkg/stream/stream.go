@@ -91,9 +91,9 @@ func (s *Reader) read() (Document, error) {
 		switch {
 		case err != nil && !errors.Is(err, io.EOF):
 			return Document{}, s.readError(err)
-		case len(line) == 0 && from == 0:
+		case len(line) == 0 && from == 0: // the input has ended, and no document has begun
 			return Document{}, io.EOF
-		case len(line) == 0:
+		case len(line) == 0: // the end of the input ends the document
 			if s.buf[from-1] != '\n' {
 				s.buf = append(s.buf, '\n') // add the final newline, as kubectl and Argo CD do; it affects block scalars
 			}
@@ -102,8 +102,8 @@ func (s *Reader) read() (Document, error) {
 		s.line++
 		line = s.clean(from)
 		switch {
-		case indicator(line) && from > 0:
-			if line[0] == '-' {
+		case indicator(line) && from > 0: // a marker ends the document
+			if line[0] == '-' { // "---" also begins the next document
 				s.rest = line
 			}
 			return Document{Text: s.buf[:from], Line: s.start}, nil
@@ -121,13 +121,13 @@ func (s *Reader) read() (Document, error) {
 func (s *Reader) skip() error {
 	for s.over {
 		part, err := s.lines.ReadSlice('\n')
-		begins := !s.cut && indicator(part)
+		isMarker := !s.cut && indicator(part)
 		s.cut = errors.Is(err, bufio.ErrBufferFull)
 		if len(part) > 0 && !s.cut {
 			s.line++
 		}
 		switch {
-		case begins:
+		case isMarker:
 			s.over = false
 			if part[0] == '-' {
 				s.rest = spaced(bytes.Clone(part))
@@ -153,11 +153,12 @@ func (s *Reader) clean(from int) []byte {
 		s.buf = append(s.buf[:from], rest...)
 		line = s.buf[from:]
 	}
-	if spaced := spaced(line); len(spaced) > len(line) {
-		s.buf = append(s.buf[:from], spaced...)
+	if withSpace := spaced(line); len(withSpace) > len(line) { // "---#" becomes "--- #"
+		s.buf = append(s.buf[:from], withSpace...)
 		line = s.buf[from:]
 	}
-	if s.scan.state != scanStart || len(line) == 0 || line[0] != '%' {
+	isDirective := s.scan.state == scanStart && len(line) > 0 && line[0] == '%'
+	if !isDirective {
 		return line
 	}
 	name, _, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" "))

@@ -83,6 +83,7 @@ func (p *Plan) checkSets(ctx context.Context) error {
 	return nil
 }
 
+// orphan deletes the old ApplicationSet but keeps its Applications. It succeeds if the set is already gone.
 func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
 	if err := p.in.Client.Orphan(ctx, p.old, options); !errors.Is(err, cluster.ErrNotFound) {
 		return err
@@ -90,7 +91,8 @@ func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
 	return nil
 }
 
-// orphaned checks that the old set is gone. By then, the garbage collector has released the set's Applications.
+// orphaned returns "" once the old ApplicationSet is gone, and until then a text that says what to wait for. When the set
+// is gone, the garbage collector has released its Applications.
 func (p *Plan) orphaned(ctx context.Context) (string, error) {
 	if _, err := p.in.Client.Live(ctx, p.old); !errors.Is(err, cluster.ErrNotFound) {
 		return "ApplicationSet " + p.Old + " is still there", err
@@ -113,7 +115,8 @@ func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) erro
 	return err
 }
 
-// adopted checks that the new set owns each Application. It fails if one of the Applications was deleted.
+// adopted returns "" once the new ApplicationSet owns each Application of the plan, and until then a text that says what
+// to wait for. It fails if one of the Applications was deleted.
 func (p *Plan) adopted(ctx context.Context) (string, error) {
 	live, err := p.in.Client.Applications(ctx, cluster.ListOptions{Namespace: p.in.Namespace})
 	if err != nil {

@@ -22,8 +22,9 @@ type comparison struct {
 	trusted []string
 }
 
-// missing returns the fields that an edit changes from before to after, and whose change has not reached the live object.
-// For a new object, before is nil.
+// missing returns the fields that differ between the manifests before and after, and whose change has not reached the live
+// object. If a sync would change none of these fields, missing looks for fields that after has removed but that another
+// field manager keeps in the live object. For a new object, before is nil.
 func (c comparison) missing(before, after map[string]any) (missing []Missing, err error) {
 	now, drift, err := c.drift(after)
 	if err != nil {
@@ -38,23 +39,26 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 	if missing != nil || before == nil {
 		return missing, nil
 	}
-	_, fromBefore, err := c.drift(before)
+	_, driftFromBefore, err := c.drift(before)
 	for _, edit := range edits {
 		field := beforeIndex(edit.Path)
 		isRemoved := merge.IsAbsent(merge.At(after, field))
-		hasNewValue := slices.ContainsFunc(fromBefore, func(d merge.Change) bool { return overlap(d.Path, field) })
+		hasNewValue := slices.ContainsFunc(driftFromBefore, func(d merge.Change) bool { return overlap(d.Path, field) })
 		if !isRemoved || tree.IsEmpty(merge.At(now, field)) || hasNewValue {
 			continue
 		}
-		// A sync leaves a field alone that another manager has put back, so only its owner tells it from a default.
-		if keepers := slices.DeleteFunc(ownersOf(c.live, field), c.mayKeep); len(keepers) > 0 {
-			missing = append(missing, Missing{Object: c.left.ID, Field: field, Managers: namesOf(keepers)})
+		// A sync does not remove a field that another manager has put back. Such a field looks like a default,
+		// except that it has an owner in managedFields.
+		unexpectedOwners := slices.DeleteFunc(ownersOf(c.live, field), c.mayKeep)
+		if len(unexpectedOwners) > 0 {
+			missing = append(missing, Missing{Object: c.left.ID, Field: field, Managers: namesOf(unexpectedOwners)})
 		}
 	}
 	return missing, err
 }
 
-// drift returns the live object without the fields that Argo CD ignores, and what a sync of a version would change in it.
+// drift returns the live object without the fields that Argo CD ignores, and the changes that a sync of the rendered
+// manifest would make to it. A change from one empty value to another is left out.
 func (c comparison) drift(rendered map[string]any) (now map[string]any, changes []merge.Change, err error) {
 	now, synced, err := c.left.Applied(rendered, c.live)
 	if err != nil {
@@ -64,7 +68,8 @@ func (c comparison) drift(rendered map[string]any) (now map[string]any, changes 
 	return now, slices.DeleteFunc(merge.Changes(now, synced), isNoChange), nil
 }
 
-// mayKeep reports whether a manager may keep a field that git has given up. An autoscaler writes to a subresource.
+// mayKeep reports whether a field manager is allowed to keep a field that was removed in git. That is true of Argo CD, of
+// a trusted manager, and of a manager that writes to a subresource, as an autoscaler does.
 func (c comparison) mayKeep(m manager) bool {
 	return m.subresource != "" || IsArgoCD(m.name) || slices.Contains(c.trusted, m.name)
 }
@@ -74,8 +79,8 @@ func IsArgoCD(manager string) bool {
 	return manager == "argocd-controller" || manager == "argocd-application-controller"
 }
 
-// concerns reports whether a drift is in a field that an edit has changed. A field that only the live object has can be a
-// default, so it counts only if the edit has removed it.
+// concerns reports whether drift, a change that a sync would make to the live object, is in a field that edit has changed.
+// A field that only the live object has can be a default, so it counts only if edit has removed that field.
 func concerns(drift, edit merge.Change) bool {
 	if !overlap(drift.Path, edit.Path) {
 		return false
@@ -87,7 +92,8 @@ func concerns(drift, edit merge.Change) bool {
 	return tree.IsEmpty(edit.After) && !isInOtherItem
 }
 
-// overlap reports whether one of two fields is in the other. An index says nothing, since the items of a list can move.
+// overlap reports whether two paths are equal, or one lies below the other. It compares the paths only up to their first
+// list index, since the items of a list can move: args[0] overlaps args[1].
 func overlap(a, b merge.Path) bool {
 	a, b = beforeIndex(a), beforeIndex(b)
 	shared := min(len(a), len(b))
@@ -123,8 +129,9 @@ func ownersOf(live map[string]any, field merge.Path) (owners []manager) {
 	return owners
 }
 
-// covers reports whether a set in the format FieldsV1 has a field of a value. There, "f:name" is a key of a map, and "k:{...}"
-// selects an item by some of its fields. An entry without children stands for a whole value.
+// covers reports whether set, a tree in the FieldsV1 format of managedFields, includes the given field of value. In that
+// format, "f:name" is a key of a map, and "k:{...}" selects a list item by some of its fields. An entry without children
+// includes everything below it.
 func covers(set map[string]any, value any, field merge.Path) bool {
 	part := merge.At(value, field[:1])
 	for element := range set {
@@ -140,7 +147,7 @@ func covers(set map[string]any, value any, field merge.Path) bool {
 	return false
 }
 
-// selects reports whether an item has the fields of a key such as {"name":"web"}.
+// selects reports whether a list item has all the fields and values of key, which is JSON such as {"name":"web"}.
 func selects(key string, item any) bool {
 	var wanted map[string]any
 	fields, isMap := item.(map[string]any)

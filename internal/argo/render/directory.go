@@ -61,18 +61,18 @@ func (s *loading) loadDirectory() {
 		return nil
 	}))
 	size := 0
-	var main []string
+	var jsonnetFiles []string
 	for _, file := range d.files {
 		if file.isJsonnet() {
-			main = append(main, file.Name)
+			jsonnetFiles = append(jsonnetFiles, file.Name)
 			continue
 		}
 		size += len(file.Text)
 		s.Manifests = append(s.Manifests, file)
 		s.Declares = max(s.Declares, wordsOf(file.Text).likelihood())
 	}
-	if len(main) > 0 {
-		d.program = s.loadJsonnet(main)
+	if len(jsonnetFiles) > 0 {
+		d.program = s.loadJsonnet(jsonnetFiles)
 	}
 	if size > maxManifests {
 		s.fail(Unsupported("its manifests have over %d MB, which Argo CD refuses unless its limit is raised", maxManifests/1_000_000))
@@ -94,7 +94,8 @@ func (o *directoryOptions) filter() func(name string) bool {
 	}
 }
 
-// readManifest returns a file, or none if Argo CD passes over it.
+// readManifest returns a list with the one named file, or nil if Argo CD skips the file. If the read fails, it records the
+// error and returns nil.
 func (s *loading) readManifest(name string) []File {
 	info, err := fs.Stat(s.checkout.Files, name)
 	linksToNothing := errors.Is(err, fs.ErrNotExist)
@@ -154,8 +155,9 @@ func (d *directory) render(ctx context.Context, _ Options) ([]chart.Document, er
 	return documents, nil
 }
 
-// objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object. A YAML file
-// that does not decode is passed over, unless its first document is an object, or it has apiVersion, kind and metadata.
+// objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object. Argo CD refuses
+// a YAML file that does not decode only if the file looks like a manifest: an earlier document was an object, or the text
+// has apiVersion, kind and metadata. It skips any other such file, so objects returns nil and true.
 func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 	if f.isJsonnet() {
 		return jsonnetObjects(f.Text)

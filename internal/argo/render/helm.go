@@ -37,7 +37,8 @@ type Release struct {
 	Warnings    []string
 }
 
-// Render is like that of the Input, for user-supplied values whose parameters are not converted yet.
+// Render renders the chart with the given user-supplied values. It first converts the numbers that Helm parameters set to
+// int64, as Helm does.
 func (r *Release) Render(ctx context.Context, user map[string]any) ([]manifest.Text, error) {
 	return r.Input.Render(ctx, WithIntegers(user, r.Layers))
 }
@@ -77,7 +78,9 @@ func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Doc
 	return release.Chart.Render(ctx, rendering)
 }
 
-// loadHelm reads the files of a chart and its value files. It reads those of other repos even if the chart is missing.
+// loadHelm reads the files of a chart and its value files. It reads the value files in other repos even if the chart is
+// missing. It also searches the texts for telltale words, to record in s.Declares how likely the source is to declare
+// Applications.
 func (s *loading) loadHelm(ctx context.Context) {
 	if s.options.Helm == nil {
 		s.options.Helm = &helmOptions{}
@@ -125,6 +128,8 @@ func (s *loading) checkHelmOptions() error {
 	return nil
 }
 
+// newRelease loads the chart and merges the values of the source. If the loader has a Prepare function, that function can
+// then adjust the flags of the render.
 func (s *loading) newRelease(files Chart) (*Release, error) {
 	loaded, warning, err := files.Load()
 	if err != nil {

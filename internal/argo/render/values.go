@@ -100,8 +100,9 @@ func (s *loading) inline() (Layer, error) {
 	return Layer{doc, field}, err
 }
 
-// mergeInAnyOrder calls Merge. Helm applies every --set before every --set-string, and --set-file last, but Argo CD
-// passes each group in random order. So it tries two orders, and refuses parameters for which that matters.
+// mergeInAnyOrder calls Merge, and fails if the result depends on the order of the parameters. Helm applies every --set,
+// then every --set-string, then every --set-file, but Argo CD passes the flags of each group in random order. So
+// mergeInAnyOrder merges twice, the second time with each group reversed, and compares the results.
 func mergeInAnyOrder(files []*values.Document, inline *values.Document, parameters []parameter, parameterFiles []parameterFile) (*values.Document, error) {
 	plain := assignments(parameters, false)
 	forced := assignments(parameters, true)
@@ -126,7 +127,8 @@ func mergeInAnyOrder(files []*values.Document, inline *values.Document, paramete
 	return first, nil
 }
 
-// assignments returns one group of parameters. Of those with the same name, the last wins.
+// assignments returns the parameters whose ForceString equals forceString, sorted by name. If several have the same name,
+// the last one wins.
 func assignments(parameters []parameter, forceString bool) (list []values.Assignment) {
 	byName := map[string]string{}
 	for _, p := range parameters {
@@ -140,8 +142,8 @@ func assignments(parameters []parameter, forceString bool) (list []values.Assign
 	return list
 }
 
-// WithIntegers returns values in which the numbers that parameters set are int64, as Helm parses them. A number of a
-// file is a float64 to a template, which prints a million as 1e+06.
+// WithIntegers returns the user values with each integer that a Helm parameter sets converted to int64, as Helm parses it.
+// The type matters: a template gets a number from a value file as a float64, and prints a million as 1e+06.
 func WithIntegers(user map[string]any, layers []Layer) map[string]any {
 	i := slices.IndexFunc(layers, func(l Layer) bool { return l.Field == FieldParameters })
 	if i < 0 {
@@ -150,6 +152,7 @@ func WithIntegers(user map[string]any, layers []Layer) map[string]any {
 	return integersOf(user, layers[i].Values).(map[string]any)
 }
 
+// integersOf returns a copy of value in which an integer is an int64 wherever parameter has a value at the same path.
 func integersOf(value, parameter any) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -47,13 +47,15 @@ func (a App) custom() map[string]any {
 	return a.Custom.Values
 }
 
-// Without returns the input of a render that lacks some keys.
+// Without returns the app's render input with the given keys removed from the values. A key that a.Below sets falls back
+// to its value there.
 func (a App) Without(keys ...values.Path) helmtemplate.Input {
 	a.Values = tree.Reset(a.Values, a.Below, keys)
 	return a.Input
 }
 
-// removable returns the keys that the values have. It skips paths into lists, which Helm replaces whole.
+// removable returns the given keys that a.Values has. It leaves out paths into lists, because Helm replaces a list as a
+// whole.
 func (a App) removable(keys []values.Path) []values.Path {
 	return slices.DeleteFunc(slices.Clone(keys), func(key values.Path) bool {
 		_, has := values.Lookup(a.Values, key)

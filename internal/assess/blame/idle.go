@@ -27,7 +27,9 @@ const (
 	nearby = 600
 )
 
-// Idle picks out the custom keys that reach no object, although they change what the templates see.
+// Idle returns the given custom keys that have no effect on any rendered object. It leaves out a redundant key, which only
+// repeats the value that the templates would get anyway. For the first maxExplained idle keys, it also looks for the
+// cause.
 func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey) {
 	if !a.Chart.HasTemplates() {
 		return nil
@@ -47,7 +49,7 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey
 			isRedundant = fmt.Sprint(below) == fmt.Sprint(value)
 		}
 		switch {
-		case isRedundant: // That is a state of its own.
+		case isRedundant: // A redundant key is not reported as idle.
 		case len(idle) < maxExplained:
 			idle = append(idle, a.Cause(ctx, key))
 		default:
@@ -62,7 +64,8 @@ func isEmpty(value any) bool {
 	return slices.Contains([]string{"<nil>", "", "false", "[]", "map[]"}, fmt.Sprint(value))
 }
 
-// unmarked appends a mark to the texts of each key, and renders once. It returns the keys whose mark reaches no object.
+// unmarked returns the keys that may be unused, at the cost of one render. It appends a unique mark to the one-line
+// strings in each key's value, and renders the app. A key whose mark appears in the output is used, so it is left out.
 func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 	mark := func(i int) string { return fmt.Sprintf("zq%dqz", i) }
 	marked := map[string]any{}
@@ -82,7 +85,7 @@ func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 		return keys
 	}
 	a.Values = values.Merge(a.Values, marked)
-	_, output, _ := a.TryPinned(ctx) // After an error, all keys are left.
+	_, output, _ := a.TryPinned(ctx) // After an error no mark is found, so no key is ruled out.
 	var left []values.Path
 	for i, key := range keys[:min(len(keys), maxMarked)] {
 		hasMark := func(t manifest.Text) bool { return strings.Contains(t.Content, mark(i)) }
@@ -96,20 +99,22 @@ func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 // maxMarked limits the keys whose marks are searched for.
 const maxMarked = 1000
 
-// Dead is like Unread, without the keys that only wait for a switch.
+// Dead returns the findings of Unread, except for keys that the chart would read if a switch or a global had another
+// value. It tests only the first maxExplained findings for that.
 func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Finding {
 	a.Engine.Parsed = cmp.Or(a.Engine.Parsed, &engine.Parsed{})
 	tried := 0
 	return slices.DeleteFunc(a.Unread(ctx, undefined), func(f finding.Finding) bool {
-		key, _ := values.ParsePath(f.Path) // A path that was cut names no value.
+		key, _ := values.ParsePath(f.Path) // A truncated path names no value.
 		tried++
 		mayTry := len(key) > 0 && tried <= maxExplained
 		return mayTry && a.Cause(ctx, key).Cause != nil
 	})
 }
 
-// Cause looks for the switch or the global that keeps a key from the objects. It changes the likeliest ones in turn, until the
-// key makes a difference.
+// Cause looks for the setting that keeps key from having an effect: a boolean switch such as ingress.enabled, or a global
+// value. It flips each likely switch, or empties each likely global, until key makes a difference to the rendered objects.
+// If no setting does that, the result has no Cause.
 func (a App) Cause(ctx context.Context, key values.Path) state.IdleKey {
 	for _, suspect := range a.suspects(key) {
 		var other any = !suspect.IsOn
@@ -125,7 +130,7 @@ func (a App) Cause(ctx context.Context, key values.Path) state.IdleKey {
 	return state.IdleKey{Key: key}
 }
 
-// reads reports whether the app renders, and would give other objects without a key.
+// reads reports whether the chart uses key: the app renders, and without key it renders other objects or fails.
 func (a App) reads(ctx context.Context, key values.Path) bool {
 	input, with, err := a.TryPinned(ctx)
 	if err != nil {
@@ -140,8 +145,9 @@ func (a App) reads(ctx context.Context, key values.Path) bool {
 	return err == nil && !isEqual
 }
 
-// suspects returns what may keep a key from the objects, likeliest first: the switches of the maps around it that are off, and
-// then the switches and globals that a template names near it.
+// suspects returns the settings that may keep key from having an effect, likeliest first. First come the switches that
+// turn off a map around key, as ingress.enabled does for ingress.host. Then come the switches and globals that a template
+// mentions near key.
 func (a App) suspects(key values.Path) []state.IdleKey {
 	effective, err := a.Chart.Effective(a.Values)
 	if err != nil {
@@ -177,8 +183,9 @@ func enablesMapAround(switchKey, key values.Path) bool {
 	return key.HasPrefix(parent) && slices.Contains([]string{"enabled", "enable", "create"}, lastName(switchKey))
 }
 
-// isNear reports whether the templates name the suspected cause in the excerpts around its key. A global also counts if
-// its name has the key's name in it, as global.imageRegistry has for image.registry.
+// isNear reports whether excerpts, the template text around suspect.Key, mentions suspect.Cause. For a switch, the key
+// must also be in the map that the switch may guard. A global counts even without a mention if its name contains the key's
+// name, as global.imageRegistry does for image.registry.
 func isNear(suspect state.IdleKey, excerpts string) bool {
 	scope, name := guard.Split(suspect.Cause)
 	isMentioned := strings.Contains(excerpts, name)
@@ -197,7 +204,8 @@ func sharedSteps(a, b values.Path) (count int) {
 	return count
 }
 
-// textsAround returns the parts of the chart's templates that mention a key: by its last two names, or else by its last one.
+// textsAround returns the text around each mention of key in the chart's templates. For server.image.tag, it searches for
+// ".image.tag" and, if that finds nothing, for ".tag".
 func (a App) textsAround(key values.Path) string {
 	window := guard.Window{Before: nearby, After: nearby, Total: 100 * nearby}
 	for count := min(len(key), 2); count > 0; count-- {

@@ -73,7 +73,8 @@ func (r *Repo) Checker(server dryrun.Server) Checker {
 	return Checker{Server: server, Definitions: r, KubeVersion: r.Cluster.KubeVersion}
 }
 
-// Find implements dryrun.Definitions.
+// Find implements dryrun.Definitions. It returns the CRDs for a kind from the repo's manifests and from the output of its
+// apps. It renders only the apps whose chart may define the kind, and caches the result.
 func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
 	r.once.Do(func() {
 		r.manifestsOnce.Do(r.readManifests)
@@ -99,6 +100,8 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 	})
 }
 
+// readManifests collects from the repo's manifests the files that may hold a CRD, the AppProjects, and the Pod Security
+// levels of namespaces. It skips unreadable files.
 func (r *Repo) readManifests() {
 	r.projects = map[string]project.Project{}
 	r.levels = map[string]podsecurity.Level{}
@@ -130,7 +133,8 @@ func (r *Repo) addProjects(text []byte) {
 	}
 }
 
-// filters returns the settings for excluded kinds that the files have, such as the values of Argo CD's own app.
+// filters returns the Argo CD settings that exclude kinds of resources, as found in the repo's files, for example in the
+// values of Argo CD's own app.
 func (r *Repo) filters() []resourcefilter.Filter {
 	return r.filtersInFiles.Get(struct{}{}, func() []resourcefilter.Filter { return resourcefilter.FindAll(r.Files.Files, r.Files.Read) })
 }
@@ -148,7 +152,8 @@ func (r *Repo) Level(namespace string) podsecurity.Level {
 	return r.levels[namespace]
 }
 
-// Mentions implements assess.Repo.
+// Mentions implements assess.Repo. It reports whether a file of the repo contains word, ignoring the folder with the value
+// files of the Application apartFrom.
 func (r *Repo) Mentions(word string, apartFrom *argocd.Application) bool {
 	id, _ := apartFrom.ID() // Without an ID, it has no value files.
 	return slices.ContainsFunc(r.Files.Files, func(file string) bool {
@@ -160,6 +165,7 @@ func (r *Repo) Mentions(word string, apartFrom *argocd.Application) bool {
 	})
 }
 
+// readSources fills r.sources with the apps whose chart may hold a CRD. It skips an app whose chart cannot be loaded.
 func (r *Repo) readSources(ctx context.Context) {
 	if r.Charts == nil {
 		return
@@ -179,8 +185,8 @@ func (r *Repo) readSources(ctx context.Context) {
 	}
 }
 
-// applications returns the apps without their values, most of which are never needed. An unreadable app has no
-// Application. The files are parsed on all cores, because every other check waits for them.
+// applications returns the repo's apps without reading their value files, most of which are never needed. An app that
+// cannot be read is returned as a zero App. The files are parsed on all cores, because every other check waits for them.
 func (r *Repo) applications(ctx context.Context) []inventory.App {
 	var reading sync.Mutex
 	repo := r.Files
@@ -212,7 +218,8 @@ func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
 	return r.groups.Get(c, func() map[string][]string { return dryrun.ByGroup(r.definitionFiles(c)) })[group]
 }
 
-// render renders an app. It keeps the output if the chart has CRDs, because Find may need it too. r may be nil.
+// render renders an app. If the chart has CRDs, Find may need the same output, so the output is cached and shared between
+// apps with the same input. r may be nil.
 func (r *Repo) render(ctx context.Context, a App) (rendered, error) {
 	if r == nil || len(r.definitionFiles(a.Chart)) == 0 {
 		return render(ctx, a)

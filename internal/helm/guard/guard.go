@@ -33,8 +33,8 @@ func (w Window) Excerpts(templates []string, word string) string {
 	return excerpts.String()
 }
 
-// Split returns the map whose keys a switch may guard, and the name to look for in the excerpts. For
-// server.metrics.enabled, the scope is server and the name is metrics.enabled.
+// Split divides the path of a boolean switch into scope, the map whose keys the switch may guard, and name, the text to
+// search for in templates. For server.metrics.enabled, the scope is server and the name is metrics.enabled.
 func Split(switchKey values.Path) (scope values.Path, name string) {
 	const stepsInName = 2
 	start := max(len(switchKey)-stepsInName, 0)

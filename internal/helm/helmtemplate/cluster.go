@@ -13,8 +13,9 @@ import (
 // Kubernetes is the version to render for without a cluster. Its API types are compiled in.
 const Kubernetes = "1.36.0"
 
-// UnknownAPIs returns the APIs that the chart asks the cluster for, unless the release names those that the cluster
-// has. A command must not blame an app for what only follows from lacking them.
+// UnknownAPIs returns the API versions that the chart's templates test the cluster for. It returns nil if in.APIVersions
+// is set, because the cluster's APIs are then known. A command must not blame an app for a problem that occurs only
+// because the render lacked these APIs.
 func (in Input) UnknownAPIs() []string {
 	if len(in.APIVersions) > 0 {
 		return nil
@@ -48,6 +49,8 @@ func (in Input) tryWithOutput(ctx context.Context, render func(Input, context.Co
 	return in, output, err
 }
 
+// try calls render with a Kubernetes version filled in. If the templates fail, other than by exceeding a limit, it calls
+// render again as if the cluster served all UnknownAPIs. It returns the input of the last call.
 func (in Input) try(render func(Input) ([]chart.Document, error)) (Input, error) {
 	in.KubeVersion = in.kubeVersion()
 	var err error
@@ -62,6 +65,9 @@ func (in Input) try(render func(Input) ([]chart.Document, error)) (Input, error)
 	return in, err
 }
 
+// kubeVersion returns in.KubeVersion if that is set. Otherwise it returns the first version that the chart accepts: it
+// tries the constant Kubernetes, and then 1.99.99, 1.98.99 and so on. If the chart accepts no version, it returns the
+// constant.
 func (in Input) kubeVersion() string {
 	if in.KubeVersion != "" {
 		return in.KubeVersion

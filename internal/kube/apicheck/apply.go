@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// applied returns the object that results from applying a manifest over a live object, which the earlier manifest has
-// created. An apply keeps the defaults of the live object, although the new manifest alone would get others.
+// applied returns the object that results from applying manifest over live. before is the earlier manifest, which created
+// live. The result keeps the defaults that live already has, even where manifest alone would get other defaults.
 func applied(live runtime.Object, before, manifest map[string]any, serverSide bool) map[string]any {
 	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(live)
 	if err != nil || before["apiVersion"] != manifest["apiVersion"] {
@@ -31,8 +31,8 @@ func applied(live runtime.Object, before, manifest map[string]any, serverSide bo
 	return merged
 }
 
-// keepStringData gives a Secret the keys that were in stringData before. The API server has moved them to data, where
-// an apply does not remove them.
+// keepStringData copies the stringData keys of the earlier manifest, before, into secret, unless secret sets them itself.
+// This imitates the API server: it has moved those keys to data, where an apply does not remove them.
 func keepStringData(secret, before map[string]any) {
 	kept := map[string]any{}
 	for key, value := range kube.NestedMap(before, "stringData") {
@@ -44,8 +44,8 @@ func keepStringData(secret, before map[string]any) {
 	secret["stringData"] = kept
 }
 
-// withoutEmptied returns a value of a manifest with null for each map that has lost all its fields. Server-side apply
-// removes such a map, unless it is atomic. List items are paired by their index.
+// withoutEmptied returns a copy of value, a part of a manifest, with null in place of each map that is empty now but had
+// fields in before. Server-side apply removes such a map, unless it is atomic. List items are paired by their index.
 func withoutEmptied(before, value any) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -68,8 +68,9 @@ func withoutEmptied(before, value any) any {
 	return value
 }
 
-// keepDefaults adds to a manifest the fields that only the live object has. It does not look into lists. Server-side
-// apply does not own such fields, so a null in place of their map does not remove them.
+// keepDefaults returns a copy of manifest plus the defaults of live: the fields that neither manifest nor the earlier
+// manifest, before, sets. It does not look into lists. With serverSide, a map of defaults stays even if manifest sets it
+// to null, because server-side apply does not own those fields.
 func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[string]any {
 	out := map[string]any{}
 	maps.Copy(out, manifest)
@@ -99,7 +100,7 @@ func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryru
 func duplicatesIn(value any, fields map[string]ListField, at values.Path) (problems []dryrun.Problem) {
 	for name, field := range fields {
 		switch child := kube.Nested[any](value, name); {
-		case child == nil:
+		case child == nil: // The manifest does not set this field.
 		case field.IsList:
 			problems = append(problems, duplicateItems(kube.Nested[[]any](child), field, at.Key(name))...)
 		default:
@@ -127,8 +128,9 @@ func duplicateItems(items []any, list ListField, at values.Path) (problems []dry
 	return problems
 }
 
-// itemKey returns what identifies a list item. A key field that is missing has its default. It is empty if the
-// item has no key at all.
+// itemKey returns a string that identifies an item in its list: the values of the key fields or, if the list has no keys,
+// the item itself. A missing key field counts with its default. itemKey returns "" if no key field has a value or a
+// default.
 func itemKey(item any, list ListField) string {
 	if len(list.Keys) == 0 {
 		return fmt.Sprintf("%q", fmt.Sprint(item))

@@ -36,7 +36,8 @@ var listKeys = sync.OnceValue(func() (t ListKeys) {
 	return t
 })
 
-// listFieldsOf returns the fields of a kind, or nil.
+// listFieldsOf returns the top-level fields of a kind that are lists with keys, or lead to such lists. It returns nil if
+// the kind has no such field.
 func listFieldsOf(apiVersion, kind string) map[string]ListField {
 	return listKeys().Types[listKeys().Kinds[apiVersion+"/"+kind]]
 }

@@ -17,8 +17,9 @@ import (
 
 var errUnknownField = errors.New("unknown field")
 
-// Decode fills an empty typed object with the API server's own decoder. It returns each field that is unknown or does
-// not decode, in the order of their paths. The typed object is complete if all of them are only dropped.
+// Decode decodes object into typed, which must be empty, with the API server's own decoder. It returns a problem for each
+// field that is unknown or does not decode, in the order of their paths. If every problem has the type Dropped, which
+// marks an unknown field, typed is still filled completely.
 func Decode(object map[string]any, typed runtime.Object) []Problem {
 	empty := typed.DeepCopyObject()
 	if decode(object, typed) == nil {

@@ -90,7 +90,8 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 	if s.isArgument != nil && slices.ContainsFunc(args, s.isArgument) {
 		first = slices.IndexFunc(args, s.isArgument)
 	}
-	if slices.ContainsFunc(args[first:], func(text string) bool { return !s.isArgument(text) }) {
+	isTarget := func(text string) bool { return !s.isArgument(text) }
+	if slices.ContainsFunc(args[first:], isTarget) {
 		return nil, change, fmt.Errorf("expected the targets first, and then only %s; put a value with spaces in quotes", s.Arguments)
 	}
 	change = Change{field: s.field, container: flags.Container, Literals: map[string]string{}}
@@ -109,8 +110,8 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 	return args[:first], change, nil
 }
 
-// Spares reports whether the change skips an object when the user names its whole app. A DaemonSet belongs on every node,
-// so it does not follow its app to a pool.
+// Spares reports whether the change skips the object o when the user targets a whole app. Only a node selector skips
+// objects: a DaemonSet belongs on every node, so it must not move to a node pool with the rest of its app.
 func (c Change) Spares(o manifest.Object) bool { return c.field == nodeSelector && RunsOnEveryNode(o) }
 
 // Wanted returns a copy of an object with the change. It fails if the object has no such field or container.
@@ -132,6 +133,8 @@ func (c Change) Wanted(rendered manifest.Object) (map[string]any, error) {
 	return o.Tree, nil
 }
 
+// parseResources returns an edit for each NAME=QUANTITY in --limits and --requests. A quantity of 0 removes the entry. An
+// entry that already has an equal quantity keeps its spelling.
 func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 	typed := map[string][]string{"limits": flags.Limits, "requests": flags.Requests}
 	for _, kind := range []string{"limits", "requests"} {
@@ -215,7 +218,8 @@ func parseReplicas(arguments []string, _ Flags) ([]edit, error) {
 	return []edit{{apply: func(p place) { p.put(count) }}}, nil
 }
 
-// parseEntries returns the parser for the entries of a map. The function returns what is wrong with a value.
+// parseEntries returns a parser for arguments that edit a map: KEY=VALUE sets an entry, and KEY- removes it. check returns
+// what is wrong with a value, or nil.
 func parseEntries(check func(value string) []string) func([]string, Flags) ([]edit, error) {
 	return func(arguments []string, _ Flags) (edits []edit, err error) {
 		for _, text := range arguments {

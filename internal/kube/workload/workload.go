@@ -58,7 +58,8 @@ func (p place) setEntry(name string, value any) {
 	delete(entries, name)
 }
 
-// setItem puts an item in place of the first one that passes a test, or else at the end. A nil item removes each such item.
+// setItem edits the list at the place. It replaces the first element for which isSame is true with item, or appends item
+// if no element matches. If item is nil, it removes every matching element.
 func (p place) setItem(isSame func(item any) bool, item any) {
 	items, _ := p.get().([]any)
 	i := slices.IndexFunc(items, isSame)
@@ -73,7 +74,8 @@ func (p place) setItem(isSame func(item any) bool, item any) {
 	}
 }
 
-// places returns where the object has a field. There are several only for all containers.
+// places returns where the field f is in the object. It returns several places only if o.container is "*", which selects
+// all containers.
 func (o object) places(f field) ([]place, error) {
 	k, isKnown := kindOf(o.Object)
 	switch {
@@ -105,7 +107,9 @@ func (f field) inPod() string {
 	return ""
 }
 
-// addPatch adds an item for the operator's default container to a template that lacks it.
+// addPatch adds an entry with the name of the operator's default container to the pod template of a custom resource, so
+// that an edit has a place to write to. It does nothing if the template lists that container already, or if o.container
+// names another one.
 func (o object) addPatch(k kind) {
 	name := k.operator.containers[0].name
 	containers := place{o.Tree, slices.Concat(tree.Path(k.template...), dotted("spec.containers"))}
@@ -116,6 +120,8 @@ func (o object) addPatch(k kind) {
 	}
 }
 
+// placesInContainers returns the field f of each container of the pod template that o.container selects. "*" selects all
+// containers, including init containers. "" selects the default container, as kubectl does.
 func (o object) placesInContainers(pod map[string]any, f field) (found []place, err error) {
 	var names []string
 	containers := slices.Concat(kube.Nested[[]any](pod, "spec", "containers"), kube.Nested[[]any](pod, "spec", "initContainers"))
@@ -142,7 +148,8 @@ func (o object) placesInContainers(pod map[string]any, f field) (found []place, 
 	return found, nil
 }
 
-// placesInSpec is places for a custom resource without a pod template.
+// placesInSpec returns where the field f is in a custom resource without a pod template. op gives the path of each such
+// field below spec.
 func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 	own := op.containers[0]
 	below := cmp.Or(op.pod[f.inPod()], own.fields[string(f)])
@@ -155,7 +162,8 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 	return []place{{o.Tree, inSpec(below)}}, nil
 }
 
-// placesInUnknown is places for a kind that the table lacks. The object must have the field already, directly below spec.
+// placesInUnknown returns where the field f is in an object of a kind that this package does not know. It fails unless the
+// object already has the field directly below spec.
 func (o object) placesInUnknown(f field) ([]place, error) {
 	if f == annotations || kube.NestedMap(o.Tree, "spec")[string(f)] == nil {
 		return nil, fmt.Errorf("it has no field for %s", f)

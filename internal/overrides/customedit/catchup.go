@@ -12,8 +12,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// catchUp records the edit of each followed key that was edited in part. If the key was behind its managed value, as after a
-// rebase, it first adds the platform's changes, which would otherwise count as taken back. The text is the unedited file.
+// catchUp handles each key that follows the platform and that the request has edited in part, as with --set list[0].a=1. It
+// records the key's new edits in the choices. If the override lacked changes of the platform, as after a git rebase, it
+// first adds those changes; otherwise they would be recorded as if the user had reverted them. text is the custom file
+// before the edit.
 func (e *editor) catchUp(ctx context.Context, text []byte) error {
 	keys := slices.DeleteFunc(slices.Clone(e.Set), func(key values.Path) bool { return !e.request.editsFollowedInPart(key) })
 	if len(keys) == 0 {
@@ -33,14 +35,16 @@ func (e *editor) catchUp(ctx context.Context, text []byte) error {
 	return err
 }
 
-// editsFollowedInPart reports whether a key goes on following, with a new value that was made from its old one.
+// editsFollowedInPart reports whether the key follows the platform and the request can change just a part of its value, by a
+// saved file or by --set with an index. It reports false for a key under --keep, which stops following.
 func (r Request) editsFollowedInPart(key values.Path) bool {
 	isKept := slices.ContainsFunc(r.Keep, key.HasPrefix)
 	isInPart := r.Text != nil || slices.ContainsFunc(r.Set, mayHaveIndex)
 	return r.Choices.Follows(key) && isInPart && !isKept
 }
 
-// catchUpKey is catchUp for one key. before is the app without the edit.
+// catchUpKey adds the platform's missing changes to the edited override of one key, and records the key's edits in the
+// choices. before is the app without the edit.
 func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Path) error {
 	old := tree.At(before.Custom.Values, key)
 	edited := tree.At(e.App.Custom.Values, key)
@@ -60,8 +64,9 @@ func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Pa
 	return err
 }
 
-// withPlatformChanges adds to an edited override the changes of the platform that the old override lacked. If the edit leaves
-// a conflict open, it reports false for a file that was saved in an editor, and returns an error for an edit by a flag.
+// withPlatformChanges returns edited, the new override of a key, with the platform's changes that the old override lacked.
+// isCurrent reports whether the returned value has all those changes. If the merge fails, or the edit leaves an earlier
+// conflict unresolved, an edit by a flag gets an error, while a file saved in an editor only gets isCurrent false.
 func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key values.Path, old, edited any) (value any, isCurrent bool, err error) {
 	if !state.IsMergeable(old) {
 		return edited, true, nil
@@ -73,9 +78,9 @@ func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key 
 		return nil, false, nil
 	case err != nil:
 		return nil, false, errWithoutHistory(key, err)
-	case len(m.Conflicts) == 0 && isSame(m.Value, old):
+	case len(m.Conflicts) == 0 && isSame(m.Value, old): // The old override lacked nothing.
 		return edited, true, nil
-	case len(m.Conflicts) == 0:
+	case len(m.Conflicts) == 0: // Repeat the user's edit on the up-to-date override.
 		value, conflicts := merge.Apply(merge.Diff(old, edited), m.Value)
 		if len(conflicts) > 0 {
 			const format = "the override of %s lacks a change of the platform at the edited place; first run kubectl apl values %s --follow %s --write"

@@ -77,7 +77,7 @@ type Clause struct {
 // Clauses holds one clause for each verb.
 type Clauses []Clause
 
-// Add adds the keys that the clause of a verb lacks.
+// Add adds keys to the clause of the verb, and skips the keys that the clause has already. It creates the clause if needed.
 func (c *Clauses) Add(verb string, keys ...string) {
 	i := slices.IndexFunc(*c, func(other Clause) bool { return other.Verb == verb })
 	if i < 0 {
@@ -108,7 +108,8 @@ func (r Request) Paths() (paths []values.Path) {
 	return paths
 }
 
-// Keys returns each key that the request can change. For a whole text, that is the empty path.
+// Keys returns each key that the request can change. If the request replaces the whole file, it returns only the empty path,
+// which stands for all keys.
 func (r Request) Keys() []values.Path {
 	if r.Text != nil {
 		return []values.Path{nil}
@@ -123,12 +124,12 @@ func (r Request) Keys() []values.Path {
 	return keys
 }
 
-// assignedLeaves returns what each assignment sets when there are no other values.
+// assignedLeaves returns the leaves that each assignment sets when it is applied to an empty document.
 func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 	for _, a := range assignments {
 		applied, err := (&values.Document{}).Set([]values.Assignment{a})
 		if err != nil {
-			continue // Apply returns it.
+			continue // Request.Apply reports this error.
 		}
 		leaves = append(leaves, values.Leaves(applied.Values, nil)...)
 	}
@@ -190,8 +191,9 @@ type editor struct {
 	merged map[string]state.Merged
 }
 
+// unsetAndSet applies the request's Unset paths, and then its Set assignments.
 func (e *editor) unsetAndSet() error {
-	renamed := len(e.Unset)
+	alreadyUnset := len(e.Unset) // Earlier steps, such as a rename, have added their own clauses.
 	for _, path := range e.request.Unset {
 		if err := e.unset(path); err != nil {
 			return err
@@ -213,13 +215,14 @@ func (e *editor) unsetAndSet() error {
 	if err := e.set(assignments); err != nil {
 		return err
 	}
-	for _, path := range e.Unset[renamed:] {
+	for _, path := range e.Unset[alreadyUnset:] {
 		e.Clauses.Add("unset", e.name(path))
 	}
 	return nil
 }
 
-// followAndKeep makes the edits that concern overrides.yaml. It leaves the parsed custom file current.
+// followAndKeep applies the request's Follow, Items and Keep, which are the edits that also change overrides.yaml. It then
+// drops the notes about a copied value for keys that now follow or are kept, and parses the changed text into e.App.Custom.
 func (e *editor) followAndKeep(ctx context.Context) (err error) {
 	text := e.Text
 	for _, path := range e.request.Follow {
@@ -230,7 +233,8 @@ func (e *editor) followAndKeep(ctx context.Context) (err error) {
 	for edits := e.request.Items; len(edits) > 0; {
 		key := itempath.Key(edits[0].Path)
 		isOfKey := func(edit ItemEdit) bool { return itempath.Key(edit.Path).Compare(key) == 0 }
-		if err := e.editItems(ctx, key, slices.DeleteFunc(slices.Clone(edits), func(edit ItemEdit) bool { return !isOfKey(edit) })); err != nil {
+		editsOfKey := slices.DeleteFunc(slices.Clone(edits), func(edit ItemEdit) bool { return !isOfKey(edit) })
+		if err := e.editItems(ctx, key, editsOfKey); err != nil {
 			return err
 		}
 		edits = slices.DeleteFunc(slices.Clone(edits), isOfKey)
@@ -250,6 +254,7 @@ func (e *editor) followAndKeep(ctx context.Context) (err error) {
 	return err
 }
 
+// unset removes a path from the text of the custom file. It adds the path to e.Unset only if the file had it.
 func (e *editor) unset(path values.Path) error {
 	doc, err := e.parser.Parse(e.file, e.Text)
 	if err != nil {
@@ -262,8 +267,9 @@ func (e *editor) unset(path values.Path) error {
 	return err
 }
 
-// prepareMap makes a map in --set-json act as it would in the custom file: it replaces the overrides below its path,
-// and is merged over the managed values. Helm's flag would drop those too, which no values file can do.
+// prepareMap makes a map in --set-json act as if it were written in the custom file: the map replaces the overrides below
+// its path, and is merged over the managed values. Helm's flag would drop the managed values too, which no values file can
+// do. So prepareMap adds the managed values to a.Value, and unsets the overrides that the map does not keep.
 func (e *editor) prepareMap(a *values.Assignment) error {
 	var wanted map[string]any
 	isMap := a.JSON && jsonnum.NewDecoder(strings.NewReader(a.Value)).Decode(&wanted) == nil && wanted != nil
@@ -283,7 +289,9 @@ func (e *editor) prepareMap(a *values.Assignment) error {
 	current, _ := values.Lookup(doc.Values, path)
 	for _, leaf := range values.Leaves(current, nil) {
 		value, stays := values.Lookup(wanted, leaf.Path)
-		if _, becomesMap := value.(map[string]any); stays && (!becomesMap || values.Equal(value, leaf.Value)) {
+		_, isNewValueMap := value.(map[string]any)
+		becomesOtherMap := isNewValueMap && !values.Equal(value, leaf.Value)
+		if stays && !becomesOtherMap {
 			continue
 		}
 		if err := e.unset(slices.Concat(path, leaf.Path)); err != nil {

@@ -33,7 +33,8 @@ func (e *editor) leaves(a state.App, flag string, path values.Path) ([]values.Le
 	return values.Leaves(value, path), nil
 }
 
-// editItems makes the edits of the list at one key.
+// editItems applies edits, which all concern the list or text at key, and writes the result as the key's override. The edits
+// start from the present value with the platform's latest changes.
 func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdit) error {
 	a, err := e.current()
 	if err != nil {
@@ -94,12 +95,12 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	return e.write(key, tree.At(edited, key))
 }
 
-// replaceFollowed gives a followed key a whole new value. The editor has shown the platform's changes and each conflict to
-// the author of that value.
+// replaceFollowed replaces the whole value of a key that follows the platform. It checks for no conflict, because the user
+// wrote the value in a text editor that showed the platform's changes and each conflict.
 func (e *editor) replaceFollowed(ctx context.Context, a state.App, key values.Path, value any) error {
 	e.Shown = append(e.Shown, key)
 	e.Clauses.Add(string(Replace), e.name(key))
-	if _, err := e.merge(ctx, a, key); err != nil {
+	if _, err := e.merge(ctx, a, key); err != nil { // write records the merge that this call stores.
 		return errWithoutHistory(key, err)
 	}
 	return e.write(key, value)
@@ -121,14 +122,16 @@ func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, 
 	return e.rebase(ctx, a, key)
 }
 
-// merge makes the edits in the override of a key on today's managed value.
+// merge applies the user's edits of a key, which its override holds, to the current managed value. It also stores the result
+// in e.merged, for the method record.
 func (e *editor) merge(ctx context.Context, a state.App, key values.Path) (state.Merged, error) {
 	m, err := a.Merge(ctx, key, tree.At(a.Managed.Values, key))
 	e.merged[key.String()] = m
 	return m, err
 }
 
-// record lets a key follow with an override that has all changes of the platform.
+// record notes in the choices that a key follows the platform, with the edits that turn the managed value into value. value
+// must have all changes of the platform. A merge that is stored for the key is recorded first, and then forgotten.
 func (e *editor) record(key values.Path, value any) {
 	if m, isMerged := e.merged[key.String()]; isMerged {
 		e.Choices = e.Choices.Recording(key, m)
@@ -137,7 +140,8 @@ func (e *editor) record(key values.Path, value any) {
 	e.Choices = e.Choices.Following(key, tree.At(e.managed.Values, key), value)
 }
 
-// rebase returns the override of a key with the platform's changes, in which the user's edits win each conflict.
+// rebase returns the override of a key with the platform's latest changes, and the conflicts between the two. The user's
+// edit wins a conflict, with a warning. A conflict that only a person can resolve is an error.
 func (e *editor) rebase(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
 	m, err := e.merge(ctx, a, key)
 	if err != nil {
@@ -168,8 +172,9 @@ func (e *editor) errUnanswered(key values.Path, c merge.Conflict) error {
 	return fmt.Errorf(format, state.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(e.name(key)))
 }
 
-// requireAnswers returns an error for a conflict that the edits do not answer, since their author may not know of it. The
-// trees are the values before and after the edits.
+// requireAnswers returns an error for the first conflict with the platform that the edits do not resolve, because the user
+// may not know of it. An edit resolves a conflict if it sets or removes the value in conflict, or names each new item of the
+// list there. before and after are the app's values before and after the edits.
 func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.Conflict, edits []ItemEdit, before, after map[string]any) error {
 	last := values.Merge(a.Managed.Values, a.Custom.Values)
 	for _, c := range conflicts {
@@ -197,8 +202,8 @@ func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.
 	return nil
 }
 
-// valueAt returns a path with an index for each of its items, and the value there or merge.Absent. It returns a nil path if
-// one of the items is missing.
+// valueAt looks up a path that can select list items by identity, such as by name. It returns the same path with indexes for
+// the items, and the value there or merge.Absent. The returned path is nil if a selected item is missing.
 func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
 	at, err := itempath.Resolve(root, path)
 	if err != nil {
@@ -207,7 +212,8 @@ func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
 	return at, tree.At(root, at)
 }
 
-// decidesNewItems reports whether a list has items that its last good version lacks, and the edits name each of them.
+// decidesNewItems reports whether items has new items, which the earlier list lastGood lacks, and each new item is named by
+// one of the edits.
 func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 	old, _ := lastGood.([]any)
 	decided := 0
@@ -215,13 +221,13 @@ func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 		if partner != merge.None {
 			continue
 		}
-		names := func(edit ItemEdit) bool {
+		namesItem := func(edit ItemEdit) bool {
 			selector := edit.Path[len(edit.Path)-1].Item
 			byPath := selector != nil && slices.Contains(selector.Find(items), i)
 			byValue := values.Equal(edit.Value, items[i]) || edit.names(items[i])
 			return byPath || byValue
 		}
-		if !slices.ContainsFunc(edits, names) {
+		if !slices.ContainsFunc(edits, namesItem) {
 			return false
 		}
 		decided++
@@ -236,8 +242,8 @@ func (e *editor) defaultList(key values.Path) any {
 		return merge.Absent{}
 	}
 	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
-	user, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
-	withoutKey, _ := user.(map[string]any)
+	stripped, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
+	withoutKey, _ := stripped.(map[string]any)
 	effective, _ := e.request.Chart.Effective(withoutKey) // The checks of the edit report this error.
 	value := tree.At(effective, key)
 	items, isList := value.([]any)
@@ -249,7 +255,8 @@ func (e *editor) defaultList(key values.Path) any {
 	return tree.AsInFile(value)
 }
 
-// write sets an override, which follows the platform unless it is a copy of the chart's default.
+// write sets the override of a key to value, and records that the key follows the platform. If the override is a copy of the
+// chart's default and does not follow yet, write only adds a note about the copy.
 func (e *editor) write(key values.Path, value any) (err error) {
 	isDefault := !merge.IsAbsent(e.defaultList(key))
 	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
@@ -270,7 +277,8 @@ func (e *editor) noteCopyOfDefault(key values.Path) {
 		"copy the change when an upgrade reports one")
 }
 
-// follow lets each list and text at or below a path follow the platform.
+// follow implements --follow: each overridden list or multi-line text at or below path gets the platform's changes, now and
+// in future.
 func (e *editor) follow(ctx context.Context, path values.Path) error {
 	a, err := e.current()
 	if err != nil {
@@ -305,6 +313,8 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 	return nil
 }
 
+// keep implements --keep: it records that each override at or below path is meant to stay as it is, given the current
+// managed value.
 func (e *editor) keep(path values.Path) error {
 	a, err := e.current()
 	if err != nil {
@@ -322,7 +332,9 @@ func (e *editor) keep(path values.Path) error {
 	return nil
 }
 
-// afterSet records the edits of the followed keys that --set has replaced whole, and notes the lists that it has copied.
+// afterSet updates the choices and the notes for the lists and multi-line texts among keys, which have just been set. For a
+// followed key that was replaced whole, it records the new edits. For a new override that hides a managed value or copies a
+// default of the chart, it adds a note. before is the custom file before the change.
 func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
 	old := sync.OnceValue(func() map[string]any {
 		custom, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
@@ -333,7 +345,7 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 		value, managed := tree.At(e.App.Custom.Values, key), tree.At(e.managed.Values, key)
 		isFirst := state.IsMergeable(value) && merge.IsAbsent(tree.At(old(), key))
 		switch {
-		case !state.IsMergeable(value):
+		case !state.IsMergeable(value): // Only a list or a multi-line text can follow.
 		case e.request.editsFollowedInPart(key): // catchUp records it.
 		case e.Choices.Follows(key):
 			e.Choices = e.Choices.Following(key, managed, value)

@@ -44,8 +44,8 @@ type ItemEdit struct {
 	app string
 }
 
-// joinOptions joins each appended flag with the values that are appended after it. Such an option is added whole, although
-// the list may have its flag or its value already.
+// joinOptions joins an edit that appends a command-line flag with the next edits that append the flag's values, such as
+// "--port" and "80". The joined option is added as a whole, even if the list has the flag or the value elsewhere.
 func joinOptions(root map[string]any, edits []ItemEdit) (joined []ItemEdit) {
 	for _, edit := range edits {
 		if last := len(joined) - 1; last >= 0 && joined[last].takesValue(root, edit) {
@@ -71,7 +71,8 @@ func (e ItemEdit) Apply(root map[string]any) (map[string]any, error) {
 	return edited, err
 }
 
-// apply returns a tree with the edit, and the path of what has changed. The path is nil if the tree has the result already.
+// apply returns a copy of the values in root with the edit applied, and the path of what has changed. The path is nil if
+// root has the wanted result already.
 func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed values.Path, err error) {
 	key := itempath.Key(e.Path)
 	isOfList := e.Operation == Append || e.Operation == Remove
@@ -101,10 +102,11 @@ func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed val
 	case Remove:
 		value, err = e.removeFrom(items)
 	case Set:
-		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) { // As a number, it would lose its digits in a template.
+		// A string stays a string if a template would print the typed number with other digits.
+		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) {
 			value = e.Typed
 		}
-	case Replace:
+	case Replace: // e.Value is written as it is.
 	case Delete:
 		value = merge.Absent{}
 		changed = at[:len(at)-1]
@@ -123,12 +125,14 @@ func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed val
 	return edited, changed, err
 }
 
-// command returns the command line of values or edit for a key of the app.
+// command returns the command line "kubectl apl NAME APP --path KEY", for the advice in an error. name is "values" or
+// "edit".
 func (e ItemEdit) command(name string, key values.Path) string {
 	return phrase.Join(" ", "kubectl apl", name, e.app, "--path", phrase.ShellQuote(itempath.String(itempath.Of(key))))
 }
 
-// isRepeatedRemoval reports whether the edit removes something of the platform that the tree lacks already.
+// isRepeatedRemoval reports whether the edit removes an item or a field that the managed values have, but that is already
+// gone from root, the app's current values.
 func (e ItemEdit) isRepeatedRemoval(managed, root map[string]any) bool {
 	if e.Operation != Remove && e.Operation != Delete {
 		return false
@@ -141,7 +145,8 @@ func (e ItemEdit) isRepeatedRemoval(managed, root map[string]any) bool {
 // missingError means that the tree lacks what an edit names.
 type missingError struct{ error }
 
-// itemFor returns the item that an append adds to a list.
+// itemFor returns the item to append to items. For a list of strings that is the text as the user typed it, so that 80 stays
+// "80". Otherwise it is the parsed value.
 func (e ItemEdit) itemFor(items []any) any {
 	isString := func(item any) bool { return phrase.Type(item) == phrase.Type("") }
 	if e.Typed != "" && hasOnly(items, isString) {
@@ -156,7 +161,8 @@ func hasOnly(items []any, passes func(any) bool) bool {
 	return len(items) > 0 && !slices.ContainsFunc(items, fails)
 }
 
-// appendTo returns a list with the item and its following values, unless the list has them already.
+// appendTo returns items with the edit's value appended, and after it the values in e.following. It returns items unchanged
+// if they have that sequence already. It is an error if another item has the new item's identity, such as its name.
 func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	if e.Typed != "" && hasOnly(items, isMap) {
 		return nil, fmt.Errorf("the items of %s are maps; use --append-json", itempath.String(e.Path))
@@ -175,10 +181,10 @@ func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	if len(added) > 1 {
 		return slices.Concat(items, added), nil
 	}
-	own := merge.Steps([]any{item})[0]
-	isIdentityTaken := own.Item != nil && merge.Steps(appended)[len(items)].IsIndex // Only an index would tell the two apart.
+	ownStep := merge.Steps([]any{item})[0]
+	isIdentityTaken := ownStep.Item != nil && merge.Steps(appended)[len(items)].IsIndex // Only an index would tell the two apart.
 	if isIdentityTaken {
-		name := itempath.String(slices.Concat(e.Path, merge.Path{own}))
+		name := itempath.String(slices.Concat(e.Path, merge.Path{ownStep}))
 		return nil, fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
 	}
 	return appended, nil
@@ -209,7 +215,8 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 	return nil, fmt.Errorf("the value names %d items of %s; name one in full", len(items)-len(left), itempath.String(e.Path))
 }
 
-// names reports whether the value is the name of an item, or has some of its fields.
+// names reports whether the edit's value identifies the item. A map does so if the item has all its fields. A typed text
+// does so if it is the item's flag name, or the value of an identifying field such as name.
 func (e ItemEdit) names(item any) bool {
 	fields, _ := item.(map[string]any)
 	if wanted, _ := e.Value.(map[string]any); len(wanted) > 0 {

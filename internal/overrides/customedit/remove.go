@@ -16,7 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// remove makes a key absent from what the templates see. It leaves the parsed custom file current.
+// remove implements --remove: it hides a key from the chart's templates, either by a null in the custom file or by leaving
+// the key out of the value files. It keeps e.App.Custom in step with the text.
 func (e *editor) remove(key values.Path) (err error) {
 	if e.request.Chart == nil {
 		return errors.New("--remove needs the chart; pass --charts DIR, or --fetch")
@@ -52,7 +53,8 @@ func (e *editor) remove(key values.Path) (err error) {
 	return e.writeManaged()
 }
 
-// requireKey returns an error unless the app has a key, or an override removes it already.
+// requireKey returns an error if there is nothing to remove: neither the chart nor the user-supplied values have the key,
+// and no earlier --remove covers it.
 func (e *editor) requireKey(key values.Path, user map[string]any) error {
 	effective, err := e.request.Chart.Effective(user)
 	if err != nil {
@@ -81,18 +83,19 @@ func (e *editor) writeNull(key values.Path) (err error) {
 	return err
 }
 
-// restore ends the removals at or below a path.
+// restore undoes each earlier --remove of a key at or below path. If there was one, it lists path in e.Unset.
 func (e *editor) restore(path values.Path) error {
 	choices := e.Choices.Restoring(path)
-	isNamed := slices.ContainsFunc(e.Unset, func(other values.Path) bool { return slices.Equal(other, path) })
+	isListed := slices.ContainsFunc(e.Unset, func(other values.Path) bool { return slices.Equal(other, path) })
 	endsRemoval := len(choices.Removed()) < len(e.Choices.Removed())
-	if endsRemoval && !isNamed {
+	if endsRemoval && !isListed {
 		e.Unset = append(e.Unset, path)
 	}
 	return e.choose(choices)
 }
 
-// choose takes other choices, and writes the managed file if they remove fewer keys.
+// choose replaces the editor's choices. If the new choices remove fewer keys, it rewrites the managed file, which gets those
+// keys back.
 func (e *editor) choose(choices state.Choices) error {
 	restoresKeys := len(choices.Removed()) < len(e.Choices.Removed())
 	e.Choices = choices
@@ -102,7 +105,8 @@ func (e *editor) choose(choices state.Choices) error {
 	return e.writeManaged()
 }
 
-// writeManaged makes the managed file leave out the removed keys.
+// writeManaged rewrites the text of the managed file so that it leaves out exactly the keys that the choices remove, and
+// parses it again.
 func (e *editor) writeManaged() (err error) {
 	if len(e.Choices.Removed())+len(omitted.In(string(e.Managed))) == 0 {
 		return nil

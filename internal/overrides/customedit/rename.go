@@ -18,6 +18,8 @@ import (
 // Rename moves the overrides at or below one key to another.
 type Rename struct{ From, To values.Path }
 
+// rename implements --rename: it moves the overrides from r.From to r.To, together with the edits of the keys that follow
+// the platform.
 func (e *editor) rename(ctx context.Context, r Rename) error {
 	a, err := e.current()
 	if err != nil {
@@ -45,7 +47,8 @@ func (e *editor) rename(ctx context.Context, r Rename) error {
 	return nil
 }
 
-// move returns the text with the overrides under their new key. If only the last key changes, its comments stay.
+// move returns the text of the custom file with the overrides moved from r.From to r.To. It first tries to rename the last
+// key in place, which keeps the comments. If that does not give the wanted values, it revises the text to have them.
 func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
 	value := tree.At(doc.Values, r.From)
 	text, err := rawvalues.Remove(doc, e.Text, r.From)
@@ -88,15 +91,17 @@ func withLastKeyRenamed(doc *values.Document, text []byte, r Rename) []byte {
 	return []byte(strings.Join(lines, ""))
 }
 
-// moveEdits makes the edits of a followed key on the managed value of its new key, if the platform has renamed that too.
+// moveEdits carries the user's edits of a followed key over to its new name: it applies the edits of from to the managed
+// value of to. If the platform has not renamed its key yet, or the edits do not fit, it warns that the override stops
+// following.
 func (e *editor) moveEdits(ctx context.Context, before state.App, from, to values.Path) error {
 	if !before.Choices.Follows(from) {
 		return nil
 	}
 	managed := tree.At(e.managed.Values, to)
-	isWaiting := merge.IsAbsent(managed) && !merge.IsAbsent(tree.At(e.managed.Values, from))
+	platformHasOldKeyOnly := merge.IsAbsent(managed) && !merge.IsAbsent(tree.At(e.managed.Values, from))
 	value, fits := before.Replay(ctx, from, managed)
-	if isWaiting || !fits {
+	if platformHasOldKeyOnly || !fits {
 		e.note(finding.Warning, ruleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
 			"once the platform sets that key, check the override and use --follow "+phrase.ShellQuote(e.name(to)))
 		return nil

@@ -13,7 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// replaceText takes the request's text for the custom file, as an edit by hand would.
+// replaceText replaces the whole custom file with the request's Text, if it has one, and records which keys that sets and
+// unsets.
 func (e *editor) replaceText() error {
 	if e.request.Text == nil {
 		return nil
@@ -65,7 +66,8 @@ func (l Layers) Replacing(path merge.Path, value any) Request {
 	return r
 }
 
-// addChanges adds the edits of one key. The value is merge.Absent if the key is removed.
+// addChanges adds to r the edits that change the effective value of key to value. It compares maps field by field. value is
+// merge.Absent if the key is to be removed.
 func (l Layers) addChanges(r *Request, key values.Path, value any) {
 	old, below := tree.At(l.Effective, key), tree.At(l.Below, key)
 	oldFields, wasMap := old.(map[string]any)
@@ -77,7 +79,7 @@ func (l Layers) addChanges(r *Request, key values.Path, value any) {
 	isNewMap := isNew && len(fields) > 0
 	switch {
 	case isSame(old, value), isNew && value == nil: // Nothing changes.
-	case isSame(below, value):
+	case isSame(below, value): // Without the override, the key has the wanted value.
 		r.Unset = append(r.Unset, key)
 	case isMap && wasMap, isNewMap:
 		for _, name := range values.Keys(oldFields, fields) {
@@ -100,8 +102,9 @@ func isSame(a, b any) bool {
 	return values.Equal(a, b)
 }
 
-// requireCurrent returns an error if an override that does not follow hides a change of the platform. A value that was edited from
-// that override lacks the change too, and following would record that its author has removed it.
+// requireCurrent returns an error if the override of key, which does not follow the platform yet, lacks a change of the
+// platform. A value that the user edited from that override lacks the change too. If the key started to follow now, the
+// missing change would be recorded as the user's own edit.
 func (e *editor) requireCurrent(ctx context.Context, a state.App, key values.Path) error {
 	override := tree.At(a.Custom.Values, key)
 	if !state.IsMergeable(override) || merge.IsAbsent(tree.At(a.Managed.Values, key)) {

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// takeBack gives a key the override and the entry in overrides.yaml that an undo has found for it. It leaves the parsed
-// custom file current.
+// takeBack applies the undo of one key: it restores the key's override to r.Value, and the key's entry in overrides.yaml. It
+// keeps e.App.Custom in step with the text.
 func (e *editor) takeBack(r state.Restored) (err error) {
 	choices := r.In(e.Choices)
 	switch old := tree.At(e.App.Custom.Values, r.Key); {

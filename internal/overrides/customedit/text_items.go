@@ -9,8 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// applyInText is like apply for a key whose text is a YAML list, such as a chart's extraEnv. It changes only the lines of the
-// edited item.
+// applyInText applies the edit to a key whose value is a string that holds a YAML list, such as a chart's extraEnv. It
+// changes only the lines of the edited item. It returns the edited values and the changed path, which is nil if nothing
+// changes.
 func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string) (edited map[string]any, changed values.Path, err error) {
 	const holder = "items:\n" // A file is a map, so the list becomes the value of a key.
 	items, isList := listIn(holder + text)
@@ -23,7 +24,7 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 	if err != nil || changed == nil {
 		return root, nil, err
 	}
-	if left, _ := tree.At(withList, key).([]any); len(left) == 0 { // A template would print [] among its own items.
+	if left, _ := tree.At(withList, key).([]any); len(left) == 0 { // Write "", since a template would print [] among its own items.
 		return tree.With(root, key, ""), key, nil
 	}
 	wanted := map[string]any{"items": tree.At(withList, key)}
@@ -38,7 +39,8 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 	return tree.With(root, key, lines), key, nil
 }
 
-// listIn returns the list that is the only value of a YAML document. It returns an empty list if there is none.
+// listIn returns the list under "items", which must be the only key of the YAML document. For any other document, it returns
+// an empty list and false.
 func listIn(document string) (items []any, isList bool) {
 	doc, err := values.Parse("", []byte(document))
 	if err != nil {

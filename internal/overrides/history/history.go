@@ -127,13 +127,14 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	return &History{id: request.App, nodes: nodes, unpushed: r.unpushed(ctx), masker: newMasker(nodes), lastAt: map[string]*node{}}, nil
 }
 
-// Report returns the entries that can concern a path, or all of them if it is empty. The dir argument is the value of
-// --repo for the commands that undo them, or "".
+// Report returns the history entries that can concern path, or all entries if path is empty. dir is the value of --repo to
+// put in the undo commands, or "".
 func (h *History) Report(path values.Path, dir string) *Report {
 	report := &Report{APIVersion: "kubectl-apl/v1", Kind: "AppHistory", App: h.id.String(), Path: h.masker.PathText(path), Entries: []Entry{}}
 	for _, n := range h.nodes {
 		changes := n.changesAt(path)
-		concernsEveryKey := n.unreadable != nil || n.event != "" && n.event != Added
+		hasLaterEvent := n.event != "" && n.event != Added
+		concernsEveryKey := n.unreadable != nil || hasLaterEvent
 		concernsApp := len(path) == 0 && (n.chart != nil || n.event != "")
 		if len(changes) == 0 && !concernsEveryKey && !concernsApp {
 			continue
@@ -148,6 +149,7 @@ func (h *History) Report(path values.Path, dir string) *Report {
 	return report
 }
 
+// entry returns the report's entry for the commit n and its changes, with secrets masked.
 func (h *History) entry(n *node, changes []change) Entry {
 	entry := Entry{Commit: n.describe(h.id, h.masker.text), Event: n.event, Chart: n.chart, Changes: []Change{}, Unreadable: n.unreadable}
 	for _, s := range n.follows {

@@ -7,19 +7,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// link returns the commits as nodes with their parents, newest first. It leaves out a parent that another one descends
-// from. A merge that is then left with one parent counts as a plain commit, and is left out if it changes no file.
+// link turns the commits, which are listed newest first, into a graph of nodes in the same order. It drops a parent that is
+// an ancestor of another parent of the same commit. A merge that is left with one parent counts as a plain commit. A plain
+// commit that changes no file gets no node.
 func link(commits []*commit) []*node {
 	var nodes []*node
 	byID := map[string]*node{}
-	blobs := map[*node]map[string]string{nil: {}}
+	blobs := map[*node]map[string]string{nil: {}} // For each node, the blob ID of each file, by path.
 	for i, c := range slices.Backward(commits) {
 		n := &node{commit: c, index: i, parents: newestParents(c, byID)}
 		first := n.parents[0]
 		if len(c.parentIDs) > 1 {
 			n.mainline = first.number
 		}
-		if len(n.parents) == 1 { // For a merge, git lists the differences from each of its parents.
+		if len(n.parents) == 1 { // git lists a merge's differences from every parent. Keep only those from the remaining parent.
 			c.files = slices.DeleteFunc(c.files, func(f fileChange) bool { return f.before != blobs[first.node][f.path] })
 		}
 		if len(n.parents) == 1 && len(c.files) == 0 {
@@ -37,7 +38,8 @@ func link(commits []*commit) []*node {
 	return nodes
 }
 
-// newestParents returns the parents of a commit that no other one descends from. The result is never empty.
+// newestParents returns the parents of a commit, without any parent that is an ancestor of another parent. For a root commit
+// it returns one parent with a nil node, so the result is never empty.
 func newestParents(c *commit, byID map[string]*node) []parent {
 	var parents []parent
 	for i, id := range c.parentIDs {
@@ -54,7 +56,7 @@ func newestParents(c *commit, byID map[string]*node) []parent {
 	return parents
 }
 
-// contains reports whether the other node is this one or an ancestor of it. A nil node precedes all commits.
+// contains reports whether other is n or an ancestor of n. A nil node counts as an ancestor of every node.
 func (n *node) contains(other *node) bool {
 	if other == nil {
 		return true
@@ -77,8 +79,8 @@ func (n *node) contains(other *node) bool {
 	return false
 }
 
-// findDiscarded adds the changes by which a merge goes back to a value that one of its parents had already replaced.
-// That happens when a conflict is resolved by taking one side's whole file.
+// findDiscarded adds to n.changes each value that the merge n reverts: one parent had replaced the value, and the merge
+// brings the older value back. That happens when a conflict is resolved by taking one side's whole file.
 func (n *node) findDiscarded() {
 	if len(n.parents) == 1 || !n.state.hasValues {
 		return
@@ -96,7 +98,8 @@ func (n *node) findDiscarded() {
 	}
 }
 
-// goesBack reports whether a merge takes a value at a path that the losing parent had seen, and then replaced.
+// goesBack reports whether the merge n reverts a change that its parent loser made at path. That is so if the merge takes
+// the value of another parent, and the commit that set this value is already in the history of loser.
 func (n *node) goesBack(loser parent, path values.Path) bool {
 	if len(n.changesAt(path)) > 0 {
 		return false
@@ -113,7 +116,9 @@ func (n *node) goesBack(loser parent, path values.Path) bool {
 	return true
 }
 
-// noteChart records which commit set the chart. Like findDiscarded, it finds a merge that goes back to an older chart.
+// noteChart records in n.state which commit last set the app's chart. That is n itself if its chart differs from that of
+// every parent. It is also n if n is a merge that reverts a parent's change of the chart; the revert is then recorded in
+// n.chart.
 func (n *node) noteChart() {
 	same := slices.IndexFunc(n.parents, func(p parent) bool { return chartChanges(p.state().chart, n.state.chart) == nil })
 	if same < 0 {

@@ -30,7 +30,8 @@ type RecentEntry struct {
 	Undo string `json:"undo,omitempty"`
 }
 
-// Recent returns up to a number of commits, without merges.
+// Recent returns the latest commits that change the files of an app, without merges. most limits the number of commits that
+// are read.
 func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int) (*Recent, error) {
 	commits, err := r.log(ctx, []string{layout.ValuesDir, layout.ApplicationsDir}, "--no-merges", "--max-count="+strconv.Itoa(most))
 	if err != nil {
@@ -60,7 +61,8 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int) (*
 	return recent, ctx.Err()
 }
 
-// UndoCommand returns the command that previews the undoing of a commit. It names the commit's apps if they are few.
+// UndoCommand returns the command line that previews the undo of a commit. The command names the apps, unless there are more
+// than maxNamed.
 func UndoCommand(commit string, apps []string) string {
 	if len(apps) > maxNamed {
 		apps = nil
@@ -68,8 +70,8 @@ func UndoCommand(commit string, apps []string) string {
 	return phrase.Join(" ", "kubectl apl undo", strings.Join(apps, " "), fmt.Sprintf("--commit %.10s", commit))
 }
 
-// owners returns the app of each value file and Application that a commit changes. The Application of an app that is not
-// known has none.
+// owners maps the path of each value file and Application file that the commit changes to the app that the file belongs to.
+// An Application file is left out unless its app is in known.
 func (c *commit) owners(known []app.ID) map[string]app.ID {
 	owners := map[string]app.ID{}
 	for _, file := range c.files {
@@ -83,7 +85,8 @@ func (c *commit) owners(known []app.ID) map[string]app.ID {
 	return owners
 }
 
-// overridden returns those of some apps whose overrides a person has edited in the commit.
+// overridden returns the apps in known whose overrides a person has edited in the commit. It leaves out an app whose managed
+// file the commit adds or deletes, because the commit then adds or removes the whole app.
 func (c *commit) overridden(known []app.ID) (apps []app.ID) {
 	if cause := c.cause(); cause != Edit && cause != Submission {
 		return nil
@@ -92,10 +95,10 @@ func (c *commit) overridden(known []app.ID) (apps []app.ID) {
 		isEdited := func(file fileChange) bool {
 			return file.path == platform.OverridesFile(id) || file.path == layout.CustomFile(id)
 		}
-		movesApp := func(file fileChange) bool {
+		addsOrRemovesApp := func(file fileChange) bool {
 			return file.path == layout.ManagedFile(id) && (file.before == "" || file.after == "")
 		}
-		if slices.ContainsFunc(c.files, isEdited) && !slices.ContainsFunc(c.files, movesApp) {
+		if slices.ContainsFunc(c.files, isEdited) && !slices.ContainsFunc(c.files, addsOrRemovesApp) {
 			apps = append(apps, id)
 		}
 	}

@@ -13,9 +13,11 @@ import (
 // maxNamed limits the keys that a note names.
 const maxNamed = 3
 
-// undo returns the command that undoes an entry with the given changes, and a note. Values are undone by an edit, which
-// is previewed and leaves other apps and later changes alone. A commit of the platform is never reverted, because
-// apl-controller would make it again. Nor is an edit of the settings that it only may have followed.
+// undo returns the command that undoes an entry of the history, and a note for the user. The command is "" if there is
+// none. If only values have changed, undo prefers a values command to git revert, because that command is previewed and
+// leaves other apps and later changes alone. It never suggests reverting a commit of the platform, because apl-controller
+// would make the commit again. It also does not revert an edit of the settings that is only a possible cause of that
+// commit.
 func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (command, note string) {
 	git := "git"
 	target := h.id.String()
@@ -80,6 +82,8 @@ func (h *History) undoFlags(changes []change) (flags, note string, overwrites bo
 	return strings.Join(list, ""), phrase.Join(" ", laterNote, pinNote, nullNote, repeatNote), overwrites
 }
 
+// isUntypable reports whether a step cannot be written in a flag: its key is empty, or has "=" or an unprintable
+// character.
 func isUntypable(step values.Step) bool {
 	return step.Key == "" || strings.Contains(step.Key, "=") || phrase.Printable(step.Key) != step.Key
 }

@@ -43,6 +43,8 @@ func withoutPrivate(tree map[string]any) map[string]any {
 	return tree
 }
 
+// addNodes adds each key of tree to s.nodes, at any depth, except for the subcharts' copies of globals. The parameter at
+// is the path of tree in the values.
 func (s *search) addNodes(tree map[string]any, at values.Path) {
 	for _, name := range values.Keys(tree, nil) {
 		key := at.Key(name)
@@ -88,7 +90,8 @@ func synonyms(field string) []string {
 	return nil
 }
 
-// fitting returns a test for the names of keys that end in one of some words, as extraEnv and extra_env do in env.
+// fitting returns a function that reports whether the name of a key ends in one of words. The word must be the whole name,
+// or start with a capital or after a separator: env, extraEnv and extra_env fit "env", but dotenv does not.
 func fitting(words ...string) func(name string) bool {
 	return func(name string) bool {
 		return slices.ContainsFunc(words, func(word string) bool {
@@ -128,8 +131,9 @@ func (s *search) keysNamed(field string) []node {
 	return s.named[field]
 }
 
-// routesByName returns the routes of the keys that are named like the field, or like a map or list around it. The shapes
-// function tells in which shapes a key is tried.
+// routesByName returns a route for each key of the values that is named like the goal's field, or like a map or list
+// around the field. For resources.limits.cpu, the names are resources, limits and cpu. The shapes function returns the
+// shapes in which a key is tried.
 func (s *search) routesByName(g *goal, shapes func(present any, field string, rest merge.Path) []shape) (routes []route) {
 	for i, step := range g.Path {
 		if step.Key == "" {
@@ -148,7 +152,8 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 	return routes
 }
 
-// byName returns the first probes of a goal: the keys with a fitting name, and the keys that hold a neighbour of the field.
+// byName adds the first probes to a goal, and returns them. They test the keys whose name fits the field. Unless the field
+// has a scalar now, they also test the keys that share content with the map or list around the field.
 func (s *search) byName(g *goal) []*probe {
 	routes := s.routesByName(g, presentShape)
 	around := merge.At(g.before, parentOf(g.Path))
@@ -176,7 +181,9 @@ func sharesContent(value, field any) bool {
 	return slices.ContainsFunc(others, func(other any) bool { return count(items, other) > 0 })
 }
 
-// byValue returns probes for the keys whose value stands in the changed lines of a scalar, or that share a line with it.
+// byValue adds probes for the keys whose value appears in the goal's scalar field, and returns the new probes. A value
+// appears if it equals the field, is a token in the field's changed lines, or is a multi-line string that shares a line
+// with the field. For example, tag: v1 appears in the image nginx:v1.
 func (s *search) byValue(g *goal) []*probe {
 	whole := fmt.Sprint(g.Before)
 	changed := strings.Join(changedLines(g.Change), "\n")
@@ -216,7 +223,8 @@ func mentionsKey(text string, key values.Path) bool {
 	return strings.Contains(normalise(text), normalise(key[len(key)-1].Key))
 }
 
-// changedLines returns the lines of a scalar that its wanted version lacks, or all lines if it lacks none.
+// changedLines returns the lines of c.Before that are not in c.After. If c.After has all of them, it returns all lines of
+// c.Before.
 func changedLines(c merge.Change) []string {
 	lines := merge.SplitLines(fmt.Sprint(c.Before))
 	stays := map[string]bool{}
@@ -230,8 +238,9 @@ func changedLines(c merge.Change) []string {
 	return lines
 }
 
-// lastResorts returns probes that are likelier to hide another key or to break the chart: empty keys in other shapes, and the
-// registry of an image.
+// lastResorts returns the probes that are tried last, because their markers are likelier to hide another key or to break
+// the chart. For an image, it adds the registry keys to the probes that the chart has accepted. For any other field, it
+// tries the empty keys in other shapes, such as a list in place of {}.
 func (s *search) lastResorts(g *goal) []*probe {
 	if g.isImage() {
 		var routes []route

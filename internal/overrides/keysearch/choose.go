@@ -32,7 +32,9 @@ type step struct {
 	change merge.Change
 }
 
-// optionsFor returns the options that follow from the markers at the goal's field, in a version of the object.
+// optionsFor returns the ways to reach the goal that one render shows. The parameter tree is the rendered object, and
+// arrived holds the probes whose markers appear at the goal's field. A marker that fills the field is an option by itself.
+// Markers that are only parts of a scalar, such as the repository and the tag of an image, form one option together.
 func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []option) {
 	var parts []*probe
 	marked := fmt.Sprint(merge.At(tree, g.Path))
@@ -53,8 +55,8 @@ func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []opti
 	return options
 }
 
-// addUntested adds the keys for which a marker says nothing: the chart refuses it, or only tests whether a key is true.
-// It then sorts the options, best first.
+// addUntested adds an option for each key that a marker cannot test, because the chart refuses the marker or only checks
+// whether the key is true. It then sorts the goal's options, best first, drops duplicates, and keeps at most maxOptions.
 func (g *goal) addUntested() {
 	_, wasSwitch := g.Before.(bool)
 	_, isSwitch := g.After.(bool)
@@ -101,7 +103,8 @@ type plan struct {
 	output *output // It is nil before the first render.
 }
 
-// choose returns the plan for the objects that can get all their fields, and gives the other goals their misses.
+// choose returns a plan with the edits for each object whose goals can all be reached. It sets the miss of each goal that
+// it finds unreachable, and leaves that goal's whole object out of the plan.
 func (s *search) choose(ctx context.Context) plan {
 	var objects [][]*goal
 	for _, goals := range group.By(s.goals, func(g *goal) string { return g.object.String() }) {
@@ -148,7 +151,8 @@ func (s *search) tryBestOptions(ctx context.Context, goals []*goal) (best plan, 
 	return best, !slices.ContainsFunc(goals, losesFields)
 }
 
-// reach returns the plan with the first option that works for a goal. If none does, the goal gets a miss.
+// reach returns p extended by the first option that works for g. If no option works, it sets g.miss and returns p
+// unchanged.
 func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 	holdsAlready := p.output != nil && g.holds(p.output.object(g.object))
 	if holdsAlready && len(g.lost(g.options[0], p.output)) == 0 {
@@ -193,8 +197,8 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	return p, err
 }
 
-// lost returns the steps that bring back the fields that a render has lost. It looks only at the part of the object that
-// the option's key stands for, such as a container's resources.
+// lost returns the steps that restore the fields that the object had before, should keep, and lacks in the render out. It
+// looks only at the part of the object that the option's key stands for, such as a container's resources.
 func (g *goal) lost(o option, out *output) (steps []step) {
 	p := o.steps[0].probe
 	part := itempath.String(g.Path[:p.depth])
@@ -213,7 +217,8 @@ func (g *goal) lost(o option, out *output) (steps []step) {
 	return steps
 }
 
-// with returns a plan that also has a goal, and the edits of some steps. It skips a step that the plan has made already.
+// with returns a copy of p to which it has added the goal g and the edits for steps. It skips a step that cannot be
+// applied, or that changes nothing because the plan has made it already.
 func (s *search) with(p plan, g *goal, steps []step) plan {
 	p.goals = append(slices.Clip(p.goals), g)
 	for _, next := range steps {
@@ -232,7 +237,8 @@ func (s *search) with(p plan, g *goal, steps []step) plan {
 	return p
 }
 
-// withEdit adds an edit. If the edit replaces a whole list or string that an earlier edit sets, the earlier edit gets its value.
+// withEdit returns edits with edit appended. There is one exception: if edit is a Replace, and an earlier Set or Replace
+// has the same path, that earlier edit takes the new value and nothing is appended.
 func withEdit(edits []customedit.ItemEdit, edit customedit.ItemEdit) []customedit.ItemEdit {
 	i := slices.IndexFunc(edits, func(other customedit.ItemEdit) bool {
 		isWhole := other.Operation == customedit.Set || other.Operation == customedit.Replace

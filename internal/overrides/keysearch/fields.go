@@ -29,6 +29,7 @@ type goal struct {
 // Fields returns the fields and items in which the wanted object differs.
 func (w Want) Fields() []merge.Change { return changesBetween(asObject(w.Before), asObject(w.After)) }
 
+// goalsOf returns a goal for each field or item in which w.After differs from w.Before.
 func goalsOf(w Want) (goals []*goal) {
 	before, after := asObject(w.Before), asObject(w.After)
 	for _, change := range changesBetween(before, after) {
@@ -37,7 +38,8 @@ func goalsOf(w Want) (goals []*goal) {
 	return goals
 }
 
-// changesBetween is like merge.Changes, but has a change for each entry of a new map, since each can have its own key.
+// changesBetween is like merge.Changes, but splits the addition of a map into one change for each entry, because a
+// different key of the values may set each entry. A new item of a list is not split.
 func changesBetween(before, after map[string]any) (changes []merge.Change) {
 	for _, change := range merge.Changes(before, after) {
 		entries, _ := change.After.(map[string]any)
@@ -59,7 +61,8 @@ func asObject(object map[string]any) map[string]any {
 	return deepcopy.WithoutNulls(tree.AsInFile(object))
 }
 
-// isMasked reports whether the editor has masked a field or an item that the object has, or a part of it.
+// isMasked reports whether the field or list item that c names was hidden from the user, wholly or in part. It looks at
+// g.shown, the version of the object in which secrets are masked.
 func (g *goal) isMasked(c merge.Change) bool {
 	if g.shown == nil {
 		return false
@@ -72,7 +75,7 @@ func (g *goal) isMasked(c merge.Change) bool {
 	return merge.IsAbsent(shown) || HasMask(shown)
 }
 
-// holds reports whether a version of the object has the wanted field.
+// holds reports whether object, a render of the goal's object, has the field as the goal wants it.
 func (g *goal) holds(object map[string]any) bool {
 	if object == nil {
 		return false
@@ -99,7 +102,8 @@ func (g *goal) holds(object map[string]any) bool {
 	return isSameQuantity || values.Equal(found[0], g.After)
 }
 
-// lastKeys returns the steps of a path that follow its last item.
+// lastKeys returns the steps of path after its last list item: resources.limits for containers[0].resources.limits. A path
+// without a list item is returned whole.
 func lastKeys(path merge.Path) merge.Path {
 	start := len(path)
 	for start > 0 && !isItem(path[:start]) {
@@ -108,7 +112,8 @@ func lastKeys(path merge.Path) merge.Path {
 	return path[start:]
 }
 
-// valuesAt is like merge.At, but a selector can match several items.
+// valuesAt returns all values at path below value. Unlike merge.At, it follows each item that a selector such as [name=A]
+// matches.
 func valuesAt(value any, path merge.Path) (found []any) {
 	if len(path) == 0 {
 		return slices.DeleteFunc([]any{value}, merge.IsAbsent)
@@ -123,6 +128,7 @@ func valuesAt(value any, path merge.Path) (found []any) {
 	return found
 }
 
+// count returns how many of items equal item. It returns 0 if item is merge.Absent.
 func count(items []any, item any) (n int) {
 	for _, other := range items {
 		if !merge.IsAbsent(item) && values.Equal(other, item) {
@@ -132,7 +138,8 @@ func count(items []any, item any) (n int) {
 	return n
 }
 
-// hasFields reports whether an item is as wanted. A template may add fields to it.
+// hasFields reports whether item has all the fields of wanted. Further fields are allowed, because a template may add
+// some. If wanted is not a map, item must equal it.
 func hasFields(item, wanted any) bool {
 	fields, _ := item.(map[string]any)
 	if wantedFields, isMap := wanted.(map[string]any); isMap {

@@ -116,7 +116,8 @@ func (r Release) Find(ctx context.Context, wants []Want) (Result, error) {
 	return result, ctx.Err()
 }
 
-// Lacks returns the first wanted field that some documents do not have, or nil.
+// Lacks returns the path of the first wanted change that the object in documents does not have. It returns nil if the
+// object has all wanted changes.
 func (w Want) Lacks(documents []manifest.Text) merge.Path {
 	s := &search{parsed: map[string][]manifest.Object{}}
 	object := s.objectIn(documents, w.ID)
@@ -130,7 +131,8 @@ func (w Want) Lacks(documents []manifest.Text) merge.Path {
 
 func (s *search) isOver() bool { return s.renders >= MaxRenders }
 
-// explore gives each goal its options. Later rounds are only for the goals that earlier ones leave open.
+// explore renders the chart with markers, in several rounds, to find the options of each goal. The first rounds try keys
+// by their names. The later rounds run only for the goals that still lack a good option.
 func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
 	s.markRound(ctx, s.goals, s.byName)
 	if hasSeveralObjects {
@@ -138,7 +140,7 @@ func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
 	}
 	withValues := func(g *goal) []*probe { return slices.Concat(g.probesWith(isAccepted), s.byValue(g)) }
 	s.markRound(ctx, s.open(lacksExactPart), withValues)
-	// The marker of an empty key for all workloads can hide that of the workload's own key.
+	// The marker of an empty key for all workloads can hide the marker of the workload's own key.
 	mayHideOwnKey := func(g *goal) bool { return !g.hasExactOption() && len(g.sources) > 0 }
 	s.markRound(ctx, s.open(mayHideOwnKey), func(g *goal) []*probe {
 		return g.probesWith(func(m *mark) bool { return m.isSet || !m.arrived })
@@ -149,10 +151,12 @@ func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
 	}
 }
 
+// hasExactOption reports whether the goal has an option whose markers appeared only at wanted fields.
 func (g *goal) hasExactOption() bool {
 	return slices.ContainsFunc(g.options, func(o option) bool { return o.spread == 0 })
 }
 
+// open returns the goals for which isOpen is true.
 func (s *search) open(isOpen func(*goal) bool) []*goal {
 	return slices.DeleteFunc(slices.Clone(s.goals), func(g *goal) bool { return !isOpen(g) })
 }
@@ -164,5 +168,6 @@ func needsLastResort(g *goal) bool {
 	return lacksOption(g) || isInexactImage
 }
 
-// lacksExactPart reports whether a scalar has a value now, and each of its options changes something else too.
+// lacksExactPart reports whether the goal's field has a scalar now, and the goal has no option that changes only wanted
+// fields.
 func lacksExactPart(g *goal) bool { return isScalar(g.Before) && !g.hasExactOption() }

@@ -33,9 +33,10 @@ type mark struct {
 	isElsewhere bool
 }
 
-// mayBeHidden reports whether a key may apply to all workloads, as global.nodeSelector does. The marker of a workload's own
-// key hides the marker of such a key, so it is tried again without own keys. That excludes the own keys of other objects:
-// their markers would hide that the key for all changes these objects too.
+// mayBeHidden reports whether the key of m may apply to all workloads, as global.nodeSelector does. A workload's own key
+// wins over such a shared key and hides its marker, so the caller tries the shared keys again without the own keys. A key
+// outside of global counts as an own key if it has reached exactly one goal, or only places outside the goals. Marking a
+// key of the second kind would hide that the shared key changes those places too.
 func mayBeHidden(m *mark) bool {
 	isOfAnother := m.isElsewhere && !m.arrived
 	isOwnKey := m.reach == 1 || isOfAnother
@@ -51,12 +52,14 @@ type probe struct {
 	goal *goal
 }
 
-// probesWith returns the goal's probes whose marks pass a test.
+// probesWith returns the goal's probes for whose mark passes is true. It leaves out the probes that the chart has refused.
 func (g *goal) probesWith(passes func(*mark) bool) []*probe {
 	return slices.DeleteFunc(slices.Clone(g.probes), func(p *probe) bool { return p.refused || !passes(p.mark) })
 }
 
-// sample returns a change like the goal's own, which adds a marker to the object.
+// sample returns a change that puts the marker mark at the goal's field. For a scalar field, the marker replaces the
+// value. For a map, the marker is a new entry. For a list, or an item that is added or removed, the marker is in a new
+// item.
 func (g *goal) sample(mark any) merge.Change {
 	value := g.After
 	if merge.IsAbsent(value) {
@@ -81,7 +84,8 @@ func (g *goal) sample(mark any) merge.Change {
 	return merge.Change{Path: slices.Concat(list, merge.Steps([]any{item})), Before: merge.Absent{}, After: item}
 }
 
-// markedItem returns an item that has the marker as its identity, or else as its first field.
+// markedItem returns a copy of a list item with mark in the field that identifies the item, such as name. Without such a
+// field, mark goes into the first field. If item is not a map with fields, the result is mark itself.
 func markedItem(item, mark any) any {
 	fields, _ := item.(map[string]any)
 	if len(fields) == 0 {
@@ -92,14 +96,15 @@ func markedItem(item, mark any) any {
 		name = identity[0].Name
 	}
 	fields = maps.Clone(fields)
-	if _, isText := fields["value"].(string); isText { // The chart may refuse the wanted value, which the proof then tells.
+	if _, isText := fields["value"].(string); isText { // Use a harmless value. If the chart refuses the wanted one, prove finds that later.
 		fields["value"] = "text"
 	}
 	fields[name] = mark
 	return fields
 }
 
-// isOfScalar reports whether the goal's marker replaces the field. Otherwise it is a new entry or item.
+// isOfScalar reports whether the goal's marker replaces the value of the field. It is false if the marker is added as a
+// new map entry or list item.
 func (g *goal) isOfScalar() bool {
 	sample := g.sample("")
 	isNewItem := isItem(sample.Path) && merge.IsAbsent(sample.Before)
@@ -169,7 +174,8 @@ func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	return m
 }
 
-// markRound renders the chart with the markers of some goals' probes. Probes for the same key need a render each.
+// markRound renders the chart with the markers of the probes that probesOf returns for goals, and so adds options to the
+// goals. A key can have only one shape in a render, so the probes are split into at most three batches.
 func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*goal) []*probe) {
 	var batches [3][]*probe
 	seen := map[*mark]bool{}
@@ -199,7 +205,9 @@ func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*go
 	}
 }
 
-// sift renders some probes, and halves them if the chart refuses that. It reports whether one render was enough.
+// sift renders the chart with the markers of probes. If the chart refuses them, sift tries each half in turn, until it has
+// found the single probes at fault, and marks those probes as refused. It returns false only if the first render was
+// refused.
 func (s *search) sift(ctx context.Context, probes []*probe) bool {
 	mustStop := s.isOver() || ctx.Err() != nil
 	if len(probes) == 0 || mustStop {
@@ -217,7 +225,8 @@ func (s *search) sift(ctx context.Context, probes []*probe) bool {
 	return false
 }
 
-// renderMarks adds the options that one render shows, and reports whether the chart takes the markers.
+// renderMarks renders the chart once with the markers of probes, records where each marker appears, and adds the resulting
+// options to the goals. It returns false if the render fails, or lacks the object or list item that holds a goal's field.
 func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 	out, err := s.render(ctx, s.withMarks(probes))
 	losesPlace := func(g *goal) bool { return !g.hasPlaceIn(out.object(g.object)) }

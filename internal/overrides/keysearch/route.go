@@ -35,8 +35,8 @@ type route struct {
 	shape shape
 }
 
-// presentShape returns the shape that the value of a key suggests. The rest of the path leads from the named field to the
-// wanted one.
+// presentShape returns the one shape that present, the current value of a key, suggests. The parameter field is the field
+// of the object that the key is named after, and rest is the path from there to the wanted field.
 func presentShape(present any, field string, rest merge.Path) []shape {
 	_, isText := present.(string)
 	_, isMap := present.(map[string]any)
@@ -52,7 +52,8 @@ func presentShape(present any, field string, rest merge.Path) []shape {
 	return []shape{asInObject}
 }
 
-// otherShapes returns the further shapes of an empty key. Many charts have {} as the default of a list.
+// otherShapes returns the shapes, other than presentShape, in which an empty key is worth trying. An empty default says
+// little about the shape: many charts have {} as the default of a list.
 func otherShapes(present any, field string, rest merge.Path) (others []shape) {
 	if !isEmpty(present) || len(rest) == 0 {
 		return nil
@@ -64,7 +65,8 @@ func otherShapes(present any, field string, rest merge.Path) (others []shape) {
 	return slices.DeleteFunc(others, func(form shape) bool { return form == presentShape(present, field, rest)[0] })
 }
 
-// edit returns the edit of a tree of values that makes a change of a goal's object, and reports whether there is one.
+// edit translates c, a change of the goal's object, into an edit of the values root at the route r. It reports false if
+// the route cannot make the change.
 func (s *search) edit(root map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
 	present := merge.At(root, r.at)
 	inner := merge.Change{Path: s.withOwnIndexes(g, r, c), Before: c.Before, After: c.After}
@@ -83,8 +85,9 @@ func (s *search) edit(root map[string]any, g *goal, r route, c merge.Change) (cu
 	return editInPlace(root, r.at, inner)
 }
 
-// withOwnIndexes returns the rest of a field's path, below the route's key. An item can have another index in the key's list
-// than in the object, so the result has the index in the key's list, if that list has the item.
+// withOwnIndexes returns the part of c.Path below the route's key, with its list indexes translated from the object to the
+// values. For example, args[2] of a container can be extraArgs[0] in the values. An index stays as it is if the list in
+// the values lacks the item.
 func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
 	rest := slices.Clone(c.Path[r.depth:])
 	for i, step := range rest {
@@ -101,7 +104,9 @@ func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
 	return rest
 }
 
-// editInPlace makes a change inside a key that has the form of the object's part.
+// editInPlace returns the edit that makes the change c below the key at, whose value has the same structure as the field
+// of the object. c.Path is relative to at. It reports false if the change does not fit, such as a scalar in place of a
+// map.
 func editInPlace(root map[string]any, at merge.Path, c merge.Change) (edit customedit.ItemEdit, ok bool) {
 	path := slices.Concat(at, c.Path)
 	present := merge.At(root, path)
@@ -199,8 +204,8 @@ func reviseMap(text string, entries map[string]any) ([]byte, error) {
 	return values.Revise("", []byte(text), values.Merge(doc.Values, entries))
 }
 
-// editListInText edits the item where the string is a list. If template actions keep it from being one, an item can still
-// be added at its end.
+// editListInText returns the edit that changes an item in text, a string that holds a YAML list. If text is empty or does
+// not parse as a list, for example because of template actions, a new item can still be appended as lines of text.
 func editListInText(at merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
 	root := tree.Nested(itempath.Key(at), text)
 	edit, ok := editInPlace(root, at, c)
@@ -217,7 +222,8 @@ func editListInText(at merge.Path, text string, c merge.Change) (customedit.Item
 	return newText(at, text, text+string(lines)), err == nil
 }
 
-// newText returns the edit that gives a string a new text. If the old text has several lines, the edit follows the platform.
+// newText returns the edit that changes the string at a path from before to after. If before has several lines, the edit
+// is a Replace, so that the override keeps getting the platform's later changes. Otherwise it is a Set.
 func newText(at merge.Path, before, after string) customedit.ItemEdit {
 	if state.IsMergeable(before) {
 		return customedit.ItemEdit{Operation: customedit.Replace, Path: at, Value: after}
@@ -225,7 +231,9 @@ func newText(at merge.Path, before, after string) customedit.ItemEdit {
 	return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: after}
 }
 
-// editLines makes the change of a field's lines in a string. The string's other lines stay, with their template actions.
+// editLines returns the edit that applies the line changes of c to present, the string at the key at. The string's other
+// lines stay, with their template actions. It reports false if the string shares no line with the field, or the changes
+// conflict.
 func editLines(at merge.Path, present any, c merge.Change) (edit customedit.ItemEdit, ok bool) {
 	text, _ := present.(string)
 	before, _ := c.Before.(string)
@@ -247,7 +255,8 @@ func editLines(at merge.Path, present any, c merge.Change) (edit customedit.Item
 	return newText(at, text, revised), len(conflicts) == 0
 }
 
-// indentOf returns the indentation that a field adds to the lines of a string, and reports whether the field has such a line.
+// indentOf finds a line of text that the rendered field has too, and returns the indentation that the template has added
+// to that line. It reports false if text and field share no line.
 func indentOf(text, field string) (indent string, shares bool) {
 	const shortestLine = 4 // A shorter one, such as a brace, is in many texts.
 	inField := map[string]string{}

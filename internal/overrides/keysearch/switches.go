@@ -20,8 +20,8 @@ const (
 	guardDistance = 300
 )
 
-// findSwitches looks for the switch that keeps the keys from each missed field. It turns the likeliest ones over in turn, and
-// looks whether a marker arrives then.
+// findSwitches looks, for each missed goal, for a boolean such as metrics.enabled that makes the chart ignore the keys for
+// the goal's field. It flips the likeliest booleans one at a time, and checks whether a marker then reaches the field.
 func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	missed = slices.DeleteFunc(slices.Clone(missed), func(g *goal) bool { return g.miss.Key != nil })
 	isIdle := func(m *mark) bool { return !m.isWhole && !m.arrived }
@@ -51,8 +51,9 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	}
 }
 
-// blame takes a render with a switch turned over. If a marker reaches a missed goal there, it names the switch in the miss.
-// For a switch that is on, it also names the keys beside it that apply instead.
+// blame examines out, a render in which the boolean suspect is flipped. If a marker reaches a missed goal for the first
+// time there, blame records suspect in the goal's miss. If suspect is normally true, blame also records the sibling keys
+// whose markers did not newly arrive, as the keys that apply while it is true.
 func (s *search) blame(suspect node, missed []*goal, out *output) {
 	for _, g := range missed {
 		arrives := func(p *probe) bool { return !p.arrived && p.arrivesIn(out.object(g.object)) }
@@ -75,7 +76,8 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 	}
 }
 
-// guardsOf returns the switches that a template names just before the field of some probes, likeliest first.
+// guardsOf returns the booleans of the values that a template names shortly before the fields that probes stand for. The
+// likeliest come first, and there are at most maxSwitches.
 func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 	excerpts := s.textBeforeFields(g, probes)
 	for _, n := range s.nodes {
@@ -106,7 +108,8 @@ func (s *search) textBeforeFields(g *goal, probes []*probe) string {
 	return excerpts.String()
 }
 
-// affinity returns how many letters of an object's name the maps above a key spell, as repoServer does for app-repo-server.
+// affinity scores how well a key matches the name of an object. It adds up the lengths of the parent keys that occur in
+// name, ignoring case and separators. For example, repoServer.replicas scores 10 for app-repo-server.
 func affinity(key merge.Path, name string) (letters int) {
 	for _, step := range parentOf(key) {
 		if step.Key != "" && mentionsKey(name, values.Path{{Key: step.Key}}) {

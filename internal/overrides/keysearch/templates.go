@@ -16,8 +16,9 @@ type mentions struct {
 	absolute, relative [][]string
 }
 
-// onlyInTemplates returns the keys that pass a test, and that a template may read although no values have them. A key can
-// belong to any chart that has the map above it.
+// onlyInTemplates returns the keys that a template may read although the values lack them, and whose last name satisfies
+// fits. It is unknown which chart a template belongs to, so each key is tried in the chart and in every subchart, and is
+// returned wherever its parent map exists.
 func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 	if s.mentions == nil {
 		s.mentions = []mentions{}
@@ -60,7 +61,8 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 	return keys
 }
 
-// partsForHelpers returns keys that some maps lack, but that a helper may read from its argument, such as tag below image.
+// partsForHelpers returns the keys that a helper template may read below one of maps, although that map lacks them. For
+// example, a helper that is passed .Values.image may read .tag. Only names that satisfy fits are returned.
 func (s *search) partsForHelpers(maps []node, fits func(string) bool) (parts []node) {
 	var names []string
 	for _, m := range s.mentions {

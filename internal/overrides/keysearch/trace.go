@@ -63,7 +63,9 @@ func namesItem(path merge.Path) bool {
 	return slices.ContainsFunc(item.Item, func(f merge.Field) bool { return f.Name == field.Key })
 }
 
-// traceScalars marks the keys that have a value first, since the marker of an empty key can hide them.
+// traceScalars finds the keys that reach each goal's scalar, and adds them to the goal's sources. It first tries the keys
+// that have a value, and then flips booleans. Empty keys come last, because the marker of an empty key can hide the other
+// markers.
 func (s *search) traceScalars(ctx context.Context) {
 	isSet := func(m *mark) bool { return m.isSet }
 	s.markRound(ctx, s.goals, func(g *goal) []*probe {
@@ -86,7 +88,8 @@ func (s *search) traceScalars(ctx context.Context) {
 	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe { return g.probesWith(isUnset) })
 }
 
-// traceSwitch turns the switches over that are named like a field, since a template may only test them.
+// traceSwitch flips the boolean keys among the goal's probes, one at a time, and adds the first key that changes the field
+// to the goal's sources. A marker cannot find such a key if the template only tests it and never prints it.
 func (s *search) traceSwitch(ctx context.Context, g *goal) {
 	switches := g.probesWith(func(m *mark) bool { return m.present == true || m.present == false })
 	slices.SortStableFunc(switches, func(a, b *probe) int { return affinity(b.at, g.object.Name) - affinity(a.at, g.object.Name) })
@@ -142,6 +145,8 @@ func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(
 	return nil
 }
 
+// emptySource returns the Source for a route that would fill an empty field. The parameter example is a value of the type
+// that has reached the field.
 func (s *search) emptySource(field merge.Path, r route, example any) Source {
 	source := Source{Field: field, Key: slices.Concat(r.at, field[min(r.depth, len(field)):]), Takes: example}
 	switch r.shape {

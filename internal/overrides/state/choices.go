@@ -135,7 +135,8 @@ func errorAt(doc *values.Document, path values.Path, message string) error {
 	return &values.Error{Name: doc.Name, Line: max(line, 1), Column: max(column, 1), Message: secret.New().Mask(message)}
 }
 
-// add adds an entry of a file that matches the schema: a digest, or an edit.
+// add records one entry of overrides.yaml in c. name is the entry's path. A string entry is a digest from the section keep,
+// and a map entry is an edit from the section follow. The file must have passed the schema.
 func (c Choices) add(name string, entry any) error {
 	path, err := itempath.Parse(name)
 	key := itempath.Key(path)
@@ -267,30 +268,34 @@ func (c Choices) Follows(key values.Path) bool {
 	return found
 }
 
-// Answers reports whether a key follows the given managed values, or is kept for them.
+// Answers reports whether the user has already decided about key: either the key follows the platform, or it is kept whole
+// for the value that it has in managed.
 func (c Choices) Answers(key values.Path, managed map[string]any) bool {
 	return c.Follows(key) || c.keep[key.String()] == digestOf(tree.At(managed, key))
 }
 
-// Following returns the choices with a key that follows. It records the edits that lead from the managed value to the
-// override, so the override must have all changes of the platform. A recorded edit that changes nothing today stays.
+// Following returns a copy of c in which key follows the platform. It records the difference from managed to override as the
+// user's edits, so override must already have all changes of the platform. An edit that was recorded earlier stays, even if
+// it changes nothing today.
 func (c Choices) Following(key values.Path, managed, override any) Choices {
 	return c.withEdits(key, merge.Amend(c.follow[key.String()], baseFor(managed, override), override))
 }
 
+// withEdits returns a copy of c in which key follows the platform with exactly the given edits.
 func (c Choices) withEdits(key values.Path, edits []merge.Edit) Choices {
 	c = c.Without(key)
 	c.follow[key.String()] = edits
 	return c
 }
 
-// Keeping returns the choices with a key whose override is meant to replace the given managed value whole.
+// Keeping returns a copy of c that records that the override of key is meant to replace the value managed as a whole.
 func (c Choices) Keeping(key values.Path, managed any) Choices {
 	c = c.Without(key)
 	c.keep[key.String()] = digestOf(managed)
 	return c
 }
 
+// digestOf returns the digest that the section keep records for a managed value. An absent value has a digest of zeros.
 func digestOf(managed any) string {
 	if merge.IsAbsent(managed) {
 		return "sha256:" + strings.Repeat("0", len(merge.Digest(nil)))
@@ -306,7 +311,7 @@ func (c Choices) clone() Choices {
 	return out
 }
 
-// Without returns the choices with a key that neither follows nor is kept.
+// Without returns a copy of c in which key neither follows the platform nor is kept.
 func (c Choices) Without(key values.Path) Choices {
 	out := c.clone()
 	delete(out.follow, key.String())
@@ -314,9 +319,10 @@ func (c Choices) Without(key values.Path) Choices {
 	return out
 }
 
-// For returns the choices that still apply to some custom values. It drops the entry of a key that has no override, or whose
-// override cannot follow. It ends a removal if the custom values set its key to a scalar. With a map or a list the removal
-// stays, since the user may want that value in place of the platform's.
+// For returns c without the entries that no longer apply to the custom values. It drops a kept key that has no override, and
+// a followed key whose override is not a list or a multi-line text. It drops the removal of a key that custom sets to a
+// scalar. If custom sets a map or a list there, the removal stays, since the user may want that value in place of the
+// platform's.
 func (c Choices) For(custom map[string]any) Choices {
 	for _, key := range c.Removed() {
 		value := tree.At(custom, key)

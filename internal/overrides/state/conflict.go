@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// answers returns the commands that end the conflicts of a key.
+// answers returns advice for the user: the commands that resolve the conflicts that m has at key.
 func (j *judge) answers(key values.Path, m Merged) string {
 	_, isDecidable := m.Decided()
 	edit := "kubectl apl edit " + j.ID.String() + " --path " + phrase.ShellQuote(key.String())
@@ -34,7 +34,8 @@ type sides struct {
 	theirs, ours, heldBack []string
 }
 
-// describeConflicts names the conflicts of a key, with what each side has there, and the changes that they hold back.
+// describeConflicts returns a message about the conflicts in m. It says where they are, what the platform and the override
+// each change there, and which other changes of the platform are held back until the conflicts are resolved.
 func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 	var causes []string
 	for _, c := range m.Conflicts {
@@ -56,10 +57,13 @@ func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 	return text
 }
 
+// sidesOf describes what the platform and the user have each changed at the conflicts in m, and the platform's other
+// changes. If the override undoes a change of the platform, sidesOf describes only the platform's side. Secrets are masked.
 func (j *judge) sidesOf(leaf values.Leaf, m Merged) (s sides) {
 	if m.Has(merge.Undone) {
 		hidden, masker := j.masked(leaf.Path, leaf.Value, m.Value)
-		return sides{theirs: changePhrases(j.shownKey(leaf), nil, hidden[0], hidden[1], masker)}
+		override, merged := hidden[0], hidden[1]
+		return sides{theirs: changePhrases(j.shownKey(leaf), nil, override, merged, masker)}
 	}
 	hidden, masker := j.masked(leaf.Path, m.Base, m.Last, m.Managed)
 	between := func(at merge.Path, before, after any) []string {
@@ -79,11 +83,13 @@ func (j *judge) sidesOf(leaf values.Leaf, m Merged) (s sides) {
 	return s
 }
 
+// appendNew appends the items of more that texts does not have yet. It modifies more.
 func appendNew(texts, more []string) []string {
 	return append(texts, slices.DeleteFunc(more, func(text string) bool { return slices.Contains(texts, text) })...)
 }
 
-// linesInConflict says what each side does to the lines that both change. It returns nil for other values than texts.
+// linesInConflict describes what each side does to the lines of base that both sides change. It returns nil unless all three
+// values are multi-line texts.
 func linesInConflict(base, ours, theirs any) (theirPhrases, ourPhrases []string) {
 	var lines [3][]string
 	for i, value := range []any{base, ours, theirs} {
@@ -102,7 +108,9 @@ func linesInConflict(base, ours, theirs any) (theirPhrases, ourPhrases []string)
 	return theirPhrases, ourPhrases
 }
 
-// changePhrases describes each change of the part of a key at a path, with the old value and the new one.
+// changePhrases returns a phrase for each change from before to after, such as `changes env[name=A].value from 1 to 2`.
+// before and after are two versions of the part of key's value that is at the path at. A multi-line text gets a phrase for
+// each changed group of lines.
 func changePhrases(key values.Path, at merge.Path, before, after any, masker *mask.Masker) (phrases []string) {
 	for _, c := range merge.Changes(before, after) {
 		c.Path = slices.Concat(at, c.Path)

@@ -33,12 +33,14 @@ func likelyName(key values.Path, hint string) string {
 	return key[:len(key)-1].Key(match[1]).String()
 }
 
-// ShownKey returns a key with a mask for each part that looks secret. The findings of an app without a Trace show that key.
+// ShownKey returns key with a mask in place of each part that looks secret. Findings show a key in this form if their App
+// has no Trace.
 func ShownKey(detector *secret.Detector, key values.Path) values.Path {
 	return hideInKeys(detector.MaskPath(key), secretvalues.HideSuspects)
 }
 
-// shownKey returns the key of an override without its secrets.
+// shownKey returns the key of an override with its secrets masked. With a Trace, a part that merely looks generated is
+// masked only if it ends up in a Secret.
 func (j *judge) shownKey(leaf values.Leaf) values.Path {
 	shown := ShownKey(j.detector, leaf.Path)
 	scanned := j.detector.MaskPath(leaf.Path)
@@ -56,7 +58,8 @@ func hideInKeys(path values.Path, hide func(string) string) values.Path {
 	return path
 }
 
-// secretsIn returns the secrets in the value of a key, which no message may quote.
+// secretsIn returns the secrets in the value of key, which no message may quote. Tracing a value renders the app, so after
+// maxTraced calls secretsIn stops tracing, and treats all that looks generated as secret.
 func (j *judge) secretsIn(key values.Path, value any) mask.Contents {
 	trace := j.Trace
 	j.traced++
@@ -66,14 +69,16 @@ func (j *judge) secretsIn(key values.Path, value any) mask.Contents {
 	return trace.In(j.Managed.Values, j.Custom.Values, key, value)
 }
 
-// DescribeConflict says what the platform does to an edit of a key. The maskPath function hides the secrets in keys. An
-// identity that looks generated is masked too, since its item may be in no file any more.
+// DescribeConflict says where in key's value the conflict c is, and what the platform has done there. maskPath hides the
+// secrets in keys. The name of a list item, such as X in env[name=X], is masked too if it looks generated, because the item
+// may no longer be in any file that maskPath knows.
 func DescribeConflict(key values.Path, c merge.Conflict, maskPath func(values.Path) values.Path) string {
 	place := itempath.String(itempath.Mask(pathBelow(key, c.Path), maskPath))
 	return "at " + secretvalues.HideSuspects(place) + ", the platform " + string(c.Cause)
 }
 
-// masked returns versions of a key's value without their secrets, and the masker for their paths. Each can be merge.Absent.
+// masked returns the given versions of key's value with their secrets masked, in the same order. It also returns a masker
+// for paths into these versions. A version can be merge.Absent, and is then returned unchanged.
 func (j *judge) masked(key values.Path, versions ...any) (hidden []any, masker *mask.Masker) {
 	var trees []map[string]any
 	for _, value := range slices.DeleteFunc(slices.Clone(versions), merge.IsAbsent) {
@@ -95,7 +100,8 @@ func (j *judge) describeChanges(leaf values.Leaf, before, after any) string {
 	hidden, masker := j.masked(leaf.Path, before, after)
 	shown := j.shownKey(leaf)
 	var texts []string
-	for _, c := range merge.Changes(hidden[0], hidden[1]) {
+	maskedBefore, maskedAfter := hidden[0], hidden[1]
+	for _, c := range merge.Changes(maskedBefore, maskedAfter) {
 		texts = append(texts, describeChange(shown, c, masker))
 	}
 	if len(texts) == 0 {
@@ -104,6 +110,7 @@ func (j *judge) describeChanges(leaf values.Leaf, before, after any) string {
 	return joinFirst(texts)
 }
 
+// joinFirst joins the first maxNamed texts with semicolons, and adds "and more" if it leaves texts out.
 func joinFirst(texts []string) string {
 	if len(texts) > maxNamed {
 		texts = append(texts[:maxNamed:maxNamed], "and more")

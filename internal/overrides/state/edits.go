@@ -19,8 +19,9 @@ type foundEdits struct {
 	isInDoubt bool
 }
 
-// edits returns the edits in the override of a key: the recorded ones, and what someone has changed by hand since. This is
-// the only place that derives edits from an override. The error is ErrNoHistory.
+// edits returns what the user has changed in the managed value of key: the edits recorded in overrides.yaml, and the changes
+// made by hand since. It reads the history only if the recorded choices do not explain the override. This is the only place
+// that derives edits from an override. The only error is ErrNoHistory.
 func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 	managed := tree.At(a.Managed.Values, key)
 	l := a.lineageOf(key)
@@ -36,13 +37,14 @@ func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 		return recorded, nil
 	}
 	l.read(origin)
-	// Edits that have answered a conflict are newer than the override, so they can conflict with its managed value.
+	// Conflicts are ignored here. Edits that were recorded to resolve a conflict are newer than the override, so they can
+	// conflict with the managed value that the override was written for.
 	result, _ := replay(l.recorded, origin.Managed, l.override)
 	givesOverride := l.isFollowed && same(result, l.override)
 	platformChangedSince := !same(origin.Managed, managed)
-	isForOlder := slices.ContainsFunc(l.older, func(v Version) bool { return l.gives(v.Managed) })
+	matchesOlderVersion := slices.ContainsFunc(l.older, func(v Version) bool { return l.gives(v.Managed) })
 	switch {
-	case givesOverride && platformChangedSince && !isForOlder:
+	case givesOverride && platformChangedSince && !matchesOlderVersion:
 		return recorded, nil
 	case !origin.IsExact:
 		return recorded, ErrNoHistory
@@ -69,8 +71,9 @@ func (a App) lineageOf(key values.Path) *lineage {
 	return l
 }
 
-// read fills in the earlier versions of the key. It stops at the managed value for which the key was kept, since --keep has
-// answered all earlier changes. If the platform does not set the key, it stops where the override did not exist yet.
+// read fills l with the key's history from origin, newest version first. It stops at the managed value for which the user
+// ran --keep, because --keep accepts that the override hides all earlier changes. If the platform does not set the key, read
+// stops at the first version that has neither a managed value nor an override.
 func (l *lineage) read(origin Origin) {
 	l.isWithChoices = origin.IsWithChoices
 	if origin.Commit != nil {
@@ -102,8 +105,9 @@ func (l *lineage) gives(managed any) bool {
 	return len(conflicts) == 0 && same(result, l.override)
 }
 
-// byHand returns the recorded edits together with what a person has changed since. It first gives the override the changes
-// of the platform. What then still differs from the result of the recorded edits was changed by hand.
+// byHand returns the recorded edits, amended by what a person has changed by hand since. To tell the two apart, it first
+// applies to the override the platform's changes that the override lacks. Whatever then still differs from the result of the
+// recorded edits was changed by hand.
 func (l *lineage) byHand(origin Origin) foundEdits {
 	value, base := l.backToLastFit(origin.Managed)
 	caughtUp := l.catchUp(value, base)
@@ -111,9 +115,10 @@ func (l *lineage) byHand(origin Origin) foundEdits {
 	return foundEdits{edits: edits, base: base, isInDoubt: caughtUp.isInDoubt}
 }
 
-// backToLastFit keeps a conflict open that the override has not answered. It returns the last managed value that the recorded
-// edits fit, and the override without the platform's later changes. It also drops the newer versions from the lineage.
-// Without such a conflict, it returns the override and the managed value as they are.
+// backToLastFit handles recorded edits that conflict with managed, when the override has not resolved the conflict. To keep
+// the conflict open, it goes back in the history: base is the newest managed value that the edits fit, and override is
+// l.override without the platform's later changes. It also drops the versions newer than base from l.older. In all other
+// cases, it returns l.override and managed unchanged.
 func (l *lineage) backToLastFit(managed any) (override, base any) {
 	lastFit := slices.IndexFunc(l.older, func(v Version) bool { return l.fits(v.Managed) })
 	if lastFit < 0 || l.fits(managed) {
@@ -132,8 +137,9 @@ func (l *lineage) backToLastFit(managed any) (override, base any) {
 	return merge.CatchUp(l.override, after, before, func(merge.Addition) bool { return hasChange }), base
 }
 
-// withEdits makes the same edits on an old and a new managed value, so that the results differ only where the user has edited
-// nothing. If the edits have no result on one of the values, it returns both values unedited.
+// withEdits applies the same edits to the managed values old and now, so that the results differ only where the user has
+// edited nothing. If the edits have a conflict with either value that only a person can resolve, it returns old and now
+// unedited.
 func withEdits(edits []merge.Edit, old, now any) (before, after any) {
 	before, oldConflicts := merge.Apply(edits, old)
 	after, newConflicts := merge.Apply(edits, now)
@@ -151,7 +157,9 @@ type caughtUp struct {
 	isInDoubt bool
 }
 
-// catchUp gives a value each change of the platform up to a managed value.
+// catchUp updates value, an override, with the platform's changes that it lacks. For each distinct earlier managed value in
+// l.older, it applies the change from that earlier value to managed. For example, if the platform has added a list item that
+// the override never had, the result has the item.
 func (l *lineage) catchUp(value, managed any) caughtUp {
 	result := caughtUp{value: value}
 	tried := []any{managed}
@@ -183,7 +191,10 @@ type step struct {
 	isInDoubt bool
 }
 
-// apply gives a value the parts of the platform's change that it lacks by accident, and not by a person's choice.
+// apply returns value, an override, updated with the platform's change from s.old to s.now. If value still has something
+// that the platform has changed or removed, it gets the whole change. s.isInDoubt is then set if an earlier override was up
+// to date, because a person may have gone back on purpose. Otherwise value can lack only additions, and s.takes decides on
+// each addition.
 func (s *step) apply(value any) any {
 	if !merge.IsBehind(value, s.old, s.now) {
 		return merge.CatchUp(value, s.old, s.now, s.takes)
@@ -193,17 +204,20 @@ func (s *step) apply(value any) any {
 	return merge.CatchUp(value, s.old, s.now, func(merge.Addition) bool { return true })
 }
 
-// takes reports whether the override lacks an addition of the platform by accident. If it once had the addition, a person has
-// removed it. A commit that also records edits may have lost it in a squash or a merge, so that is in doubt.
+// takes reports whether an addition of the platform, such as a new list item, should be added to an override that lacks it.
+// It should if the override lacks it by accident. Where the history cannot tell accident from choice, takes sets
+// s.isInDoubt, and reports true only for a followed key.
 func (s *step) takes(addition merge.Addition) bool {
-	had := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) })
-	if had >= 0 {
-		isCombined := s.isWithChoices || slices.ContainsFunc(s.since[:had], func(v Version) bool { return v.IsWithChoices })
+	lastWithAddition := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) })
+	if lastWithAddition >= 0 {
+		// The override once had the addition, so a person has removed it. But a commit that also changes overrides.yaml
+		// can be a squash or a merge, which may have lost the addition by accident.
+		isCombined := s.isWithChoices || slices.ContainsFunc(s.since[:lastWithAddition], func(v Version) bool { return v.IsWithChoices })
 		s.isInDoubt = s.isInDoubt || isCombined
 		return isCombined && s.isFollowed
 	}
 	isNewerThanAddition := slices.ContainsFunc(s.since, func(v Version) bool { return merge.IsAbsent(v.Override) })
-	if !isNewerThanAddition {
+	if !isNewerThanAddition { // The override is older than the addition, so its author never saw the addition.
 		return true
 	}
 	if !s.isFollowed {
@@ -213,7 +227,8 @@ func (s *step) takes(addition merge.Addition) bool {
 	return true
 }
 
-// isRebased reports whether the override was written before the change, and committed after it. Nothing shows that of a squash.
+// isRebased reports whether the override was written before the platform's change and committed after it, as in a rebase. It
+// compares the override's author date with the commit date of the change. A squash cannot be detected this way.
 func (s *step) isRebased() bool {
 	if len(s.since) < 2 {
 		return false
@@ -226,8 +241,9 @@ func (s *step) isRebased() bool {
 	return isEarlier(Version{Override: s.override, Written: s.written}) || slices.ContainsFunc(s.since, isEarlier)
 }
 
-// hiddenSince finds a change of the platform that the override still hides, although the override was edited after that
-// change, for example at another item. It returns the managed value before the change. The key must not follow.
+// hiddenSince reports whether the override of key hides a change that the platform made before the override was last edited.
+// That happens when the edit was to another list item, for example. If hides is true, managed is the managed value before
+// that change. The key must not be a followed key.
 func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides bool) {
 	l := a.lineageOf(key)
 	l.read(origin)

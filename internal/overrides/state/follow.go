@@ -32,8 +32,9 @@ func baseFor(managed, override any) any {
 
 func isUnset(managed any) bool { return managed == nil || merge.IsAbsent(managed) }
 
-// replay makes edits on a managed value. It is a conflict if the result has another type than the override. If the platform
-// does not set the key, the result must even equal the override: the user's items alone would replace the chart's default.
+// replay applies edits to managed, and returns the result with its conflicts. A result of another type than override, such
+// as a text in place of a list, is a conflict. If the platform does not set the key, any result that differs from override
+// is a conflict, because the user's items alone would replace the chart's default.
 func replay(edits []merge.Edit, managed, override any) (result any, conflicts []merge.Conflict) {
 	result, conflicts = merge.Apply(edits, baseFor(managed, override))
 	_, wasList := override.([]any)
@@ -61,8 +62,8 @@ type Merged struct {
 	edits []merge.Edit
 }
 
-// Merge makes the edits in the override of a key on a managed value. The only error is ErrNoHistory. The result then has
-// the recorded edits, but no edits by hand.
+// Merge finds the user's edits in the override of key, and applies them to managed. The only error is ErrNoHistory. With
+// that error, the result uses the recorded edits, but lacks the changes made by hand.
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := tree.At(a.Custom.Values, key)
 	found, err := a.edits(ctx, key)
@@ -75,7 +76,8 @@ func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, e
 	return m, err
 }
 
-// Recording returns the choices with a key that follows. It records all edits of a merge, also the edits by hand.
+// Recording returns a copy of c in which key follows the platform with all edits of m, including the edits made by hand. If
+// m has a conflict that only a person can resolve, each removal of lines is recorded with the lines around it.
 func (c Choices) Recording(key values.Path, m Merged) Choices {
 	if merge.AreDecidable(m.Conflicts) {
 		return c.withEdits(key, m.edits)
@@ -83,12 +85,13 @@ func (c Choices) Recording(key values.Path, m Merged) Choices {
 	return c.withEdits(key, merge.WithContext(m.edits, m.Base))
 }
 
-// Has reports whether one of the conflicts has a cause.
+// Has reports whether m has a conflict with the given cause.
 func (m Merged) Has(cause merge.Cause) bool {
 	return slices.ContainsFunc(m.Conflicts, func(c merge.Conflict) bool { return c.Cause == cause })
 }
 
-// Decided returns the value in which the user's edits win each conflict. It reports false if a person has to write that.
+// Decided returns the merged value with each conflict resolved in favor of the user's edits. It reports false if only a
+// person can resolve the conflicts.
 func (m Merged) Decided() (any, bool) {
 	if merge.AreDecidable(m.Conflicts) {
 		return m.Value, true
@@ -103,8 +106,9 @@ func (m Merged) Decided() (any, bool) {
 	return merge.PreferOurs(base, last, managed)
 }
 
-// Shown returns the three versions that an editor merges. If the platform has dropped the key, the editor's merge gives the
-// override. If the edits are in doubt, it gives m.Value.
+// Shown returns m with the three versions that an editor should merge: Base, Last and Managed. It replaces them in two
+// cases. If the platform no longer sets the key, they merge to override. If the override undoes a change of the platform,
+// and no conflict needs a person, they merge to m.Value.
 func (m Merged) Shown(override any) Merged {
 	switch {
 	case m.Has(merge.Dropped):
@@ -115,8 +119,8 @@ func (m Merged) Shown(override any) Merged {
 	return m
 }
 
-// Settled takes an edit of an override that is in conflict. If that edit answers the conflicts, it returns the edited value
-// with the other changes of the platform.
+// Settled reports whether edited, the user's new version of the override, resolves the conflicts in m. If so, it returns
+// edited with the platform's other changes applied.
 func (m Merged) Settled(edited any) (value any, isAnswer bool) {
 	isUnanswerable := m.Has(merge.Undone) || m.Has(merge.Dropped)
 	if isUnanswerable || !merge.Answers(m.edits, m.Base, m.Managed, edited) {
@@ -126,8 +130,8 @@ func (m Merged) Settled(edited any) (value any, isAnswer bool) {
 	return merge.CatchUp(edited, old, now, func(merge.Addition) bool { return true }), true
 }
 
-// Follow makes the followed edits on new managed values. It returns the overrides that change, and the choices with what
-// was edited by hand. A key with a conflict keeps its override.
+// Follow applies the edits of each followed key to the new managed values. It returns the overrides that change, and the
+// choices updated with the edits that were made by hand. A key that has a conflict, or lacks its history, is left as it is.
 func (a App) Follow(ctx context.Context, managed map[string]any) (updates []values.Leaf, choices Choices) {
 	choices = a.Choices.For(a.Custom.Values)
 	for _, key := range choices.Followed() {
@@ -162,13 +166,15 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 	return text, nil
 }
 
-// withoutPlainValue blanks a value in a text, so that the next value is written from scratch and its layout does not depend
-// on earlier values. It returns the text unchanged if the value has comments or a style of its own, which blanking would lose.
+// withoutPlainValue returns text, the source of doc, with one value set to "". blanked holds the values of doc with that
+// change. The next value is then written from scratch, so its layout does not depend on earlier values. If the value has
+// comments or a style of its own, which blanking would lose, text is returned unchanged.
 func withoutPlainValue(doc *values.Document, text []byte, blanked map[string]any) []byte {
 	blank, err := values.Revise(doc.Name, text, blanked)
 	if err != nil {
 		return text
 	}
+	// If writing the old value back gives the same text, blanking has lost nothing.
 	rewritten, err := values.Revise(doc.Name, blank, doc.Values)
 	if err != nil || !slices.Equal(rewritten, text) {
 		return text
@@ -176,7 +182,8 @@ func withoutPlainValue(doc *values.Document, text []byte, blanked map[string]any
 	return blank
 }
 
-// Replay returns the edits in the override of a key, made on another managed value, and reports whether they fit.
+// Replay applies the user's edits in the override of key to managed. fits is false if the edits conflict with managed, or if
+// the history is missing.
 func (a App) Replay(ctx context.Context, key values.Path, managed any) (result any, fits bool) {
 	m, err := a.Merge(ctx, key, managed)
 	return m.Value, err == nil && len(m.Conflicts) == 0

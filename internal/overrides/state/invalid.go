@@ -15,8 +15,9 @@ type InvalidKey struct {
 	Why string
 }
 
-// markInvalid gives the state Invalid to each override that makes the app fail, unless its state has a better answer. If no
-// single override is the cause, none of them is known to be ok.
+// markInvalid sets the state Invalid on each override in all that keeps the app from syncing. It skips removals, and
+// overrides whose state already comes with better advice, such as Dead. If the app fails and no single key is at fault, it
+// sets the state Unknown instead, because any of the overrides may be the cause.
 func (j *judge) markInvalid(all []Override) {
 	if j.FindInvalid == nil || len(all) == 0 {
 		return
@@ -25,8 +26,8 @@ func (j *judge) markInvalid(all []Override) {
 		for i := range all {
 			o := &all[i]
 			isCause := o.Path.HasPrefix(invalid.Key) || invalid.Key.HasPrefix(o.Path)
-			hasAnswer := slices.Contains([]State{Dead, Reverted, Conflict, Invalid}, o.State)
-			if !isCause || hasAnswer || o.IsRemoval {
+			hasBetterAdvice := slices.Contains([]State{Dead, Reverted, Conflict, Invalid}, o.State)
+			if !isCause || hasBetterAdvice || o.IsRemoval {
 				continue
 			}
 			o.State = Invalid

@@ -27,7 +27,7 @@ type Restored struct {
 	choices Choices
 }
 
-// In returns the given choices, with their entry for the key replaced by the restored entry.
+// In returns a copy of c in which the follow or keep entry for r.Key is replaced by the restored entry.
 func (r Restored) In(c Choices) Choices {
 	c = c.Without(r.Key)
 	name := r.Key.String()
@@ -43,7 +43,8 @@ func (r Restored) In(c Choices) Choices {
 // ErrChangedSince means that a later change of a key does not fit the inverse of a commit.
 var ErrChangedSince = errors.New("it has changed since, and the two changes cannot be merged")
 
-// Keys returns the keys that the commit has changed, and that follow or are kept in one of the three versions.
+// Keys returns the keys whose override or overrides.yaml entry the commit has changed. It considers only keys that are
+// followed or kept before the commit, after it, or today.
 func (v Inversion) Keys() (keys []values.Path) {
 	var names []string
 	for _, a := range []App{v.Before, v.After, v.Today} {
@@ -88,11 +89,13 @@ func (k keyState) equals(other keyState) bool {
 	return same(k.override, other.override) && k.hasEntryOf(other)
 }
 
+// restored returns the key's override and its entry in overrides.yaml, unchanged, as a Restored.
 func (k keyState) restored() Restored {
 	return Restored{Key: k.key, Value: k.override, choices: k.app.Choices}
 }
 
-// on returns the key's edits, made on a managed value, and reports whether they fit.
+// on applies the user's edits of the key to managed, and reports whether they apply without a conflict. Without an override,
+// the result is managed. An override that cannot be merged, such as a number, is itself the result.
 func (k keyState) on(ctx context.Context, managed any) (m Merged, fits bool) {
 	switch {
 	case !k.isOverridden():
@@ -104,10 +107,12 @@ func (k keyState) on(ctx context.Context, managed any) (m Merged, fits bool) {
 	return m, err == nil && len(m.Conflicts) == 0
 }
 
-// Of returns what a key becomes once the commit is taken back. The key is one of Keys. The only error is ErrChangedSince.
+// Of returns the override and the overrides.yaml entry that key gets when the commit is reverted. key must be one of
+// v.Keys(). The only error is ErrChangedSince.
 func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
 	before, after, today := v.Before.key(key), v.After.key(key), v.Today.key(key)
-	chosen := today // A later commit has decided whether the key follows.
+	// chosen is the version whose entry in overrides.yaml applies: today's if a later commit has changed the entry.
+	chosen := today
 	if today.hasEntryOf(after) {
 		chosen = before
 	}
@@ -131,8 +136,8 @@ func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
 	return restored, nil
 }
 
-// Invert returns today's value without the change from one earlier value to the next. If a later change is in the way, it
-// returns the first value, and reports that it overwrites that change. Each value can be merge.Absent.
+// Invert reverts the change from before to after in the value today, and returns the result. If a later change is in the
+// way, it returns before, and overwrites is true: the later change is lost. Each value can be merge.Absent.
 func Invert(before, after, today any) (value any, overwrites bool) {
 	if same(today, after) || same(today, before) {
 		return before, false
@@ -146,8 +151,9 @@ func Invert(before, after, today any) (value any, overwrites bool) {
 	return before, true
 }
 
-// invertEdits takes back a change of a followed key. It first makes the edits of all three versions on today's managed
-// value, so that they differ only in what people have changed.
+// invertEdits reverts the commit's change to a followed key. It first applies the user's edits of each version (before the
+// commit, after it, and today) to today's managed value, so that the three results differ only in what people have changed.
+// It returns ErrChangedSince if the commit's change cannot be separated from later changes.
 func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
 	key := today.key
 	managed := tree.At(omitted.Computed(v.Today.Managed), key)
@@ -170,7 +176,7 @@ func (v Inversion) invertEdits(ctx context.Context, before, after, today keyStat
 	case !earlierFits, !committedFits, !presentFits:
 		return Restored{}, ErrChangedSince
 	case same(earlier.Value, committed.Value) && !same(before.override, after.override):
-		return Restored{}, ErrChangedSince // The edit changes nothing today, so no value tells it from the later ones.
+		return Restored{}, ErrChangedSince // The commit's edit has no effect today, so comparing values cannot isolate it.
 	}
 
 	value, conflicts := merge.Apply(merge.Diff(committed.Value, earlier.Value), present.Value)

@@ -63,7 +63,8 @@ type Change struct {
 	History func() Past
 }
 
-// Origin implements Past.
+// Origin implements Past. If the change leaves the override as it was, its age is unknown, so the origin is not exact.
+// Otherwise the change itself is the origin, unless c.History knows the exact origin of a list or a multi-line text.
 func (c Change) Origin(ctx context.Context, key values.Path, override any) Origin {
 	before := Version{Managed: tree.At(c.ManagedBefore, key), Override: tree.At(c.CustomBefore, key)}
 	if same(before.Override, override) {
@@ -92,7 +93,8 @@ func NewHistory(log *filelog.Log, id app.ID, major helm.Major, managed map[strin
 	return &History{log: log, id: id, parser: valuesinput.For(major), workTree: managed, parsed: map[string]map[string]any{}}
 }
 
-// Origin implements Past.
+// Origin implements Past. It finds the commit that wrote the override, and returns the managed value at that commit.
+// If the override is not committed, or the history cannot be read, it returns the managed value of the work tree.
 func (h *History) Origin(ctx context.Context, key values.Path, override any) Origin {
 	today := Origin{Managed: tree.At(h.workTree, key)}
 	if h.log == nil {
@@ -139,7 +141,8 @@ func (h *History) changesChoices(commit filelog.Commit) bool {
 // maxVersions limits the commits of the value files in which an earlier value of the platform is looked for.
 const maxVersions = 50
 
-// versions yields the versions of a key from a commit on. It skips those that cannot be read.
+// versions yields the versions of key, going back in history from the commit from. It visits at most maxVersions commits,
+// and skips the versions that cannot be read.
 func (h *History) versions(ctx context.Context, from string, key values.Path) iter.Seq[Version] {
 	return func(yield func(Version) bool) {
 		for at, n := from, 0; at != "" && n < maxVersions; n++ {
@@ -156,8 +159,9 @@ func (h *History) versions(ctx context.Context, from string, key values.Path) it
 	}
 }
 
-// version returns the version of a key after a commit, or nil if a file cannot be read. It also returns the commit in which
-// to look for the version before, or "". That is the first parent, unless a merge takes the override from another branch.
+// version returns the managed value and the override that key has after commit, or nil if a file cannot be read. earlier is
+// the commit at which the walk through the history continues, or "" at its end. It is the first parent, unless commit is a
+// merge that takes the override from another branch. Then it is the commit that wrote the override on that branch.
 func (h *History) version(ctx context.Context, commit filelog.Commit, key values.Path) (version *Version, earlier string) {
 	if len(commit.Parents) > 0 {
 		earlier = commit.Parents[0]
@@ -184,7 +188,8 @@ func (h *History) version(ctx context.Context, commit filelog.Commit, key values
 	return version, earlier
 }
 
-// Earlier takes a commit that has changed the override of a key. It returns the commit that wrote the override before, or nil.
+// Earlier returns the commit that wrote the override that key had just before commit. It returns nil if key had no override
+// then, or if the history cannot be read.
 func (h *History) Earlier(ctx context.Context, commit *filelog.Commit, key values.Path) *filelog.Commit {
 	if len(commit.Parents) == 0 {
 		return nil

@@ -29,8 +29,8 @@ const (
 	ByNull
 )
 
-// FormFor finds by trial how a key can be removed. The function effective adds the defaults of the app's chart, and user
-// holds the merged value files.
+// FormFor returns how key can be hidden from the chart's templates. It tries leaving the key out of user, the merged value
+// files, and then setting the key to null. effective adds the chart's defaults to the values that it is given.
 func FormFor(key values.Path, user map[string]any, effective func(map[string]any) (map[string]any, error)) Form {
 	seen := func(user map[string]any) any {
 		coalesced, err := effective(user)
@@ -59,7 +59,8 @@ func (c Choices) Removed() (keys []values.Path) {
 	return keys
 }
 
-// Removing returns the choices with a key that the managed file is to leave out.
+// Removing returns a copy of c that tells the managed file to leave key out. The new removal replaces the removals below
+// key, and the key's follow or keep entry.
 func (c Choices) Removing(key values.Path) Choices {
 	c = c.Restoring(key).Without(key)
 	c.remove[key.String()] = true
@@ -76,8 +77,9 @@ func (c Choices) Restoring(path values.Path) Choices {
 // ErrManagedEdited means that a managed file does not match its digest, so that a new digest would hide an edit by hand.
 var ErrManagedEdited = errors.New("the managed file is missing, or was edited by hand; run kubectl apl reconcile first")
 
-// ManagedFile returns a managed file that leaves out exactly the removed keys. It keeps the line endings, and the header
-// apart from the digest.
+// ManagedFile rewrites file, a managed values file, so that it leaves out exactly the keys that c removes. It updates the
+// digest in the header, and keeps the rest of the header and the line endings. It returns ErrManagedEdited if file does not
+// match its digest.
 func (c Choices) ManagedFile(file []byte) ([]byte, error) {
 	body, _, isIntact := valuefile.ReadManaged(charset.LF(file))
 	if !isIntact {
@@ -101,7 +103,9 @@ func (c Choices) ManagedFile(file []byte) ([]byte, error) {
 
 func linesOf(text []byte) [][]byte { return slices.Collect(bytes.Lines(text)) }
 
-// ManagedBody is like ManagedFile for the values that the platform computes, or for the body of a managed file.
+// ManagedBody rewrites body so that it leaves out exactly the keys that c removes. It records the removed values at the top,
+// and restores the keys that are no longer removed. body is a managed file without its header, or the values that the
+// platform computes.
 func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 	before := omitted.Keys(string(body))
 	if len(c.remove)+len(before) == 0 {
@@ -125,7 +129,7 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 		return body, nil
 	}
 	text, err := editedTo(doc.Name, []byte(omitted.Strip(string(body))), computed, want, leaves)
-	if err != nil { // The key cannot go by itself, as behind an alias.
+	if err != nil { // The text cannot be edited in place, for example because the key is behind a YAML alias.
 		text, err = values.Marshal(want)
 	}
 	return append([]byte(omitted.Text(leaves)), text...), err
@@ -140,7 +144,8 @@ func Computed(file []byte) ([]byte, error) {
 	return Choices{}.ManagedBody(body)
 }
 
-// editedTo restores the computed values in a text, and takes some of them out again. It changes no other lines.
+// editedTo edits the YAML in text so that it holds the values want, and keeps all other lines. It first restores all
+// computed values, and then deletes the keys in removed. name is the file name for errors.
 func editedTo(name string, text []byte, computed, want map[string]any, removed []values.Leaf) ([]byte, error) {
 	text, err := values.Revise(name, text, computed)
 	if err != nil {

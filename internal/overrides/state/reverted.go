@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// reverted returns the state of an override that apl-operator undoes, and reports whether the override is such a one.
+// reverted reports whether apl-operator undoes the override leaf. If so, it also returns the override in the state Reverted.
 func (j *judge) reverted(leaf values.Leaf) (Override, bool) {
 	enforced, isReverted := operator.Reverts(j.ID, j.Managed.Values, leaf)
 	if !isReverted {
@@ -26,7 +26,8 @@ func (j *judge) reverted(leaf values.Leaf) (Override, bool) {
 	}, true
 }
 
-// omits reports whether the managed file leaves out a key that the platform sets. For the operator, that is like a null.
+// omits reports whether the managed file leaves out key although the platform sets it. apl-operator treats such a key as if
+// it were overridden with null.
 func (a App) omits(key values.Path) bool {
 	return slices.ContainsFunc(omitted.Keys(a.Managed.Text()), func(other values.Path) bool { return slices.Equal(key, other) })
 }
@@ -39,9 +40,9 @@ func useSetting(e operator.Enforced) string {
 	return "set " + e.Setting + " instead, or use the console"
 }
 
-// NewlyReverted returns an error for each override and each removal that apl-operator would revert, unless the app had it
-// before the change. A severity in .apl.yaml wins, for a platform whose operator is gone. It needs only the value files of
-// both versions, which may be nil.
+// NewlyReverted returns a finding for each override and each removal that apl-operator would revert, and that the app did
+// not have in before. The findings are errors, unless .apl.yaml sets another severity, as a platform without the operator
+// may. Of a and before, it needs only the value files. These may be nil, except for a.Custom.
 func (a App) NewlyReverted(before App, settings *config.Config, detector *secret.Detector) (findings []finding.Finding) {
 	severity := finding.Error
 	for _, rule := range settings.Rules {

@@ -171,6 +171,7 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	return j.unlessChartIsMissing(Override{State: OK})
 }
 
+// unlessChartIsMissing returns o if the chart is loaded, and the state Unknown otherwise.
 func (j *judge) unlessChartIsMissing(o Override) Override {
 	if j.Chart == nil {
 		return Override{State: Unknown, Why: "without the chart, it is not known whether the key is read", Next: "pass --charts DIR, or --fetch"}
@@ -178,8 +179,9 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 	return o
 }
 
-// withoutHistory returns the state Unknown. Only a list or a text that replaces a managed value gets a finding, because only
-// such an override could be a warning if the history were known.
+// withoutHistory returns the state Unknown, for an override whose git history is missing. It sets a severity, which leads to
+// a finding, only for a list or a multi-line text that replaces a managed value. No other override could get a warning if
+// the history were known.
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
 	if IsMergeable(leaf.Value) && !merge.IsAbsent(tree.At(j.Managed.Values, leaf.Path)) {
@@ -188,6 +190,7 @@ func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	return o
 }
 
+// dead reports whether key is at or below a key that the chart does not read. If so, it also returns the state Dead.
 func (j *judge) dead(key values.Path) (Override, bool) {
 	if j.Chart == nil {
 		return Override{}, false
@@ -204,6 +207,8 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 	return Override{}, false
 }
 
+// redundant reports whether an override equals the value that would apply without it: the managed value, or else the chart's
+// default. If so, it also returns the state Redundant.
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	o := Override{State: Redundant, Why: "it repeats the managed value"}
 	below := tree.At(j.Managed.Values, leaf.Path)
@@ -220,6 +225,8 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	return o, true
 }
 
+// followed returns the state of an override that follows the platform. The state is Following if the user's edits, applied
+// to today's managed value, give the override. Otherwise it is Conflict, or Unknown if the history is missing.
 func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	m, err := j.Merge(ctx, leaf.Path, tree.At(j.Managed.Values, leaf.Path))
 	shown := j.shownKey(leaf)
@@ -241,7 +248,8 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	return o
 }
 
-// stale returns the state of an override that hides a change from one value to another. who names the changer in the message.
+// stale returns the state Stale for an override that hides the change from before to after. who is the author of the change
+// in the message, such as "the platform".
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
@@ -288,8 +296,8 @@ func (j *judge) finding(o Override) finding.Finding {
 	return f
 }
 
-// HiddenDefaults returns a finding for each override that hides a default which a new chart changes. It needs neither
-// Past nor Chart.
+// HiddenDefaults returns a finding for each override that hides a change of the chart's default. before and after are the
+// defaults of the old chart and the new chart. It uses neither a.Past nor a.Chart.
 func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detector) (findings []finding.Finding) {
 	j := a.newJudge(detector)
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {

@@ -27,8 +27,9 @@ func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
 	}
 }
 
-// among returns the candidates that reach a Secret. If the tree does not render, it returns them all, and known is false.
-// If the cluster's APIs are not known, a Secret also counts that the chart makes only for some API.
+// among renders release with the supplied values, and returns the candidates that reach a Secret. If the render fails, it
+// returns all candidates, and known is false. If the cluster's APIs are unknown, among renders again with the APIs that
+// the chart asks for, so that a Secret which depends on such an API counts too.
 func among(ctx context.Context, release helmtemplate.Input, supplied map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true
@@ -48,7 +49,7 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 	}
 	release.APIVersions = release.UnknownAPIs()
 	others := slices.DeleteFunc(slices.Clone(candidates), isFound)
-	more, _ := secretsOf(ctx, release, others) // No cluster gets a Secret from a failed render.
+	more, _ := secretsOf(ctx, release, others) // The error is ignored: a render that fails creates no Secret.
 	return slices.Concat(secrets, more), true
 }
 
@@ -63,19 +64,20 @@ func secretsOf(ctx context.Context, release helmtemplate.Input, candidates []mar
 	return search.Secrets(ctx, candidates), nil
 }
 
-// overridden returns the secrets among some values of a lower layer, which the user's values replace. It tries the candidates
-// with and without the user's other overrides, because an override can switch a Secret on or off.
+// overridden returns the candidates that are secrets. The candidates come from below, a lower layer of values, and are
+// replaced in user, the values with the user's overrides. An override can switch a Secret on or off, so overridden traces
+// twice: with below alone, and with user after the candidates have been put back into it.
 func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value) []marker.Value {
 	found := t(below, candidates)
-	var last values.Path // The items of a list share their key.
+	var lastKey values.Path // The items of a list share their key.
 	for _, v := range candidates {
 		key := itempath.Key(itempath.Of(v.Path))
-		if v.IsKey || slices.Equal(key, last) {
+		if v.IsKey || slices.Equal(key, lastKey) {
 			continue
 		}
 		value, _ := values.Lookup(below, key)
 		user = tree.With(user, key, value)
-		last = key
+		lastKey = key
 	}
 	if values.Equal(user, below) {
 		return found
@@ -87,8 +89,9 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 	return slices.Concat(found, t(user, inUser))
 }
 
-// In returns the parts of a key's value that a message must not quote: what reaches a Secret, or without a chart, what looks
-// generated. The value may be an earlier one, or one that an override hides. Both trees may be nil.
+// In returns the parts of value, the value of key, that a message must not quote. These are the parts that reach a Secret.
+// If t is nil, there is no chart to render, and In returns the parts that look generated. The value need not be in effect:
+// it may be an earlier value, or be hidden by an override. Both managed and custom may be nil.
 func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) mask.Contents {
 	alone := tree.Nested(key, value)
 	if t == nil {

@@ -36,8 +36,8 @@ type Place struct{ URL, Path string }
 // Reader returns a reader that has read nothing yet.
 func (s *Side) Reader() *Reader { return &Reader{side: s} }
 
-// Content identifies the names and the content of all that was read from the side. A file that was missing leaves no
-// trace, so it differs from one that exists.
+// Content returns a fingerprint of the names and the content of all files that were read from the side. A missing file
+// adds nothing to the fingerprint, so the fingerprint changes when that file is created.
 func (r *Reader) Content() string { return r.content.String() }
 
 // Source returns the git repo or the chart archive that a source names, with the source's folder in it. A source can read
@@ -65,7 +65,8 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 	return checkout, nil
 }
 
-// Repo returns a git repo. If it is not available, the error comes with each read, so that the path is recorded.
+// Repo returns a git repo at a revision. If the repo is not available, Repo still succeeds, and each read of a file
+// returns the error instead. This lets the reader record which path the app asked for.
 func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkout, error) {
 	r.vouchFor(url)
 	checkout := render.Checkout{Dir: ".", Revision: r.follow(url, revision)}
@@ -78,15 +79,16 @@ func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkou
 	return checkout, nil
 }
 
-// vouchFor lets the host of a URL get the user's credentials if the base side names that URL, for example in a kustomization.
+// vouchFor allows the user's credentials to be sent to the host of url, but only if r reads the base side. A URL that the
+// base names, for example in a kustomization, is trusted. A URL that only the change names is not.
 func (r *Reader) vouchFor(url string) {
 	if r.side == r.side.repo.Base {
 		r.side.repo.Trust(url)
 	}
 }
 
-// follow records the branch of a source, and returns its commit. If that is not known, it returns a placeholder that
-// changes with the revision.
+// follow returns the commit ID for a source's revision, and records the branch if the revision is a branch of this repo.
+// If the commit is not known, follow returns a made-up ID that is derived from the revision.
 func (r *Reader) follow(url, revision string) string {
 	branch := r.side.repo.Branch(url, revision)
 	switch {
@@ -105,8 +107,8 @@ func (r *Reader) follow(url, revision string) string {
 	return fmt.Sprintf("f%x", digest)[:len(nextCommit)]
 }
 
-// noteElsewhere records a path of a repo that is not known to be this one. Every repo has the path ".", so that path is
-// recorded only if this repo is a chart itself, or resembles the other repo.
+// noteElsewhere adds the path name to r.Elsewhere, unless url is known to be this repo. The path "." exists in every repo,
+// so it is added only if this repo is itself a chart, or resembles the repo at url.
 func (r *Reader) noteElsewhere(url, name string) {
 	if url == Here || r.side.repo.own.is(url) {
 		return
@@ -136,7 +138,8 @@ func (w watched) Open(name string) (fs.File, error) {
 	return w.Tree.Open(name)
 }
 
-// ReadDir records a submodule, whose commit identifies all its files.
+// ReadDir lists a folder. If the folder is a submodule, ReadDir records it as read, because its commit identifies all its
+// files.
 func (w watched) ReadDir(name string) ([]fs.DirEntry, error) {
 	entries, err := w.Tree.ReadDir(name)
 	if errors.Is(err, errSubmodule) {
@@ -169,15 +172,17 @@ type missingRepo struct {
 	err    error
 }
 
+// Open records the path that was asked for, and returns the reason why the repo is not available.
 func (m missingRepo) Open(name string) (fs.File, error) {
 	m.reader.noteElsewhere(m.url, name)
-	if errors.Is(m.err, fs.ErrNotExist) { // It must not read as a file that the repo lacks.
+	if errors.Is(m.err, fs.ErrNotExist) { // Hide ErrNotExist, or the caller would think that only the file is missing.
 		return nil, fmt.Errorf("%w: %s", ErrUnavailable, m.err.Error())
 	}
 	return nil, m.err
 }
 
-// reached returns the folders of a chart and of its dependencies, and what their links lead to.
+// reached returns the paths that the chart in dir depends on: its folder, the folders of its dependencies, and the
+// symbolic links in these folders with their targets. The result is cached.
 func (t *Tree) reached(dir string) []string {
 	return t.chartPaths.Get(dir, func() []string {
 		paths := slices.Clone(inputs(t, dir))

@@ -14,6 +14,7 @@ import (
 // Fields holds paths in rendered objects. The empty path means a whole object.
 type Fields map[manifest.ID][]values.Path
 
+// of returns the fields of an object, including the fields that were recorded for it without a namespace.
 func (f Fields) of(id manifest.ID) []values.Path {
 	bare := id
 	bare.Namespace = "" // templates can omit the namespace
@@ -27,7 +28,8 @@ func (f Fields) Add(other Fields) {
 	}
 }
 
-// Conceal returns the value at a path of an object, with a mask in place of each of the fields.
+// Conceal takes the value that object id has at path, and returns it with a mask in place of each field of f. If path is
+// at or below such a field, the whole value is masked.
 func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 	if value == nil {
 		return nil
@@ -49,7 +51,8 @@ func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 	return put(value, value, len(path), masks)
 }
 
-// Has reports whether the value at a path of an object is one of the fields, and whether it is at or below one.
+// Has looks up a path of object id in f. The result isField is true if path is exactly one of the fields, and isInField is
+// true if path is at or below one of the fields.
 func (f Fields) Has(id manifest.ID, path values.Path) (isField, isInField bool) {
 	for _, field := range f.of(id) {
 		if path.HasPrefix(field) {
@@ -60,20 +63,23 @@ func (f Fields) Has(id manifest.ID, path values.Path) (isField, isInField bool) 
 	return isField, isInField
 }
 
-// Renamed reports whether the name of an object depends on one of the values.
+// Renamed reports whether f holds the object's name, its namespace or the whole object. The object's identity then depends
+// on one of the traced values.
 func (f Fields) Renamed(id manifest.ID) bool {
 	return slices.ContainsFunc(f.of(id), func(field values.Path) bool {
 		return len(field) == 0 || field.String() == "metadata.name" || field.String() == "metadata.namespace"
 	})
 }
 
-// HasKey reports whether one of the fields of an object has the given key.
+// HasKey reports whether the path of one of the object's fields ends in key. It also returns true if f holds the whole
+// object.
 func (f Fields) HasKey(id manifest.ID, key string) bool {
 	return slices.ContainsFunc(f.of(id), func(field values.Path) bool { return len(field) == 0 || field[len(field)-1].Key == key })
 }
 
-// Fields returns the fields that the given values are written to, in whatever form. It takes one render if the chart
-// accepts their markers. It cannot follow a key, nor a value for which the chart accepts no marker.
+// Fields returns the fields that the chart writes the secrets to, in whatever form. It replaces each secret with a test
+// value (a marker), and looks at which fields change. One render is enough if the chart accepts all markers. Fields
+// skips secrets that are map keys, and secrets for which the chart accepts no marker.
 func (r Release) Fields(ctx context.Context, secrets []Value) Fields {
 	s := &search{Release: r}
 	found := Fields{}
@@ -81,7 +87,9 @@ func (r Release) Fields(ctx context.Context, secrets []Value) Fields {
 	return found
 }
 
-// follow adds the fields that a group of values is written to. If the chart refuses their markers, it halves the group.
+// follow adds to found the fields that a group of values is written to. If the chart fails to render with the group's
+// markers, follow tries each half of the group. For a single value, it tries one marker after another until a render
+// succeeds.
 func (s *search) follow(ctx context.Context, group []Value, found Fields) {
 	switch {
 	case len(group) == 1:
@@ -99,7 +107,8 @@ func (s *search) follow(ctx context.Context, group []Value, found Fields) {
 	}
 }
 
-// addFields adds the fields that the markers change.
+// addFields renders the chart with the markers, and adds to found each field that differs from the original render. If an
+// object disappears, the whole object is added.
 func (s *search) addFields(ctx context.Context, found Fields, markers ...marked) error {
 	documents, err := s.renderWith(ctx, markers)
 	if err != nil {
@@ -132,7 +141,8 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 	return nil
 }
 
-// changedItems narrows a difference between two lists of scalars, such as a container's args, to its items.
+// changedItems returns the paths of the items that differ between two lists of the same length, such as a container's
+// args. If before and after are not such lists, it returns path itself.
 func changedItems(path values.Path, before, after any) []values.Path {
 	was, _ := before.([]any)
 	is, _ := after.([]any)

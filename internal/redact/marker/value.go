@@ -29,12 +29,14 @@ func (v Value) Text() string { return mask.Spellings(v.Content)[0] }
 // smallestSecret is the smallest number that can be a secret. Smaller ones count replicas, retries and seconds.
 const smallestSecret = 1000
 
-// Values lists what can be a secret in a tree from values.Plain. It leaves out booleans, small numbers, keys without a
-// token (they name settings), and a plain word that Helm's convention makes a part of each name.
+// Values lists the values and map keys that can be secrets in root, a tree from values.Plain. It leaves out booleans and
+// small numbers. It also leaves out map keys that contain no token (see mask.Tokens), because they name settings, and a
+// plain word in nameOverride or fullnameOverride, because Helm charts put that word into the name of each object.
 func Values(root map[string]any) []Value {
 	return appendValues(nil, root, nil)
 }
 
+// appendValues does the work of Values: it appends to out the possible secrets in content, which is at path.
 func appendValues(out []Value, content any, path values.Path) []Value {
 	switch v := content.(type) {
 	case map[string]any:
@@ -72,15 +74,17 @@ var (
 	verbatim = regexp.MustCompile(`(?s)\{\{.*?\}\}|\\.`)
 )
 
-// canSwitch reports whether a template might only compare the value. A longer text that changes a Secret may have been
-// parsed, so that its markers all give the same empty result.
+// canSwitch reports whether the value might be a switch, which a template only compares and does not copy. Only a map key
+// or a short plain word can be a switch. A longer text can behave like a switch and still be a secret: if a template
+// parses the text, all its markers can give the same empty result.
 func (v Value) canSwitch() bool {
 	isPlainWord := switchWord.MatchString(v.Text()) && len(mask.Tokens(v.Text())) == 0
 	return v.IsKey || isPlainWord
 }
 
-// markers returns contents to try in place of the value's own, best first. The two markers of a pair are made in the
-// same way. A last resort has no second marker.
+// markers returns the test values (markers) to render in place of the value, best first. Most entries are pairs of two
+// markers that are made in the same way, such as 1001 and 1002 for 1000. The last resorts, v.Accepted and the empty
+// string, are entries with a single marker.
 func (v Value) markers() [][]any {
 	var out [][]any
 	switch content := v.Content.(type) {
@@ -93,7 +97,7 @@ func (v Value) markers() [][]any {
 		everything := []any{shift(content, 1, letters, digits), shift(content, 2, letters, digits)}
 		onlyDigits := []any{shift(content, 1, digits), shift(content, 2, digits)}
 		out = [][]any{everything, onlyDigits, {content + "x", content + "y"}}
-		if version.MatchString(content) {
+		if version.MatchString(content) { // A version stays valid if only its digits change, so try that first.
 			out[0], out[1] = out[1], out[0]
 		}
 	}
@@ -112,8 +116,9 @@ const (
 	digits  = "123456789"
 )
 
-// shift replaces each character of the alphabets by a later one. Length, lines and punctuation stay, so that the result
-// passes most checks of a format, and differs in whichever part a template picks.
+// shift replaces each character of text with the character that comes by places later in its alphabet, and wraps around at
+// the end: "ab-19" shifted by 1 is "bc-21". Length, lines, punctuation, template actions and escapes stay. So the result
+// passes most checks of a format, and yet differs in whichever part a template picks.
 func shift(text string, by int, alphabets ...string) string {
 	rings := strings.Fields(strings.Join(alphabets, " "))
 	next := func(r rune) rune {
@@ -141,8 +146,10 @@ type marked struct {
 	marker any
 }
 
-// put returns a copy of the supplied values with the markers in place. The first depth steps of each marker's path lead to
-// these values. A list that the supplied values lack is copied from the effective values, because Helm replaces a list whole.
+// put returns a copy of supplied in which each marker replaces the value at the marker's path. It calls itself for each
+// level: supplied and effective are the subtrees that the first depth steps of every marker's path lead to. If supplied
+// lacks a list, put copies the list from effective (the values with the chart's defaults), because Helm replaces a list
+// whole.
 func put(supplied, effective any, depth int, markers []marked) any {
 	if i := slices.IndexFunc(markers, func(m marked) bool { return len(m.Path) == depth }); i >= 0 {
 		return markers[i].marker

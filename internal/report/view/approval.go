@@ -13,8 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// Approval returns a migration plan as a report for approvers: a preface for the owners of apps, then the steps and how
-// to undo them. The plan must be made with ListOverrides. The sentence made says when, and err is the run's error.
+// Approval returns a migration plan as a report for approvers: a preface for the owners of apps, then the steps and how to
+// undo them. The plan must be made with ListOverrides. The parameter made is a sentence that says when the plan was made,
+// dry is true for a dry run, and err is the run's error.
 func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan, Move{})
@@ -22,13 +23,17 @@ func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *re
 	warnings.Findings = slices.DeleteFunc(warnings.Findings, func(f finding.Finding) bool {
 		return f.Severity == finding.Info && f.App != "" // shown in the app's card
 	})
-	apps, names := report.Table("APPS"), map[string][]string{}
+	apps := report.Table("APPS")
+	names := map[string][]string{} // the names of the apps in each state
 	order := []string{blocked, changing, notChecked, moves, inGit, skipped}
-	for _, a := range slices.SortedStableFunc(slices.Values(plan.Apps), func(a, b migrate.App) int {
-		overrides := min(len(b.Custom), 1) - min(len(a.Custom), 1)
+	sorted := slices.SortedStableFunc(slices.Values(plan.Apps), func(a, b migrate.App) int {
+		overrides := min(len(b.Custom), 1) - min(len(a.Custom), 1) // Apps with overrides come first.
 		return cmp.Or(overrides, slices.Index(order, appState(a))-slices.Index(order, appState(b)))
-	}) {
-		apps.Groups, names[appState(a)] = append(apps.Groups, appCard(a)), append(names[appState(a)], Name(a))
+	})
+	for _, a := range sorted {
+		apps.Groups = append(apps.Groups, appCard(a))
+		state := appState(a)
+		names[state] = append(names[state], Name(a))
 	}
 	r.Preface = report.Table("Moving app settings to git: cluster "+cmp.Or(cluster, "(name unknown)"), "⚠️", "APPS")
 	for _, state := range []string{blocked, changing, notChecked} {
@@ -37,7 +42,8 @@ func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *re
 		}
 	}
 	ask := request(plan, len(names[moves]), len(names[changing])+len(names[notChecked]), dry, err)
-	r.Preface.Lines, r.Preface.Groups = []string{made, ask}, report.NonEmpty(apps)
+	r.Preface.Lines = []string{made, ask}
+	r.Preface.Groups = report.NonEmpty(apps)
 	r.Add(warnings)
 	r.Add(v.parts(plan)...)
 	r.Add(planFacts(plan))
@@ -50,13 +56,14 @@ const (
 	moves, inGit, skipped         = "moves", "already in git", "skipped"
 )
 
+// appState returns the state of an app in the words that its owner reads.
 func appState(a migrate.App) string {
 	switch {
 	case a.Action == migrate.Skipped:
 		return skipped
 	case a.Action == migrate.Blocked:
 		return blocked
-	case a.Proof == nil: // an unchanged app with a proof has its files, but the cluster does not read them yet
+	case a.Proof == nil: // An unchanged app that has a proof still counts as moving: the cluster does not read its files yet.
 		return inGit
 	case a.Proof.Result == migrate.Equal:
 		return moves
@@ -66,8 +73,8 @@ func appState(a migrate.App) string {
 	return notChecked
 }
 
-// request says what happens, and what is asked of an owner. It takes the numbers of moving apps that are proven to stay
-// the same, and that are not.
+// request returns the paragraph that tells the owners of apps what happens, and what is asked of them. Among the apps that
+// move, same counts the apps that are proven to stay the same, and other counts the rest.
 func request(plan *migrate.Plan, same, other int, dry bool, err error) string {
 	state, answer := "; they take effect once the platform team pushes them", "if anything is wrong"
 	switch {
@@ -119,12 +126,15 @@ func approvalSteps(plan *migrate.Plan) report.Group {
 	return g
 }
 
+// appCard returns the folded section that shows an app to its owner: what the move changes, the findings, the overrides
+// and the proof.
 func appCard(a migrate.App) report.Group {
 	card := report.Table(Name(a), "BEFORE", "AFTER")
 	if len(a.Custom) > 0 {
 		card.Badges = []string{finding.Count(len(a.Custom), "override")}
 	}
-	card.Folded, card.Badges = true, append(card.Badges, appState(a))
+	card.Folded = true
+	card.Badges = append(card.Badges, appState(a))
 	const after = "Changes to its settings take effect once they are in git. Its overrides go in values.custom.yaml."
 	switch appState(a) {
 	case skipped:

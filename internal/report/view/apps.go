@@ -63,8 +63,9 @@ func (v View) AppTable(list *applist.List) report.Group {
 	return table
 }
 
-// narrowApps keeps each app on one line of a terminal. If the rows are too wide, it uses the release names that are
-// unique, and cuts the names of the charts, which mostly repeat those.
+// narrowApps edits the rows of table so that each app fits on one line of the given width. If the rows are too wide, it
+// first shortens each app's name to its release name, where that name is unique. Then it cuts the chart names, which
+// mostly repeat the release names.
 func narrowApps(table report.Group, apps []applist.App, width int) {
 	const appColumn, chartColumn, minChart = 0, 1, 12
 	if excess, _ := table.Excess(width); excess <= 0 {
@@ -85,6 +86,8 @@ func narrowApps(table report.Group, apps []applist.App, width int) {
 	}
 }
 
+// overrideCount returns the number of an app's overrides as a table cell. "5 (2!)" means that 2 of 5 overrides need
+// attention.
 func overrideCount(a applist.App) string {
 	if a.Overrides == nil {
 		return "unknown"

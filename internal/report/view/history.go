@@ -51,6 +51,8 @@ func (v View) Recent(recent *history.Recent) *report.Report {
 	return r
 }
 
+// historyEntry returns the group for one commit: its reasons, its changes and how to undo it. Unless listsAll is true, it
+// shortens long lists and a long undo command, and leaves out the managed values of a commit that adds the app.
 func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	g := report.Group{Title: commitTitle(e.Commit), Lines: v.reasons(e)}
 	changes := e.Changes
@@ -78,7 +80,8 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	return g
 }
 
-// changeLines returns a line for a change, or for each item that it changes in a list that does not fit one.
+// changeLines returns the lines that show change c of commit e. A change usually takes one line. If the value is a list
+// that is too long for a line, each changed item gets its own line.
 func (v View) changeLines(e history.Entry, c history.Change, listsAll bool) (lines []string) {
 	parts := []history.Change{c}
 	if len(c.Items) > 0 && slices.ContainsFunc([]*history.Value{c.Before, c.After}, isLongList) {
@@ -167,7 +170,8 @@ func (v View) valueOrUnset(value *history.Value) string {
 	return v.value(value.Value)
 }
 
-// changeNote names the layer of a change, and its console user if the entry leaves that open.
+// changeNote returns the note that follows a change: the layer of the value, and whether the change was superseded. If the
+// commit does not make clear which console user made the change, the note names that user too.
 func changeNote(e history.Entry, c history.Change) string {
 	notes := []string{string(cmp.Or(c.After, c.Before).Layer)}
 	if c.Before != nil && c.After != nil && c.Before.Layer != c.After.Layer {
@@ -203,6 +207,8 @@ func (v View) Blame(b *history.Blame) *report.Report {
 	return r
 }
 
+// lastChange returns the cells of a Blame row that say who last changed a value, when, and in which commit. If no such
+// commit is known, it returns one cell that says why.
 func (v View) lastChange(l history.BlamedLeaf) []string {
 	e := l.LastChange
 	switch {

@@ -41,6 +41,8 @@ func (v View) Keys(list *editor.KeyList) *report.Report {
 	return r
 }
 
+// key returns the group for one key: its type, its value in each layer that sets it, its allowed values and its
+// description.
 func (v View) key(key editor.Key) report.Group {
 	facts := []string{key.Type}
 	for i, value := range []*any{key.Default, key.Managed, key.Custom} {

@@ -67,8 +67,8 @@ func (v View) MigrateAfter(plan *migrate.Plan, move Move) *report.Report {
 	return r
 }
 
-// afterSync returns a copy of a plan without what a successful wait has outdated: the root app exists, and has synced the
-// apps.
+// afterSync returns a copy of plan that is updated for a run that has waited successfully for the sync. In the copy, the
+// root app is live and has adopted the Applications, and the moved apps have no app-syncing findings.
 func afterSync(plan *migrate.Plan) *migrate.Plan {
 	synced := *plan
 	synced.RootApp.Note = "It has adopted the Applications."
@@ -125,8 +125,9 @@ func (v View) planHead(plan *migrate.Plan, move Move) (*report.Report, report.Gr
 	return r, report.Group{Title: title, Findings: rest, Brief: true}
 }
 
-// recommendArtifactApps points the notice about -artifacts releases to the way that needs no pause. Scripts that read a
-// plan without that flag get the notice as it was released.
+// recommendArtifactApps rewrites the finding about -artifacts releases in place, so that it recommends --with-artifacts,
+// which needs no pause of apl-operator. Only the report is reworded: scripts that read the plan still get the finding's
+// original text.
 func recommendArtifactApps(findings []finding.Finding) {
 	for i := range findings {
 		f := &findings[i]
@@ -139,6 +140,7 @@ func recommendArtifactApps(findings []finding.Finding) {
 	}
 }
 
+// planVerdict returns the headline of a plan: how many apps move, and whether the move changes anything that runs.
 func planVerdict(plan *migrate.Plan, move Move) string {
 	text := planCounts(plan, move.IsSynced) + "."
 	nothing := "Nothing that runs changes"
@@ -214,7 +216,8 @@ func acceptsKeys(a migrate.App) bool {
 	return slices.ContainsFunc(a.Introduced, func(i migrate.Introduced) bool { return i.Effect == migrate.Accepted })
 }
 
-// apps builds the table of apps. Apps with overrides are always listed. If there are many others, it shows their count.
+// apps builds the table of apps. Moving apps with overrides are listed by name. The other apps are grouped by action, and
+// a large group gets one row with its count. Blocked apps are left out. With -o wide, every app gets its own row.
 func (v View) apps(plan *migrate.Plan) report.Group {
 	table := report.Table("", "APP", "ACTION", "DETAILS").With(report.Name, report.Name, report.Prose)
 	var fine, skipped []migrate.App
@@ -314,7 +317,8 @@ func managedFrom(origin string) []string {
 
 // planFacts lists the inputs and versions that the plan and its proof are based on.
 func planFacts(plan *migrate.Plan) report.Group {
-	g, proof := report.Table("BASIS"), plan.Proof
+	g := report.Table("BASIS")
+	proof := plan.Proof
 	g.Lines = managedFrom(plan.ManagedFrom)
 	if repo := plan.ValuesRepo; repo.URL != "" {
 		g.Line("Values repo: %s, revision %s (from %s)", repo.URL, repo.Revision, repo.Source)

@@ -12,7 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// missedObjects says which of the wanted objects cannot be changed, or how many.
+// missedObjects returns a phrase about the objects that an edit cannot change, such as "2 of 5 objects cannot be
+// changed". If the edit has only one target, the phrase names that target.
 func missedObjects(c *overrides.ObjectChange) string {
 	missed := len(report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.App + " " + m.Object }))
 	wanted := missed + len(c.Changed) + len(c.Unchanged)
@@ -22,7 +23,7 @@ func missedObjects(c *overrides.ObjectChange) string {
 	return fmt.Sprintf("%d of %s cannot be changed", missed, finding.Count(wanted, "object"))
 }
 
-// stepsAfterMiss returns what to do if missed fields have kept an edit from being made.
+// stepsAfterMiss returns advice for an edit that was not made because some of its fields cannot be changed.
 func stepsAfterMiss(c *overrides.ObjectChange) (steps []string) {
 	if len(c.Changed) > 0 {
 		steps = append(steps, "add --keep-going to change "+finding.Count(len(c.Changed), "other object"))
@@ -31,7 +32,8 @@ func stepsAfterMiss(c *overrides.ObjectChange) (steps []string) {
 	return append(steps, next[:min(len(next), fewNames)]...)
 }
 
-// missedFields has a group for each cause, which names all its objects.
+// missedFields lists the fields that an edit cannot change. It returns one group for each reason, with a row for each
+// field.
 func (View) missedFields(missed []overrides.MissedField) (groups []report.Group) {
 	for _, same := range report.GroupBy(missed, func(m overrides.MissedField) string { return m.Reason }) {
 		g := report.Group{Title: "NOT CHANGED: " + same[0].Reason}
@@ -43,7 +45,8 @@ func (View) missedFields(missed []overrides.MissedField) (groups []report.Group)
 	return groups
 }
 
-// furtherObjects names the objects that an edit treats otherwise than the user may expect.
+// furtherObjects returns notes about objects that may surprise the user: DaemonSets that the edit skips, other objects
+// that the same keys change, and objects that already have the wanted value.
 func (v View) furtherObjects(edits *overrides.Edits) (g report.Group) {
 	c := edits.Objects
 	if c == nil {
@@ -67,7 +70,7 @@ func (v View) furtherObjects(edits *overrides.Edits) (g report.Group) {
 	return g
 }
 
-// maxFieldValue limits the characters of the value that why is asked about. It has room for an image.
+// maxFieldValue limits the characters of the field's value in the output of the why command. An image name fits.
 const maxFieldValue = 120
 
 // FieldOrigin reports the keys that set a field.
@@ -104,12 +107,15 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	return r
 }
 
+// fieldKey describes one values key that sets the given field of an object, or could set it: the key's value, its
+// origin and its last commit.
 func (v View) fieldKey(key overrides.FieldKey, field string) report.Group {
 	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Commands: []string{key.Command}}
 	if !key.Set {
 		g.Title = key.Key + " is empty, and would set it"
 	}
-	if len(key.Fields) > 1 || !strings.HasSuffix(key.Fields[0], field[strings.LastIndexAny(field, ".]")+1:]) {
+	lastSegment := field[strings.LastIndexAny(field, ".]")+1:]
+	if len(key.Fields) > 1 || !strings.HasSuffix(key.Fields[0], lastSegment) {
 		g.Line("It sets %s.", v.list(key.Fields))
 	}
 	if key.Origin != nil {

@@ -13,7 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Overrides lists overrides with their states, and then the answer to each state that has one.
+// Overrides reports a table of overrides with their states. Advice for the overrides that need attention comes before
+// the table, and advice for the other overrides comes after it.
 func (v View) Overrides(list *overrides.OverrideList) *report.Report {
 	if len(list.Items) == 0 && len(list.Findings) == 0 {
 		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
@@ -24,7 +25,7 @@ func (v View) Overrides(list *overrides.OverrideList) *report.Report {
 	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
 }
 
-// attention returns "" for no overrides.
+// attention returns a sentence such as "2 overrides need attention.", or "" if count is 0.
 func attention(count int) string {
 	switch count {
 	case 0:
@@ -53,19 +54,25 @@ func (v View) OverrideTable(list *overrides.OverrideList) report.Group {
 	return table
 }
 
-// reasonOf returns the text of -m if values has made the commit, and otherwise its subject.
+// reasonOf returns the reason for a commit. For a commit of the values command, that is the text that the user gave
+// with -m. The text follows " of APP: " in the subject, or is the first paragraph of the body. For any other commit,
+// reasonOf returns the subject.
 func reasonOf(c history.Commit, app string) string {
 	subject := strings.TrimSuffix(c.Subject, " [ci skip]")
 	if _, reason, found := strings.Cut(subject, " of "+app+": "); found {
 		return reason
 	}
-	if body, _, _ := strings.Cut(c.Body, "\n\n"); strings.HasSuffix(subject, " of "+app) && body != "" && !strings.HasSuffix(body, " of "+app) {
+	body, _, _ := strings.Cut(c.Body, "\n\n")
+	isByValuesCommand := strings.HasSuffix(subject, " of "+app)
+	bodyIsReason := body != "" && !strings.HasSuffix(body, " of "+app)
+	if isByValuesCommand && bodyIsReason {
 		return finding.OneLine(body)
 	}
 	return subject
 }
 
-// answers has one entry for the overrides that share a cause, such as a missing chart.
+// answers returns a group that gives the problem and the fix for each override. Overrides with the same problem and
+// fix, such as a missing chart, share an entry.
 func (v View) answers(title string, items []overrides.ListedOverride) report.Group {
 	g := report.Group{Title: title}
 	for _, same := range report.GroupBy(items, func(o overrides.ListedOverride) string { return o.Why + o.Next }) {

@@ -49,6 +49,8 @@ func mayFail(f finding.Finding) bool {
 	return f.Severity == finding.Warning || f.Rule == relations.RuleUnknownNamespace || f.Rule == relations.RuleUnknownProject
 }
 
+// previewVerdict returns the first line of a preview, such as "5 apps: 2 changed, 3 unchanged.". Further sentences
+// count what is unknown or assumed, and the warnings.
 func previewVerdict(p *result.Report) string {
 	apps := slices.DeleteFunc(slices.Clone(p.Apps), result.App.IsFile)
 	var parts []string
@@ -61,23 +63,23 @@ func previewVerdict(p *result.Report) string {
 	if p.Unchanged > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
 	}
-	unknown := ""
+	caveats := ""
 	if names := appNames(p.Apps, func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }); names != nil {
-		unknown = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
+		caveats = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
 	}
 	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
-		unknown += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
+		caveats += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && !a.Untouched }); names != nil {
-		unknown += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
+		caveats += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
 	}
 	if warnings := p.Warnings(); warnings > 0 {
-		unknown += " " + finding.Count(warnings, "warning") + "."
+		caveats += " " + finding.Count(warnings, "warning") + "."
 	}
 	if len(parts) == 0 {
-		return "No Application was found." + unknown
+		return "No Application was found." + caveats
 	}
-	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + unknown
+	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
 }
 
 func appNames(apps []result.App, wanted func(result.App) bool) (names []string) {
@@ -92,7 +94,8 @@ func appNames(apps []result.App, wanted func(result.App) bool) (names []string) 
 // risk is a risk of an app, in the words of its table.
 type risk struct{ app, object, detail, reason string }
 
-// risks returns a sentence that counts the risks, and a table for each kind. The severe kinds are never cut short.
+// risks returns a sentence that counts the risks of the apps, and a table for each kind of risk. severe is true if any
+// risk is of a severe kind, such as data loss. The table of a severe kind is never shortened.
 func (v View) risks(apps []result.App) (summary string, tables []report.Group, severe bool) {
 	found := map[assess.RiskKind][]risk{}
 	for _, a := range apps {
@@ -139,7 +142,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 			count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
 		case assess.Restart:
 			key = func(r risk) string { return r.app }
-			if !v.Wide { // A terminal cuts the row, where it would wrap another.
+			if !v.Wide { // With these column kinds, a terminal cuts a long row instead of wrapping it.
 				table = table.With(report.Name, report.Prose)
 			}
 		case assess.Refused, assess.Immutable, assess.BrokenReference: // An object has a risk for each reason.
@@ -191,7 +194,8 @@ func (v View) objectsByDetail(risks []risk) string {
 	return strings.Join(parts, "; ")
 }
 
-// shortImages drops the repository from the second image of "old → new", if it is the same.
+// shortImages shortens a change of an image whose repository stays the same. For example, "nginx:1.0 → nginx:1.1"
+// becomes "nginx:1.0 → 1.1".
 func shortImages(change string) string {
 	before, after, _ := strings.Cut(change, " → ")
 	name, _, _ := strings.Cut(before, "@")
@@ -218,7 +222,8 @@ func shortName(o result.Object, kind assess.RiskKind) string {
 
 func objectName(o result.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
 
-// notCompared lists, by reason, the apps whose objects are unknown: those that the change can affect, or the others.
+// notCompared lists the apps whose objects could not be compared, grouped by reason. If untouched is true, it lists the
+// apps whose files the change does not touch. Otherwise, it lists the apps that the change can affect.
 func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 	g := report.Group{Title: "NOT COMPARED, AND THE CHANGE CAN AFFECT THEM", Anchor: anchorNotCompared}
 	if untouched {
@@ -226,7 +231,8 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 	}
 	g.Header = []string{"App", "Reason"}
 	apps = slices.DeleteFunc(slices.Clone(apps), func(a result.App) bool {
-		return a.Reason == "" || a.Untouched != untouched || a.IsFile() && !untouched
+		isInChangedFiles := a.IsFile() && !untouched // changedFiles lists this entry.
+		return a.Reason == "" || a.Untouched != untouched || isInChangedFiles
 	})
 	// Reasons that differ only in their subject, such as a chart's name, share an entry.
 	cause := func(a result.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
@@ -252,7 +258,7 @@ func (v View) changedFiles(apps []result.App) report.Group {
 
 // assumed lists each assumption once, with the apps whose results rest on it.
 func (v View) assumed(apps []result.App) report.Group {
-	// An assumption that names its own app is like that of another app in its general form.
+	// general is the text without the app's name, so that the same assumption about several apps gets one entry.
 	type use struct{ app, text, general string }
 	var uses []use
 	for _, a := range apps {
@@ -282,7 +288,8 @@ func (v View) assumed(apps []result.App) report.Group {
 	return g
 }
 
-// few returns how many entries a list of a preview has without -o wide. The reader of a comment cannot pass that flag.
+// few returns how many entries a list in a preview shows without -o wide. A page, such as a comment on a pull request,
+// shows more entries, because its reader cannot pass that flag.
 func (v View) few() int {
 	const inComment = 50
 	if v.Page {
@@ -305,7 +312,8 @@ func countIfAny(count int, noun string) string {
 	return finding.Count(count, noun)
 }
 
-// counted reports the differences that are not listed.
+// counted returns lines that count what the preview does not list in detail, such as hidden objects, changed checksum
+// annotations and random fields.
 func (v View) counted(p *result.Report) (g report.Group) {
 	apps := p.Apps
 	var random, relabelled, unchecked, hiddenObjects, hiddenFields int

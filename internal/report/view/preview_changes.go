@@ -43,7 +43,8 @@ type changeSet struct {
 	changes []change
 }
 
-// changeSets returns the changes of each set of apps that share some, largest first, and then those of each app.
+// changeSets groups the changes by the exact set of apps that have them. For example, a change that apps A and B share
+// goes into one set, and a change that only A has goes into another. The sets with the most apps come first.
 func (v View) changeSets(apps []result.App) (sets []changeSet) {
 	listed := map[string]bool{}
 	for _, a := range apps {
@@ -71,8 +72,9 @@ func (v View) changeSets(apps []result.App) (sets []changeSet) {
 	return sets
 }
 
-// changes returns a group for each set of changes. It also returns the anchor of each app's last group, by the index of
-// the app. A group has the changed files that all its apps read, and an app's last group all that this app reads.
+// changes returns a group for each set of changes that the same apps share. An app can appear in several groups, and
+// anchors maps the index of each app to the anchor of its last group. A group with a diff lists the changed files that
+// all its apps read. An app's last group also lists the other changed files that the app reads.
 func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int]string) {
 	sets := v.changeSets(apps)
 	anchorOf := func(set int) string { return fmt.Sprint("change-", set+1) }
@@ -165,7 +167,8 @@ func (v View) changeKey(c change) string {
 	return c.key
 }
 
-// asOneChange returns one change that stands for several with the same changeKey. Its place names the places of them all.
+// asOneChange merges changes that have the same changeKey into one change. The place of the result lists the places of
+// all these changes, and may be shortened.
 func (v View) asOneChange(same []change) change {
 	summary := same[0]
 	if len(report.Distinct(same, change.effectText)) > 1 {
@@ -188,7 +191,8 @@ func asAdded(manifest []string) (lines []string) {
 	return lines
 }
 
-// first cuts a list short in text without -o wide. A page cuts only what does not fit.
+// first returns the first most lines, and a line that counts the rest. It returns all lines if only one would be cut,
+// with -o wide, and for a page, which later cuts only what does not fit.
 func (v View) first(lines []string, most int) []string {
 	if more := len(lines) - most; more > 1 && !v.ShowsWholeChanges() {
 		return append(lines[:most:most], fmt.Sprintf("  … and %d more lines (-o wide)", more))
@@ -196,8 +200,10 @@ func (v View) first(lines []string, most int) []string {
 	return lines
 }
 
-// changesOf lists an app's changes: its own, added and removed objects, fields, and CRDs. The spec of another
-// Application that is listed itself is left out.
+// changesOf lists the changes of an app in this order: the Application and its values, added and removed objects,
+// fields, and CRDs. listed has the names of the Applications in the report. If the app renders one of these
+// Applications, that Application's changed fields are left out, except for fields in ignoreDifferences, because it has
+// its own entry.
 func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == result.Added || a.Result == result.Removed:
@@ -239,7 +245,7 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	return slices.Concat(out, fields, crds)
 }
 
-// shownObjects returns the objects of an app. Without Wide, it leaves out what preview.hide has.
+// shownObjects returns the objects of an app. Without Wide, it leaves out what preview.hide in .apl.yaml hides.
 func (v View) shownObjects(a result.App) []result.Object {
 	if v.Wide {
 		return a.Objects
@@ -294,7 +300,8 @@ func valueChange(f result.Field) string {
 // anyItem matches a list item that goes by its index, and a container.
 var anyItem = regexp.MustCompile(`([cC]ontainers)\[name=[^\]]*\]|\[\d+\]`)
 
-// fieldChange describes a changed field of an object. The same edit in another container has the same key.
+// fieldChange describes a changed field of an object. The key of the result ignores container names and list indexes,
+// so that the same edit in two containers is shown once.
 func (v View) fieldChange(object string, f result.Field) change {
 	f.Path = cmp.Or(f.NamedPath, f.Path)
 	c := change{place: object, effect: append(v.fieldLines(f, f.Diff), ignoredNote(f)...), hasContext: f.Lines != nil}
@@ -306,6 +313,7 @@ func (v View) fieldChange(object string, f result.Field) change {
 	return c
 }
 
+// declaredKind returns the kind of the object that declares an app: "Application" or "ApplicationSet".
 func declaredKind(a result.App) string {
 	if a.Application == "" && a.Set != "" {
 		return "ApplicationSet"
@@ -313,7 +321,8 @@ func declaredKind(a result.App) string {
 	return "Application"
 }
 
-// fieldLines describes a field by some lines of its Diff, or else by its two values.
+// fieldLines returns the lines that show a changed field. It uses diff, which is all or part of f.Diff, if the field
+// has Lines or the view shows whole changes. Otherwise, or if diff is empty, it shows the old and the new value.
 func (v View) fieldLines(f result.Field, diff []string) (lines []string) {
 	if len(diff) > 0 && (f.Lines != nil || v.ShowsWholeChanges()) {
 		for _, line := range diff {
@@ -350,6 +359,8 @@ func orUnset(value string) string {
 	return value
 }
 
+// relabelledOnly reports whether only the version labels of an object change. Such an object counts as changed, but has
+// no changed fields and no risks.
 func relabelledOnly(o result.Object) bool {
 	return o.Change == manifest.Changed && len(o.Fields) == 0 && !o.Recreated && o.Risks == nil
 }

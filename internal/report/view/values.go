@@ -15,7 +15,8 @@ import (
 // maxValue limits the characters of a value in a table.
 const maxValue = 40
 
-// Values reports where each value of an app comes from, with the findings and the lines of the report's change.
+// Values reports where each value of an app comes from. If o has a change of the custom file, the report also shows the
+// findings and the changed lines of that change.
 func (v View) Values(o *origin.Report) *report.Report {
 	if o.Change == nil {
 		return v.ValuesWith(o, nil)
@@ -45,7 +46,8 @@ func (v View) valueTables(o *origin.Report) []report.Group {
 	return []report.Group{table, removed}
 }
 
-// valueRows adds a row for a value, or for each item of a list. Only the first row names the origin.
+// valueRows adds a row for a value to table. A long list also gets a row for each item. Only the first row names the
+// origin.
 func (v View) valueRows(table *report.Group, l origin.Leaf) {
 	items, _ := l.Value.([]any)
 	if !isLong(items) {

@@ -16,7 +16,7 @@ import (
 )
 
 // Edits reports an edit of custom files: the verdict, its causes, the changed fields of objects, and the changed lines.
-// The first group of a refused edit has its errors, unless the edit misses a wanted field.
+// If the edit is refused, the first group holds the errors. Only the fields that could not be changed come before it.
 func (v View) Edits(edits *overrides.Edits) *report.Report {
 	effect := cmp.Or(edits.Effect, &result.Report{})
 	found := v.editFindings(edits, effect)
@@ -61,8 +61,9 @@ type sortedFindings struct {
 	chartSources []string
 }
 
-// editFindings sorts the findings of an edit and its effect. Without Wide, it leaves out what is normal: a value without
-// a schema, and a cached chart of a fixed version.
+// editFindings sorts the findings of an edit and of its effect into errors, warnings, notes and chart sources. Without
+// Wide, it leaves out two routine notes: that a value has no schema, and that a chart with a fixed version comes from
+// the cache.
 func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found sortedFindings) {
 	for _, f := range allFindings(edits, effect) {
 		isSchemaNote := f.Rule == check.RuleSchemaMissing && f.Severity == finding.Info
@@ -84,7 +85,8 @@ func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found
 	return found
 }
 
-// allFindings returns the findings of an edit, and then what its effect adds to them.
+// allFindings returns the findings of an edit, followed by the findings of its previewed effect. A finding of the
+// effect is left out if the edit already has a finding of the same rule, unless it is an error.
 func allFindings(edits *overrides.Edits, effect *result.Report) (all []finding.Finding) {
 	hasRule := map[string]bool{}
 	for _, a := range edits.Apps {
@@ -132,7 +134,8 @@ func (v View) chartSource(message string) string {
 	return "A chart comes from the cache, and its revision can have moved; --fetch updates it."
 }
 
-// unreadKeys lists the edited keys that a chart does not read, and the apps that are left alone for that.
+// unreadKeys lists the edited keys that a chart does not read. The first group names the apps that were not edited for
+// that reason.
 func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
 	alone := report.Group{Title: "LEFT ALONE"}
 	for _, key := range edits.LeftAlone {
@@ -145,8 +148,8 @@ func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
 	return groups
 }
 
-// editRemarks returns what an edit notes in overrides.yaml, how its objects were checked, and which settings of the
-// platform do the same.
+// editRemarks returns the closing remarks of an edit's report: what the edit records in overrides.yaml, how its objects
+// were checked, and which settings of the platform have the same effect.
 func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 	isPreviewed := edits.Effect != nil && !edits.Effect.Uncertain()
 	for _, a := range edits.Apps {
@@ -169,7 +172,8 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 	return lines
 }
 
-// choices describes an edited overrides.yaml.
+// choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the
+// managed file.
 func (v View) choices(c *overrides.ChoicesChange) (lines []string) {
 	if c.Followed != nil || c.Removed == nil {
 		lines = append(lines, "Follows the platform: "+cmp.Or(v.list(c.Followed), "no key")+" ("+c.File+").")

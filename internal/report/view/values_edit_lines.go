@@ -14,8 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// editedFile lists the lines that an edit changes in a custom file. A key and its parents take one line, and a copied
-// list or text shows only how it differs. With Wide, it lists the lines as the file has them, and where each value comes from.
+// editedFile lists the lines that an edit changes in a custom file. By default it shortens them: nested keys become one
+// path, such as "a.b.c: 1", and a list or text that was copied from a lower layer shows only its differences. With
+// Wide, it shows the lines as they are in the file, and where each value comes from.
 func (v View) editedFile(o *origin.Report) []report.Group {
 	file := report.Group{Title: o.Change.File}
 	if v.Wide {
@@ -53,7 +54,8 @@ type fileDiff struct {
 	lines   []string
 }
 
-// addHunk adds the lines of a hunk. If only values change, each old line gets the path of its new one.
+// addHunk adds the lines of a hunk to the diff. If the hunk changes only values and no keys, it adds each old line
+// directly before its new line, both with the full path of the key.
 func (d *fileDiff) addHunk(h hunk) {
 	if !slices.EqualFunc(h.removed, h.added, d.isSameLeaf) {
 		d.addLines(h.removed, keyPath{})
@@ -82,7 +84,8 @@ type keyPath struct {
 	isWhole bool
 }
 
-// addLines adds neighbouring lines that belong to the map at a path.
+// addLines adds neighbouring changed lines to the diff, block by block. parent is the path of the map that contains
+// them.
 func (d *fileDiff) addLines(lines []origin.Line, parent keyPath) {
 	for len(lines) > 0 {
 		block := firstBlock(lines)
@@ -128,19 +131,22 @@ func (d *fileDiff) leafAt(line origin.Line) *origin.Leaf {
 	return nil
 }
 
-// isInLines reports whether the custom file sets a leaf in the added lines from first to last.
+// isInLines reports whether the custom file sets leaf on a line from first to last, inclusive. It reports false if
+// first is a removed line.
 func isInLines(leaf origin.Leaf, first, last origin.Line) bool {
 	isInRange := first.Number <= leaf.Origin.Line && leaf.Origin.Line <= last.Number
 	return isInRange && isOfCustomFile(leaf) && !first.Gone
 }
 
-// isOfCustomFile reports whether the custom file has a leaf's own key. A global is also a leaf of each subchart, and a
-// removal in overrides.yaml has no line.
+// isOfCustomFile reports whether a line of the custom file sets a leaf under the leaf's own path. That is not so for a
+// subchart's copy of a global value, which has an Origin.Path, nor for a key that overrides.yaml removes, which has no
+// line.
 func isOfCustomFile(leaf origin.Leaf) bool {
 	return leaf.Origin.Layer == origin.Custom && leaf.Origin.Path == "" && leaf.Origin.Line > 0
 }
 
-// addValue adds the block that sets a leaf.
+// addValue adds block, the lines that set leaf, to the diff. If the value overrides a list or a text, and the
+// differences between the two are shorter than block, it adds only the differences.
 func (d *fileDiff) addValue(block []origin.Line, leaf origin.Leaf) {
 	d.isShown[leaf.Path] = true
 	differences := differencesOfCopy(leaf)
@@ -163,7 +169,8 @@ func (d *fileDiff) itemsIn(block []origin.Line) (items []origin.Leaf) {
 	return items
 }
 
-// addItems adds the edited items in place of their block, which can be a copy of the whole list.
+// addItems adds one line for each edited list item to the diff. These lines replace block, the changed lines of the
+// file, which can hold a copy of the whole list.
 func (d *fileDiff) addItems(block []origin.Line, items []origin.Leaf) {
 	note := ""
 	if _, _, isList := cutKey(block[0].Text); isList && countItems(block) > len(items) {
@@ -175,7 +182,8 @@ func (d *fileDiff) addItems(block []origin.Line, items []origin.Leaf) {
 	}
 }
 
-// addKey adds a block with the whole path in place of its key.
+// addKey adds block to the diff, with the key in its first line replaced by path. A note that is not empty follows that
+// line.
 func (d *fileDiff) addKey(block []origin.Line, path, note string) {
 	head := block[0]
 	_, value, _ := cutKey(head.Text)
@@ -215,7 +223,8 @@ func (d *fileDiff) whoSets(source origin.Origin, value any) string {
 	return "the chart sets " + d.view.value(value)
 }
 
-// otherValues lists the values at the edited keys that no line shows, such as a default that applies again.
+// otherValues returns a line for each value at an edited key that the diff does not show yet, such as a default that
+// applies again.
 func (d *fileDiff) otherValues() (lines []string) {
 	for _, leaf := range d.leaves {
 		isRemoved := leaf.Value == nil && leaf.Origin.Layer == origin.Custom
@@ -228,7 +237,8 @@ func (d *fileDiff) otherValues() (lines []string) {
 	return lines
 }
 
-// differencesOfCopy returns how a list or a text differs from the one that it overrides. It returns nil for other values.
+// differencesOfCopy returns diff lines between a leaf's value and the value that the leaf overrides, if both are lists
+// or both are strings. It returns nil for other values.
 func differencesOfCopy(leaf origin.Leaf) (lines []string) {
 	if len(leaf.Overrides) == 0 {
 		return nil

@@ -48,7 +48,8 @@ func (v View) editedObjects(apps []result.App) []report.Group {
 	return slices.Concat(v.editedApplications(apps), report.NonEmpty(addedOrRemoved), v.groupObjects(changed))
 }
 
-// editedApplications lists the changes of the Applications themselves, which an earlier commit of the push can have.
+// editedApplications lists the changes of the Applications themselves, without their objects, values and files. An edit
+// of values makes no such change, but an earlier commit that is pushed with the edit can.
 func (v View) editedApplications(apps []result.App) []report.Group {
 	apps = slices.Clone(apps)
 	for i := range apps {
@@ -60,7 +61,8 @@ func (v View) editedApplications(apps []result.App) []report.Group {
 	return report.NonEmpty(groups...)
 }
 
-// groupObjects returns a group for each distinct change, whose title names the objects and their fate.
+// groupObjects returns a group for each distinct change. The title names the objects with that change, and says what
+// the sync does to them, such as "restarts". Without Wide, the objects beyond maxObjectGroups groups are only named.
 func (v View) groupObjects(objects []editedObject) (groups []report.Group) {
 	nameOf := func(o editedObject) string { return o.name }
 	changeOf := func(o editedObject) string { return o.fate + "\n" + strings.Join(o.lines, "\n") }
@@ -114,8 +116,9 @@ func fateOf(o result.Object) string {
 	return strings.Join(fates, ", ")
 }
 
-// withoutObjectRisks returns the apps without the risks that the list of an edit's objects shows: restarts, pruned objects
-// and images. With Wide, the images get their table. An object that preview.hide keeps from that list keeps its risks.
+// withoutObjectRisks returns a copy of apps without the risks that an edit's list of objects already shows: restarts,
+// prunes and changed images. With Wide, it keeps the image risks, so that they get a table. An object that preview.hide
+// hides is not in that list, so it keeps all its risks.
 func (v View) withoutObjectRisks(apps []result.App) []result.App {
 	isListed := func(r assess.Risk) bool {
 		isFate := r.Kind == assess.Restart || r.Kind == assess.Prune

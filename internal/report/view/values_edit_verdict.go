@@ -14,7 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// editVerdict returns the first line of an edit's report. Its first word follows from the worst thing in the report.
+// editVerdict returns the first line of an edit's report. The line starts with "Refused", "Incomplete", "Warning" or
+// "OK", whichever is the worst that applies.
 func (v View) editVerdict(edits *overrides.Edits, effect *result.Report, found sortedFindings) string {
 	if edits.Refused() {
 		return "Refused: " + v.refusal(edits, len(found.errors)) + "."
@@ -49,7 +50,8 @@ func (v View) refusal(edits *overrides.Edits, errors int) string {
 	return "the edit fits none of the apps"
 }
 
-// editWarning says the worst about an edit that is not refused. It returns "" if there is nothing to warn of.
+// editWarning returns a phrase for the most serious problem of an edit that is not refused, or "" if there is no
+// problem.
 func editWarning(edits *overrides.Edits, effect *result.Report, warnings []finding.Finding) string {
 	unread := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return len(a.Unknown) > 0 })
 	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
@@ -73,7 +75,8 @@ func editWarning(edits *overrides.Edits, effect *result.Report, warnings []findi
 	return ""
 }
 
-// Danger says the worst that a change does, to follow "this change". It returns "" if nothing is lost or can break.
+// Danger returns the worst effect of a change, in words that can follow "this change", such as "deletes data". It
+// returns "" if the change loses no data and can break nothing.
 func Danger(effect *result.Report) string {
 	switch {
 	case effect.LosesData():

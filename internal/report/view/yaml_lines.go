@@ -11,7 +11,8 @@ import (
 // hunk holds neighbouring lines that an edit removes, and the lines that it adds in their place.
 type hunk struct{ removed, added []origin.Line }
 
-// hunksOf splits the changed lines of a file where unchanged ones stand between them.
+// hunksOf groups the changed lines of a file into hunks. A new hunk starts wherever unchanged lines lie between two
+// changed lines. A removed line has its number in the old file, and an added line has its number in the new file.
 func hunksOf(lines []origin.Line) (all []hunk) {
 	growth := 0 // how many lines the file has gained so far
 	end := 0    // the number in the new file of the line after the last hunk
@@ -53,7 +54,8 @@ func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, "
 
 func startsItem(line string) bool { return strings.HasPrefix(strings.TrimLeft(line, " ")+" ", "- ") }
 
-// firstBlock returns the first line and the lines that are nested in it. A key's items can have the indent of the key.
+// firstBlock returns the first line and the lines that are nested in it. If the first line is a key, list items with
+// the same indent count as nested, as they do in YAML.
 func firstBlock(lines []origin.Line) []origin.Line {
 	head := lines[0].Text
 	_, _, isKey := cutKey(head)
@@ -64,7 +66,7 @@ func firstBlock(lines []origin.Line) []origin.Line {
 	for i, line := range lines[1:] {
 		isItemOfKey := isKey && startsItem(line.Text) && indentOf(line.Text) == indentOf(head)
 		switch {
-		case line.Text == "", line.Text == redact.Mask: // Only a later line tells where this one belongs.
+		case line.Text == "", line.Text == redact.Mask: // This line is in the block only if a later line is.
 		case isItemOfKey, indentOf(line.Text) > indentOf(head):
 			end = i + 2
 		default:

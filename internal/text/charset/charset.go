@@ -25,8 +25,9 @@ func IsUTF16(text []byte) bool {
 	return hasMark || evenAreZero != oddAreZero
 }
 
-// Pasted returns an error message if an unquoted scalar has a Unicode lookalike of YAML punctuation, or else "". Such
-// characters are normal in prose, so it checks only the scalar's ends and the position after a colon or dash.
+// Pasted checks an unquoted YAML scalar for signs of pasting from a web page: a Markdown code fence, or a Unicode
+// character that looks like a quote, a dash or a space. It returns an error message, or "" if it finds nothing. Such
+// characters are normal in prose, so it checks only the scalar's ends and the position after a colon or a leading dash.
 func Pasted(scalar string) string {
 	if strings.HasPrefix(scalar, "```") {
 		return "a Markdown code fence was pasted along; remove it"
@@ -53,9 +54,11 @@ func Deceptive(r rune) bool {
 	return what != ""
 }
 
+// describe names the kind of lookalike character that r is, or returns "" for an ordinary character. blank is true for
+// a space or an invisible character.
 func describe(r rune) (what string, blank bool) {
 	switch {
-	case r <= unicode.MaxASCII:
+	case r <= unicode.MaxASCII: // ASCII has no lookalikes, and the next case must not match a plain space.
 	case unicode.Is(unicode.Zs, r):
 		return "a non-breaking or wide space", true
 	case strings.ContainsRune("\u200b\u200c\u200e\u2060\ufeff\u00ad", r):
