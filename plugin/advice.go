@@ -9,12 +9,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
-// withTarget adds the flags of this run, such as --context and --repo, to each command in advice that takes them.
-// Without the flags, the user would run advice about one cluster against the current context, which may be another
-// cluster.
+// withTarget adds the flags of this run, such as --context and --repo, to the commands that the advice suggests.
+// A copied command then acts on the same cluster and repo as this run.
 func (a advisor) withTarget(advice string) string {
+	// Point the git command in assess.PulledCommit at this run's repo.
 	pullInRepo := strings.ReplaceAll(assess.PulledCommit, "git ", a.repo.git(""))
 	advice = strings.ReplaceAll(advice, assess.PulledCommit, pullInRepo)
+	// Go from right to left, so that an insertion does not move the remaining commands.
 	for _, found := range slices.Backward(findSuggestions(a.root, advice)) {
 		if missing := a.missingFlags(found); len(missing) > 0 {
 			advice = advice[:found.end] + " " + strings.Join(missing, " ") + advice[found.end:]
@@ -81,7 +82,12 @@ func (a advisor) completeMessage(message string) string {
 	for line := range strings.SplitSeq(message, "\n") {
 		cause, advice := cutCause(line, a.typed)
 		advice = a.withTarget(advice)
-		toCopy := slices.DeleteFunc(findSuggestions(a.root, advice), func(s suggestion) bool { return s.isGit || !s.hasFlags() })
+		var toCopy []suggestion
+		for _, s := range findSuggestions(a.root, advice) {
+			if !s.isGit && s.hasFlags() {
+				toCopy = append(toCopy, s)
+			}
+		}
 		lines = append(lines, cause+strings.Join(splitAfter(advice, toCopy), "\n  "))
 	}
 	return strings.Join(lines, "\n")

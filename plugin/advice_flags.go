@@ -107,7 +107,7 @@ func (a advisor) missingFlags(s suggestion) []string {
 	return slices.DeleteFunc(wanted, s.sets)
 }
 
-// pluginFlags returns the flags of the run that a suggested command of the plugin takes.
+// pluginFlags returns the flags to pass on from this run to a suggested "kubectl apl" command.
 func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 	if a.repo.dir != "" && !s.setsMarked(excludesRepo) {
 		wanted = append(wanted, "--repo="+phrase.ShellQuote(a.repo.dir))

@@ -59,12 +59,13 @@ func findSuggestions(root *cobra.Command, advice string) (all []suggestion) {
 	}
 }
 
-// findUnquoted returns the position of the first match of pattern's group 1 in text, or -1, -1. The pattern must match
-// quotations outside that group, as commandStart does, so that quoted text is skipped.
+// findUnquoted returns the position of the first match outside quotes, or -1, -1. The pattern must have the form
+// "quotation|(wanted text)", as commandStart does.
 func findUnquoted(pattern *regexp.Regexp, text string) (start, end int) {
 	for _, match := range pattern.FindAllStringSubmatchIndex(text, -1) {
-		if match[2] >= 0 {
-			return match[2], match[3]
+		groupStart, groupEnd := match[2], match[3]
+		if groupStart >= 0 { // Otherwise, the match is a quotation.
+			return groupStart, groupEnd
 		}
 	}
 	return -1, -1
@@ -140,8 +141,8 @@ func pluginCommand(root *cobra.Command, words []string) (cmd *cobra.Command, cou
 	return cmd, count
 }
 
-// startsWithName reports whether words, which follow a subcommand, start with an argument and not with prose. It is
-// true after "diff" in "diff wiki" and "diff wiki --manifests", and false in "history lists them" and "collect again".
+// startsWithName guesses whether the first word after a subcommand is a name, rather than the rest of a sentence.
+// For example, "wiki" in "diff wiki --manifests" is a name, but "lists" in "history lists them" is not.
 func startsWithName(words []string) bool {
 	if len(words) == 0 || proseWord.MatchString(words[0]) {
 		return false
@@ -167,7 +168,7 @@ func (s suggestion) sets(flag string) bool {
 	})
 }
 
-// setsMarked reports whether a command of the plugin sets a flag that has an annotation.
+// setsMarked reports whether the suggested plugin command sets any flag that carries the given annotation.
 func (s suggestion) setsMarked(annotation string) (found bool) {
 	s.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
 		if marked(flag, annotation) && s.sets("--"+flag.Name) {
@@ -196,13 +197,15 @@ func splitAfter(advice string, commands []suggestion) (lines []string) {
 	return append(lines, advice[start:])
 }
 
-// cutCause splits a line of an error or a warning into its cause and its advice, as in "cause; advice". It never splits
-// within a quotation, or within a command that the user has typed as an argument.
+// cutCause splits a message of the form "cause; advice". It never splits inside a quotation. typed holds the user's
+// command-line arguments, which the message may repeat.
 func cutCause(line string, typed []string) (cause, advice string) {
+	// A command that the user has typed is not advice. Blank it out, and keep the positions the same.
 	searched := line
 	for _, argument := range typed {
 		parts := strings.Split(argument, "=") // An error can repeat only the value of --set=key=value.
-		for _, text := range slices.Insert(parts, 0, argument) {
+		wholeAndParts := append([]string{argument}, parts...)
+		for _, text := range wholeAndParts {
 			if strings.Contains(text, "kubectl ") {
 				searched = strings.ReplaceAll(searched, text, strings.Repeat("_", len(text)))
 			}

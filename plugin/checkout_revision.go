@@ -72,9 +72,9 @@ func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.St
 	return c.found[revision]
 }
 
-// read returns a folder with the files of revision. If the clone has the revision but another commit is checked out,
-// read exports the revision into the store's cache. Otherwise it returns the checkout itself. It warns if the checkout
-// differs from the revision. The method at caches the result.
+// read returns a folder with the files of the given revision. If another commit is checked out, it tries to export the
+// revision into the store's cache. The fallback is the checkout itself. Any difference causes a warning.
+// Callers use c.at, which caches the result.
 func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.Store) string {
 	problem, commit := c.compare(ctx, revision)
 	if commit != "" {
@@ -130,8 +130,9 @@ func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit st
 	}
 	for _, ref := range refs {
 		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" {
-			isFoundAsBranch := ref != name && !strings.HasPrefix(ref, "refs/tags/")
-			return commit, isFoundAsBranch || ref == "HEAD"
+			isTag := strings.HasPrefix(ref, "refs/tags/")
+			isVerbatim := ref == name // a commit ID, a full ref or HEAD
+			return commit, ref == "HEAD" || (!isTag && !isVerbatim)
 		}
 	}
 	return "", false

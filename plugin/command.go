@@ -73,8 +73,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 	return flags{cmd.Flags(), c}
 }
 
-// setConnection sets the connection, which may be nil, and must be called after c.cmd is set. If there is a connection,
-// it annotates c.cmd with usesCluster, so that advice which suggests this command gets flags such as --context.
+// setConnection stores the cluster connection, which may be nil. Call it after c.cmd is set.
 func (c *command) setConnection(connection *connection) {
 	c.connection = connection
 	if connection == nil {
@@ -83,7 +82,7 @@ func (c *command) setConnection(connection *connection) {
 	if c.cmd.Annotations == nil {
 		c.cmd.Annotations = map[string]string{}
 	}
-	c.cmd.Annotations[usesCluster] = "true"
+	c.cmd.Annotations[usesCluster] = "true" // Advice that suggests this command then gets flags such as --context.
 }
 
 // newParentCmd returns a command that only groups subcommands.

@@ -58,8 +58,8 @@ func (c *connection) config() (*rest.Config, error) {
 	return config, nil
 }
 
-// contexts returns the kubeconfig and a list of context names. If all is true, the list has all contexts, sorted.
-// Otherwise it has names in the given order, without duplicates, and an unknown name is an error.
+// contexts returns the kubeconfig and the names of the selected contexts. With all set, these are all contexts, sorted.
+// Otherwise they are the given names, in order and without duplicates. An unknown name is an error.
 func (c *connection) contexts(names []string, all bool) (api.Config, []string, error) {
 	config, err := c.flags.ToRawKubeConfigLoader().RawConfig()
 	known := slices.Sorted(maps.Keys(config.Contexts))

@@ -20,7 +20,9 @@ func (c *command) deps() workflow.Deps {
 // platformDeps is like deps, for a command that takes -f and the helmfile flags.
 func (c *command) platformDeps(ctx context.Context, filenames []string, platform *platformFlags) workflow.Deps {
 	deps := c.deps()
-	deps.Cluster, deps.Snapshot, deps.Helmfile = c.clientOrFiles, snapshot(filenames, c.readLiveFiles), platform.source()
+	deps.Cluster = c.clientOrFiles
+	deps.Snapshot = snapshot(filenames, c.readLiveFiles)
+	deps.Helmfile = platform.source()
 	deps.Repo = func() (*gitrepo.Repo, error) {
 		repo, err := c.openRepo()
 		return repo, c.withCloneLine(ctx, err, filenames)

@@ -35,16 +35,16 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	return nil
 }
 
-// failOnOutcome returns the sentence that explains the exit code under --fail-on. found lists the conditions of failOn
-// that the preview meets. It returns "" if the exit code would be 0 even without --fail-on. The scripts in ci/ look for
-// the words "Passes --fail-on" to tell that case from a run that passes only because of the flag.
-func failOnOutcome(previewed *result.Report, failOn result.FailOn, found []string) string {
-	if len(found) > 0 {
-		return fmt.Sprintf("Fails --fail-on %s.", strings.Join(found, ","))
+// failOnOutcome returns the sentence that explains the exit code under --fail-on. metConditions are the conditions of
+// the flag that the preview meets.
+func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions []string) string {
+	if len(metConditions) > 0 {
+		return fmt.Sprintf("Fails --fail-on %s.", strings.Join(metConditions, ","))
 	}
 	if !previewed.Differs() && !previewed.Incomplete() {
-		return ""
+		return "" // The run would pass without --fail-on too.
 	}
+	// The scripts in ci/ look for these words to see that a run passes only because of the flag.
 	passes := "Passes --fail-on " + strings.Join(failOn, ",")
 	failed := slices.ContainsFunc(previewed.Apps, func(a result.App) bool { return a.Result == result.Failed })
 	if failed || previewed.Incomplete() {

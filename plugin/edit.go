@@ -194,9 +194,8 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 	}
 }
 
-// isUnfinished reports whether --push is set and an earlier edit of the app has not been pushed or waited for yet. The
-// text in the editor already contains that edit, so saving the text unchanged finishes the earlier edit instead of
-// cancelling.
+// isUnfinished reports whether --push has an earlier edit of the app to finish. Such an edit is committed, but not yet
+// pushed or waited for. The editor already shows it, so saving the text unchanged finishes it instead of cancelling.
 func (o *editOptions) isUnfinished(ctx context.Context) bool {
 	if !o.push {
 		return false

@@ -10,9 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// namesObject reports whether the argument o.name is the KIND/NAME of an object to edit. It returns false if the
-// argument also matches an app, or looks like a mistyped NAMESPACE/RELEASE of an app. It also returns false with
-// --path, because the command then edits a value of the object's app.
+// namesObject reports whether the argument is an object such as deployment/wiki, and not an app such as docs/wiki.
 func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	repo, err := o.tree.Repo(ctx)
 	if err != nil {
@@ -20,7 +18,8 @@ func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	}
 	name := workload.ParseName(o.name)
 	isApp := len(appname.Matches(o.name, repo.Apps())) > 0
-	if name.Kind == "" || len(o.key) > 0 || isApp {
+	editsValue := len(o.key) > 0 // With --path, the command edits a value of the object's app.
+	if name.Kind == "" || editsValue || isApp {
 		return false, nil
 	}
 	beginsWithNamespace := slices.ContainsFunc(repo.Apps(), func(id app.ID) bool { return id.Namespace == name.Kind })

@@ -146,7 +146,8 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	return list, overrides, ctx.Err()
 }
 
-// selectApps returns the repo, and the apps that names and -n select. The name of a workload or a pod selects its app.
+// selectApps returns the repo and the selected apps. The given names and -n make the selection. The name of a workload
+// or a pod selects its app.
 func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names []string) (inventory.Repo, []app.ID, error) {
 	repo, err := tree.Repo(ctx)
 	if err != nil {

@@ -64,8 +64,8 @@ func (g *getOutput) template() (printers.ResourcePrinter, error) {
 	return template, nil
 }
 
-// printWith returns a result that prints data with template, one of kubectl's printers. The JSON of data must have a
-// "kind" field. If the template fails, nothing is printed.
+// printWith wraps the data so that it is printed with one of kubectl's template printers. The JSON of the data must have
+// a "kind" field. If the template fails, nothing is printed.
 func printWith(template printers.ResourcePrinter, data any) customData {
 	return customData{data, func(out io.Writer) error {
 		object, err := runtime.Decode(unstructured.UnstructuredJSONScheme, []byte(phrase.JSON(data)))

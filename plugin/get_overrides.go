@@ -15,13 +15,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
-// readOverrides returns the overrides of apps with their states. It also updates apps: it counts each app's overrides
-// that need attention, and adds a finding to an app that has no finding yet. Without --overrides, it looks only for the
-// overrides that need attention.
+// readOverrides lists the overrides of the given apps, with their states. Without --overrides, it lists only those that
+// need attention. It also records the results in the given apps: a count of such overrides, and a first finding.
 func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List, known facts.Cluster) (*overrides.OverrideList, error) {
 	request := overrides.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides}
 	for _, a := range apps.Items {
-		if len(a.Overrides) > 0 || a.Files.Overrides != "" {
+		hasOverrides := len(a.Overrides) > 0 || a.Files.Overrides != ""
+		if hasOverrides {
 			request.Apps = append(request.Apps, a.ID())
 		}
 	}
@@ -29,7 +29,7 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 		request.History = o.fileLog(tree.Dir)
 	}
 	store, err := o.charts.store()
-	if err != nil && o.cmd.Flags().Changed("charts") {
+	if err != nil && o.cmd.Flags().Changed("charts") { // Without --charts, the charts are optional.
 		return nil, err
 	}
 	if err == nil {

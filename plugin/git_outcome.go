@@ -63,8 +63,8 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, partial: true}
 }
 
-// withPushAndWait returns out, the outcome of a commit, extended by what --push and --wait have done and by err. If the
-// push or the wait has failed, it adds advice on how to continue to the error.
+// withPushAndWait adds the results of --push and --wait to the outcome of a commit. It stores the given error in the
+// outcome. After a failed push or wait, that error also tells the user how to continue.
 func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) outcome {
 	if w.Status != workflow.Refused && w.Status != workflow.Held {
 		out = c.withPush(out, w.Branch, w.Pushed)
@@ -93,9 +93,9 @@ func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) ou
 	return out
 }
 
-// withPush returns out with a sentence about the push added to its text. pushed is nil if nothing was pushed.
+// withPush adds a sentence about the push to the given outcome. The pushed argument is nil if nothing was pushed.
 func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.Pushed) outcome {
-	earlier := branch.Ahead // commits from before this run, which the push also publishes
+	earlierCommits := branch.Ahead // commits from before this run, which the push also publishes
 	isUnpushed := pushed == nil && !c.dry()
 	switch {
 	case !c.push || isUnpushed:
@@ -104,20 +104,20 @@ func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.
 		out.text += fmt.Sprintf(" It would be pushed to %s", branch.Upstream)
 	case pushed.Already:
 		out.text = fmt.Sprintf("%s Nothing to push: %s has it", out.text, branch.Upstream)
-		earlier = 0
+		earlierCommits = 0
 	case pushed.Onto != "":
 		out.text += fmt.Sprintf(" Rebased onto %.10s and pushed %.10s to %s", pushed.Onto, pushed.Commit, branch.Upstream)
 	case pushed.Commit == branch.Head: // This run made no commit, and pushed the existing HEAD.
 		out.text = fmt.Sprintf("Nothing to write. Pushed %.10s to %s", branch.Head, branch.Upstream)
-		earlier-- // The text already names HEAD.
+		earlierCommits-- // The text already names HEAD.
 	default:
 		out.text += fmt.Sprintf(" Pushed %.10s to %s", pushed.Commit, branch.Upstream)
 	}
 	if !c.dry() {
 		out.next, out.undo = statusCommand, ""
 	}
-	if earlier > 0 {
-		out.text += ", with " + finding.Count(earlier, "earlier commit") + " of this branch"
+	if earlierCommits > 0 {
+		out.text += ", with " + finding.Count(earlierCommits, "earlier commit") + " of this branch"
 	}
 	out.text += "."
 	out.idle = false

@@ -116,15 +116,14 @@ func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, cl
 	return o.finish(o.view().Recent(recent), recent, false, outcome{})
 }
 
-// request returns the history request for the app that name stands for. It looks for the app in the work tree, then in
-// earlier commits, because a rollback removes an app's files. If no app matches, it treats name as a workload or a pod,
-// and looks for its app.
+// request builds the history request for the named app. The name can also be that of a workload or a pod.
 func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) (history.Request, error) {
 	repo, err := tree.Repo(ctx)
 	if err != nil {
 		return history.Request{}, err
 	}
 	if len(appname.Matches(name, repo.Apps())) == 0 {
+		// A rollback removes an app's files, so look for the app in earlier commits too.
 		former, err := clone.FormerApps(ctx)
 		if err != nil {
 			return history.Request{}, err
@@ -135,6 +134,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	}
 	names := []string{name}
 	if len(appname.Matches(name, repo.Apps())) == 0 {
+		// It is no app, so try it as a workload or a pod.
 		finder := &valuesOptions{command: o.command, charts: o.charts}
 		names, err = finder.appsFor(ctx, tree, names)
 		if err != nil {

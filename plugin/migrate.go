@@ -148,16 +148,17 @@ func (o *migrateOptions) completeBackup() (err error) {
 	return nil
 }
 
-// checkAcceptIntroduced catches "--accept-introduced APP", written with a space in place of "=". The flag's value is
-// optional, so APP is parsed as an argument, and the bare flag accepts the keys of every named app. It returns an error
-// if apps names other apps too, and otherwise warns. typed is the command line before parsing.
-func (o *migrateOptions) checkAcceptIntroduced(typed, apps []string) error {
-	for i := 1; i < len(typed); i++ {
-		name := typed[i]
-		if typed[i-1] != "--accept-introduced" || strings.HasPrefix(name, "-") {
+// checkAcceptIntroduced catches a typo: "--accept-introduced APP" in place of "--accept-introduced=APP". With the space,
+// APP becomes an argument, and the flag applies to every named app. That is an error if other apps are named too, and
+// a warning otherwise.
+func (o *migrateOptions) checkAcceptIntroduced(rawArgs, apps []string) error {
+	for i := 1; i < len(rawArgs); i++ {
+		name := rawArgs[i]
+		if rawArgs[i-1] != "--accept-introduced" || strings.HasPrefix(name, "-") {
 			continue
 		}
-		if slices.ContainsFunc(apps, func(other string) bool { return other != name }) {
+		namesOtherApps := slices.ContainsFunc(apps, func(other string) bool { return other != name })
+		if namesOtherApps {
 			return fmt.Errorf("--accept-introduced %s would accept the keys of every named app; "+
 				"write --accept-introduced=%[1]s, or --accept-introduced=all", name)
 		}
@@ -201,11 +202,11 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), ending)
 }
 
-// rootAppFix returns how to decide whether to apply the fix that keeps the root app syncing. If --fix-root-app is
-// given, even as false, the flag decides. Otherwise a user at a terminal is asked, unless the output is
-// machine-readable.
+// rootAppFix decides whether to apply the fix that keeps the root app syncing. It returns the value of --fix-root-app,
+// or a function that asks the user.
 func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
-	if o.cmd.Flags().Changed("fix-root-app") || !o.streams.interactive() || !o.humanReadable() {
+	flagGiven := o.cmd.Flags().Changed("fix-root-app") // --fix-root-app=false counts too
+	if flagGiven || !o.streams.interactive() || !o.humanReadable() {
 		return workflow.FixRootApp{Wanted: o.fixRootApp}
 	}
 	return workflow.FixRootApp{Ask: func(ctx context.Context, action string) (bool, error) {
@@ -219,16 +220,16 @@ func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
 	}}
 }
 
-// clusterName returns "NAME at DOMAIN" from the cluster file of the values repo. If that file gives neither, and the
-// Applications were read through the kubeconfig, it returns the name of the cluster or context. Otherwise it returns
-// "".
+// clusterName returns a name for the cluster, or "" if there is none. It prefers "NAME at DOMAIN" from the cluster file
+// of the values repo, and falls back to the kubeconfig.
 func (o *migrateOptions) clusterName() string {
 	dir, _ := findRepo(o.repo.dir)                                   // the plan has read the repo
 	text, _ := os.ReadFile(filepath.Join(dir, platform.ClusterFile)) // the file is optional
 	file, _ := values.DecodeObject("", text)                         // kubectl apl validate reports a bad file
 	name := phrase.Join(" at ", kube.NestedString(file, "spec", "name"), kube.NestedString(file, "spec", "domainSuffix"))
 	readsCluster := len(o.filenames) == 0
-	if f := o.connection.flags; name == "" && readsCluster && *f.APIServer == "" {
+	f := o.connection.flags
+	if name == "" && readsCluster && *f.APIServer == "" { // With -f or --server, the kubeconfig may name another cluster.
 		config, _ := f.ToRawKubeConfigLoader().RawConfig() // the plan has used it
 		name = cmp.Or(*f.ClusterName, *f.Context, config.CurrentContext)
 	}
@@ -263,14 +264,15 @@ func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.b
 func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outcome {
 	plan := result.Plan
 	ending := o.gitOutcome(result.Written, err)
-	if result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil {
+	hasUnpushedArtifacts := result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil
+	if hasUnpushedArtifacts {
 		ending.next = o.holdStep()
 	}
 	if result.OffersFix && plan.Artifacts == nil {
 		ending.next = cmp.Or(o.stepWithFix(result.Written), ending.next)
 	}
-	if len(plan.Git) > 0 {
-		ending.text += " Note: " + strings.TrimSuffix(phrase.List(plan.Git, 1), ".") + "."
+	if reasonsForGitBinary := plan.Git; len(reasonsForGitBinary) > 0 {
+		ending.text += " Note: " + strings.TrimSuffix(phrase.List(reasonsForGitBinary, 1), ".") + "."
 	}
 	wouldMoveApps := result.Status == workflow.Planned && plan.Summary.Migrate > 0
 	if wouldMoveApps && o.backupPlace() != "" && !o.options.ListOverrides {
@@ -289,9 +291,8 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 	return ending
 }
 
-// stepWithFix returns the advice to run the command again with --push, --wait and --fix-root-app, because a plain git
-// push could stall the root app. If this run has made a commit, the advice is to drop that commit first. It returns ""
-// unless the run was a dry run, or made a commit without -f.
+// stepWithFix advises the user to run migrate again with --push, --wait and --fix-root-app. The reason is that a plain
+// git push could stall the root app. It returns "" if the advice does not apply to this run.
 func (o *migrateOptions) stepWithFix(written workflow.Written) string {
 	var missingFlags []string
 	for _, name := range []string{"push", "wait", "fix-root-app"} {
@@ -304,7 +305,8 @@ func (o *migrateOptions) stepWithFix(written workflow.Written) string {
 	case written.Status == workflow.Planned:
 		advice += " in place of --dry-run"
 	case written.Status == workflow.Committed && len(o.filenames) == 0:
-		return "a plain push can stall the root app, so run " + o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit)) + ", and then " + advice
+		dropCommit := o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit))
+		return "a plain push can stall the root app, so run " + dropCommit + ", and then " + advice
 	default:
 		return ""
 	}

@@ -63,8 +63,12 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 	if plan == nil {
 		return err
 	}
-	appsWithSteps := slices.DeleteFunc(slices.Clone(plan.Apps), func(a handover.App) bool { return len(a.Steps) == 0 })
-	appCount := len(appsWithSteps)
+	appCount := 0
+	for _, a := range plan.Apps {
+		if len(a.Steps) > 0 {
+			appCount++
+		}
+	}
 	ending := o.clusterOutcome(ctx, err, plan.Begun(), "Handed over "+finding.Count(appCount, "Application")+".")
 	stopped := errors.Is(err, handover.ErrRefused) || errors.Is(err, handover.ErrNotAdopted)
 	switch {

@@ -41,20 +41,22 @@ type customData struct {
 	print  printFunc
 }
 
-// finish ends a command: it adds the text and advice of ending to the report r, and prints r. If the format is
-// machine-readable, it prints data instead. The returned error determines the exit code. It is errFindings (code 1) if
-// hasFindings is true and nothing failed.
+// finish prints the result of a command, and returns the error that sets the exit code. People get the report, with the
+// closing text and advice added. A machine-readable format gets the data. Findings alone give errFindings (exit code 1).
 func (c *command) finish(r *report.Report, data any, hasFindings bool, ending outcome) error {
 	c.streams.Quiet()
 	r.Failed = r.Failed || hasFindings || ending.err != nil
 	r.Outcome = phrase.Join(" ", r.Outcome, ending.text)
 	switch {
 	case ending.err != nil:
-		r.Verdict, r.Outcome, r.Next = "Stopped by an error. "+r.Verdict, "", nil
+		r.Verdict = "Stopped by an error. " + r.Verdict
+		r.Outcome = ""
+		r.Next = nil
 	case ending.next != "":
 		r.Next = append([]string{ending.next}, r.Next...)
 	case hasFindings && ending.idle:
-		r.Outcome, r.Next = "Nothing to write.", []string{runAgain}
+		r.Outcome = "Nothing to write."
+		r.Next = []string{runAgain}
 	}
 	if ending.undo != "" && r.Undo == nil {
 		r.Undo = []string{ending.undo}
@@ -62,7 +64,8 @@ func (c *command) finish(r *report.Report, data any, hasFindings bool, ending ou
 	var err error
 	switch {
 	case c.humanReadable():
-		err = c.print(r, ending.err == nil)
+		mayPage := ending.err == nil
+		err = c.print(r, mayPage)
 	case ending.err == nil || ending.partial:
 		err = c.printData(data)
 		if ending.err == nil {

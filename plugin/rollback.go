@@ -181,12 +181,12 @@ func (o *rollbackOptions) confirm(ctx context.Context, plan rollbackeffect.Resul
 	return o.streams.confirm(ctx, question, "y", "yes")
 }
 
-// pushedOutcome describes a successful run with --push. idle is true if the plan had nothing to do; such a run may
-// still have pushed the commit of an earlier run.
-func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome {
+// pushedOutcome describes a successful run with --push. A run with an empty plan may still have pushed the commit of an
+// earlier run.
+func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, isEmptyPlan bool) outcome {
 	ending := outcome{text: "Restored, and removed " + finding.Count(len(plan.Files), "file") + "."}
 	switch {
-	case idle:
+	case isEmptyPlan:
 		ending.text = "Nothing to restore."
 	case len(plan.Files) == 0:
 		ending.text = "Restored."

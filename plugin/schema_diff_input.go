@@ -27,10 +27,14 @@ func (o *schemaDiffOptions) readCharts(ctx context.Context, in *drift.Input, old
 	if err != nil {
 		return nil, err
 	}
-	for _, side := range []struct {
-		arg  string
-		into *drift.Source
-	}{{old, &in.Old}, {new, &in.New}} {
+	sides := []struct {
+		arg    string
+		source *drift.Source
+	}{
+		{arg: old, source: &in.Old},
+		{arg: new, source: &in.New},
+	}
+	for _, side := range sides {
 		located, name, err := o.locate(ctx, store, side.arg)
 		if err != nil {
 			return nil, err
@@ -42,7 +46,7 @@ func (o *schemaDiffOptions) readCharts(ctx context.Context, in *drift.Input, old
 		if note := located.Note(); note != "" {
 			o.warn("%s", note)
 		}
-		*side.into = drift.Source{Chart: loaded, Origin: located.Origin()}
+		*side.source = drift.Source{Chart: loaded, Origin: located.Origin()}
 		names = append(names, name)
 	}
 	return names, nil
@@ -114,11 +118,10 @@ func folderName(arg string) string {
 	return filepath.Base(absolute)
 }
 
-// compare compares the old and the new chart of in. If there is a values repo, it also checks the apps that use the
-// charts. folders has the folder or chart names by which these apps are found, besides the names in the charts
-// themselves.
+// compare compares the old chart with the new one. If there is a values repo, it also checks the apps that use them.
+// It finds these apps by the charts' own names, and by the given folder names.
 func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders []string) (*drift.Report, error) {
-	if _, err := findRepo(o.repo.dir); err != nil && o.repo.dir == "" {
+	if _, err := findRepo(o.repo.dir); err != nil && o.repo.dir == "" { // Without --repo, the values repo is optional.
 		if len(o.wanted) > 0 {
 			return nil, fmt.Errorf("--app: %w", err)
 		}
@@ -134,7 +137,8 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 		return nil, err
 	}
 	in.Repo = true
-	in.Apps, in.Unread, err = drift.Users(repo, drift.Names(in.Old.Chart, in.New.Chart, folders...), o.wanted)
+	chartNames := drift.Names(in.Old.Chart, in.New.Chart, folders...)
+	in.Apps, in.Unread, err = drift.Users(repo, chartNames, o.wanted)
 	if errors.Is(err, inventory.ErrNoApp) {
 		return nil, fmt.Errorf("--app: %w; its Application file is not below %s", err, tree.Dir)
 	}
@@ -146,6 +150,8 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 		return nil, err
 	}
 	definitions := &blame.Repo{Files: repo, Cluster: facts.Cluster{KubeVersion: known.KubeVersion}}
-	in.Gate = gate.Gate(definitions.Checker(known.Server(&apicheck.Server{}, true)))
+	server := known.Server(&apicheck.Server{}, true)
+	checker := definitions.Checker(server)
+	in.Gate = gate.Gate(checker)
 	return drift.Compare(ctx, in)
 }

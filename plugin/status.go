@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"io"
 
@@ -54,9 +53,11 @@ sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
 }
 
 func (o *statusOptions) run(ctx context.Context, names []string) error {
-	errFlags := o.excludes("watch", "filename")
-	if errFlags != nil || o.in.RootApp == "" {
-		return cmp.Or(errFlags, errNoRootApp)
+	if err := o.excludes("watch", "filename"); err != nil {
+		return err
+	}
+	if o.in.RootApp == "" {
+		return errNoRootApp
 	}
 	o.in.Names, o.in.Namespace = names, o.connection.namespace()
 	o.in.Detector = secret.New()

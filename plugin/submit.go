@@ -211,8 +211,8 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outco
 	}), failed, ending)
 }
 
-// warnAbout warns if apl-webhook has not enforced its rules on a submission, or if it is unknown which version of the
-// custom file the values are based on.
+// warnAbout prints the warnings for a submission. One says that apl-webhook has not enforced its rules. The other says
+// that the base is unknown. The base is the version of the custom file that the user started from.
 func (o *submitOptions) warnAbout(r *collect.Receipt) {
 	switch r.Judged {
 	case collect.Nobody:

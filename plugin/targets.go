@@ -28,9 +28,8 @@ func (c *command) releaseNamespace() {
 	}
 }
 
-// appsFor returns names, with each name of a workload or pod replaced by the name of its app. It keeps any other
-// unknown name, for the caller to report. Finding a workload needs the charts, but appsFor does not offer to fetch a
-// missing chart, because an unknown name is usually a typo.
+// appsFor replaces each name of a workload or pod with the name of its app. Other names stay as they are, so the caller
+// reports the unknown ones.
 func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []string) ([]string, error) {
 	if len(names) == 0 || o.skipCharts {
 		return names, nil
@@ -49,7 +48,7 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	if err != nil {
 		return nil, err
 	}
-	quiet.loaded.offered = true // suppresses the offer to fetch a chart
+	quiet.loaded.offered = true // Do not offer to fetch a missing chart: an unknown name is usually a typo.
 	repo, err := quiet.repoToRender(tree)
 	if err != nil {
 		return nil, err
@@ -58,30 +57,31 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	if err != nil {
 		return nil, err
 	}
-	if namesObject := !slices.Equal(apps, names); namesObject {
+	foundWorkload := !slices.Equal(apps, names)
+	if foundWorkload { // -n meant the namespace of the workload, not that of Argo CD.
 		o.releaseNamespace()
 	}
 	return apps, nil
 }
 
-// completeTargets returns the shell completion for an app or a KIND/NAME. It offers the apps that match the typed word.
-// If no app matches, it offers the objects for a word such as "deployment/", and otherwise the kinds of workloads. apps
-// completes the names of apps, and is nil for a command that takes no app.
-func (o *valuesOptions) completeTargets(apps cobra.CompletionFunc) cobra.CompletionFunc {
+// completeTargets returns the shell completion for an app or a KIND/NAME. Matching apps come first. Without one, it
+// completes the kind, and then the name. completeApp is nil for a command that takes no app.
+func (o *valuesOptions) completeTargets(completeApp cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) (names []string, directive cobra.ShellCompDirective) {
 		directive = cobra.ShellCompDirectiveNoFileComp
-		if apps != nil {
-			names, directive = apps(cmd, args, word)
+		if completeApp != nil {
+			names, directive = completeApp(cmd, args, word)
 		}
 		switch {
 		case len(names) > 0:
 			return names, directive
 		case strings.Contains(word, "/"):
 			return o.completeObjects(cmd, word), directive
-		case word == "" && apps != nil:
+		case word == "" && completeApp != nil:
 			return nil, directive
 		}
-		if kinds := withPrefix([]string{"cronjob/", "daemonset/", "deployment/", "job/", "statefulset/"}, word); len(kinds) > 0 {
+		kinds := withPrefix([]string{"cronjob/", "daemonset/", "deployment/", "job/", "statefulset/"}, word)
+		if len(kinds) > 0 {
 			return kinds, directive | cobra.ShellCompDirectiveNoSpace
 		}
 		return nil, directive

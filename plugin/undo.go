@@ -97,9 +97,9 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	if err != nil {
 		return nil, err
 	}
-	files, _ := o.openHistory(tree.Dir) // history.Open has already reported an unreadable repository.
-	request := history.UndoRequest{Commit: o.commit, Log: files.FileLog()}
-	request.HasFailed = func(mark string) bool { return overrides.HasFailed(files, mark) }
+	gitRepo, _ := o.openHistory(tree.Dir) // history.Open has already reported an unreadable repository.
+	request := history.UndoRequest{Commit: o.commit, Log: gitRepo.FileLog()}
+	request.HasFailed = func(mark string) bool { return overrides.HasFailed(gitRepo, mark) }
 	for _, id := range repo.Apps() {
 		application, _ := applist.Application(repo, id) // The edit reports a broken file.
 		request.Apps = append(request.Apps, history.RequestFor(id, application, o.helm))
@@ -117,28 +117,32 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	undo, err := clone.Undo(ctx, request)
 	if errors.Is(err, history.ErrNoChange) {
 		subject := phrase.Join(" of ", "overrides", strings.Join(names, " and "))
-		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history lists its commits", phrase.Join(" ", "no commit", o.commit), subject)
+		noCommit := phrase.Join(" ", "no commit", o.commit)
+		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history lists its commits", noCommit, subject)
 	}
 	return undo, err
 }
 
-// describe stores in o the texts for the report and the commit message of an undo, and the command that retries it. If
-// another commit has already done the undo (undo.DoneBy), the texts say so, and this run only finishes that earlier
-// run, for example by pushing.
+// describe prepares the texts of an undo and stores them in o. These are the lines of the report, the commit message,
+// and the command to retry with.
 func (o *undoOptions) describe(undo *history.Undo) {
 	commandFor := func(commit string) string { return history.UndoCommand(commit, undo.Apps()) + o.writeFlags() }
 	o.identity = history.UndoMark(undo.Commit.ID)
 	o.retry = commandFor(undo.Commit.ID)
 	if undo.DoneBy != "" {
+		// An earlier run has committed this undo. This run only finishes it, for example by pushing.
 		o.isFinishing = true
 		o.preface = fmt.Sprintf("Commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID)
-		o.finished = outcome{text: fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID), undo: commandFor(undo.DoneBy)}
+		o.finished = outcome{
+			text: fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID),
+			undo: commandFor(undo.DoneBy),
+		}
 		if !o.push {
 			o.finished.next = history.UndoCommand(undo.Commit.ID, undo.Apps()) + " --push"
 		}
 		return
 	}
-	// The commit message must name the commit that is taken back: as the reason, or in a last line after the user's -m.
+	// The commit message must name the undone commit, which o.identity does. With -m, it goes into an extra last line.
 	if o.message == "" {
 		o.message = o.identity
 	} else {

@@ -238,7 +238,8 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 	return selected, nil
 }
 
-// pathsOf returns the path that an argument names or, if there is no such file, the files of the app that it names.
+// pathsOf turns an argument into the paths to check. An existing path stands for itself. Otherwise the argument is the
+// name of an app, and stands for the files of that app.
 func pathsOf(ctx context.Context, t *repotree.Tree, name string) ([]string, error) {
 	path, errPath := t.Within(name)
 	if !errors.Is(errPath, fs.ErrNotExist) {

@@ -159,8 +159,9 @@ func (o *valuesOptions) complete() error {
 	if o.cmd.Flags().Changed("search") && strings.TrimSpace(o.search) == "" {
 		return errors.New("--search is empty; pass a word of a key's name or description")
 	}
-	return cmp.Or(o.excludes("skip-charts", append([]string{"charts", "fetch"}, editFlags()[2:]...)...), o.excludes("search", "origin", "blame"),
-		o.checkWriteFlags())
+	editsNeedingCharts := editFlags()[2:] // all but --unset and --keep
+	chartFlagNames := append([]string{"charts", "fetch"}, editsNeedingCharts...)
+	return cmp.Or(o.excludes("skip-charts", chartFlagNames...), o.excludes("search", "origin", "blame"), o.checkWriteFlags())
 }
 
 // checkWriteFlags checks the flags that control how an edit is written. It also makes --push imply --write, and makes
@@ -258,7 +259,8 @@ func (o *valuesOptions) show(ctx context.Context, repo overrides.Repo, selected 
 	}
 	// The YAML has only the values, with their origins as comments.
 	o.printStderr(&report.Report{Groups: []report.Group{{Findings: list.Findings}}})
-	return o.finish(r, printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, list.Report) }), false, outcome{})
+	printYAML := printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, list.Report) })
+	return o.finish(r, printYAML, false, outcome{})
 }
 
 func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, selected overrides.ValuesRequest) error {
@@ -269,11 +271,11 @@ func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, sele
 	return o.finish(o.view().Blame(result), result, false, outcome{})
 }
 
-// searchKeys prints the keys that match --search, at or under the path below. It searches the apps in names, or all
-// apps if names is empty.
-func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below merge.Path) error {
+// searchKeys prints the keys that match --search. It looks at the given path and below it, in the named apps. Without
+// names, it searches all apps.
+func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, path merge.Path) error {
 	tuneGCForSmallHeap(o.env)
-	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm, Cluster: o.known}
+	query := editor.Query{Apps: names, Text: o.search, Below: path, Helm: o.helm, Cluster: o.known}
 	if !o.skipCharts {
 		charts, err := o.charts.withOffer()
 		if err != nil {

@@ -39,32 +39,34 @@ func helmName(path merge.Path) string {
 	return plain.Name()
 }
 
-// completePaths returns the shell completion for a flag that takes a path in the values of the app. It completes one
-// segment at a time, and offers nothing after an error. format writes a path in the syntax of the flag. end, such as
-// "=", is appended to a complete path. cut shortens a path to the part that the flag accepts.
-func (o *valuesOptions) completePaths(format func(merge.Path) string, end string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
+// completePaths returns the shell completion for a flag that takes a values path. It completes one segment at a time.
+//   - format writes a path in the flag's syntax.
+//   - suffix follows a complete path, like the "=" of --set.
+//   - cut shortens a path to the part that the flag accepts.
+func (o *valuesOptions) completePaths(format func(merge.Path) string, suffix string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 		isInBrackets := strings.LastIndex(word, "[") > strings.LastIndex(word, "]")
 		_, _, hasEquals := itempath.Cut(word)
-		typesValue := hasEquals && !isInBrackets
-		if len(args) == 0 || typesValue {
+		isPastPath := hasEquals && !isInBrackets // the user is typing the VALUE of PATH=VALUE
+		if len(args) == 0 || isPastPath {
 			return nil, directive
 		}
 		paths, err := o.valuePaths(cmd.Context(), args[0])
 		if err != nil {
 			return nil, directive
 		}
+		takesValue := suffix != ""
 		var offered []merge.Path
 		for _, path := range paths {
 			offered = append(offered, cut(path))
 			key := keysOnly(path)
 			leadsIntoList := len(cut(path)) > len(key)
-			if leadsIntoList && end != "" { // A list can be set whole too.
+			if leadsIntoList && takesValue { // A list can be set whole too.
 				offered = append(offered, key)
 			}
 		}
-		return pathSteps(offered, word, format, end), directive
+		return pathSteps(offered, word, format, suffix), directive
 	}
 }
 
@@ -80,15 +82,14 @@ func (o *valuesOptions) valuePaths(ctx context.Context, name string) ([]merge.Pa
 	return overrides.ValuePaths(ctx, repo, name)
 }
 
-// pathSteps returns the completions of word, sorted and without duplicates. For each path, that is the shortest run of
-// whole segments that extends word: the path image.tag gives "image." for the word "im". format writes a path as text,
-// and end is appended to a complete path.
-func pathSteps(paths []merge.Path, word string, format func(merge.Path) string, end string) (out []string) {
+// pathSteps completes the typed word up to the end of the next path segment. For example, the path image.tag completes
+// "im" to "image.". A complete path gets the given suffix. The result is sorted and has no duplicates.
+func pathSteps(paths []merge.Path, word string, format func(merge.Path) string, suffix string) (out []string) {
 	for _, path := range paths {
 		for i := range path {
 			text := format(path[:i+1])
 			if i == len(path)-1 {
-				text += end
+				text += suffix
 			} else if next := format(path[:i+2]); strings.HasPrefix(next, text+".") {
 				text += "."
 			}

@@ -24,22 +24,22 @@ func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err
 	return err
 }
 
-// valuesRepo returns the overrides.Repo through which package overrides reads and edits the apps in tree, configured
-// from the flags.
+// valuesRepo builds the overrides.Repo for reading and editing the apps in the given tree. The flags supply its settings.
 func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) {
 	schemas, err := schemaCache(o.schemaDir)
 	if err != nil {
 		return overrides.Repo{}, err
 	}
-	namesCharts := o.has("charts") || o.has("fetch")
+	hasChartFlag := o.has("charts") || o.has("fetch")
+	addsNoValues := o.edits() && !o.sets() // --unset or --keep
 	repo := overrides.Repo{
 		Deps: workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable},
 		Tree: tree, Helm: o.helm, Schemas: schemas, Cluster: o.known, Writes: o.apply, Head: o.head(),
 		ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(),
 		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) }),
 		// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
-		ChartOptional: o.edits() && !o.sets() && !namesCharts,
-		// An edit parses the file several times, and each time takes up to 60 times its size.
+		ChartOptional: addsNoValues && !hasChartFlag,
+		// An edit parses the file several times. Each parse can need 60 times the file's size in memory.
 		BeforeLargeEdit: func() { tuneGC(o.env, 20, 360) },
 	}
 	if o.skipCharts {

@@ -35,23 +35,23 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 	}
 	o.adviseOnFlags(edits)
 	r := o.editReport(edits)
-	changes := edits.Changed() != nil
-	hasWork := changes || o.isFinishing
+	changesFiles := edits.Changed() != nil
+	hasWork := changesFiles || o.isFinishing
 	switch {
 	case edits.MissesFields() && len(edits.Apps) == 0:
 		return o.finish(r, editData(edits), true, outcome{text: "Nothing was written."})
 	case edits.Refused():
 		return o.finish(r, editData(edits), true, o.refusal(edits))
-	case o.push, o.apply && hasWork:
+	case o.push || (o.apply && hasWork):
 		return o.writeEdit(ctx, edits, r)
-	case changes:
+	case changesFiles:
 		return o.finish(r, editData(edits), edits.MissesFields(), o.onlyShown())
 	}
 	return o.finish(r, editData(edits), false, o.unchanged(edits))
 }
 
-// editReport returns the report of an edit. Its summary line holds o.caution and o.preface. If an earlier run has
-// committed the edit and there is no effect to show, the report only says so.
+// editReport builds the report of an edit. The report is short if an earlier run has committed the edit and there is no
+// effect to show.
 func (o *valuesOptions) editReport(edits *overrides.Edits) *report.Report {
 	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
 		return &report.Report{Verdict: "OK: an earlier run has committed this edit.", Summary: o.caution}
@@ -74,8 +74,8 @@ func (o *valuesOptions) onlyShown() outcome {
 	return outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"}
 }
 
-// editData returns what -o json prints: the result of the one app for a plain edit of a single app, and otherwise all
-// of edits.
+// editData returns what -o json prints. An edit of the values of one app prints only the result of that app. Any other
+// edit prints all results.
 func editData(edits *overrides.Edits) any {
 	if single := edits.Single(); single != nil && edits.Objects == nil {
 		return single
@@ -200,7 +200,8 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits)
 	return o.streams.confirm(ctx, what+". Write it anyway? [y/N]", "y", "yes")
 }
 
-// confirmPush asks before it pushes a change that can break something, or that was not previewed and so could delete data.
+// confirmPush asks the user before a risky push. A push is risky if the change can break something, or if its effect is
+// not fully known. kubectl apl edit can ask before other pushes too.
 func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) error {
 	if o.yes || !o.push {
 		return nil

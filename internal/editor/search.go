@@ -71,6 +71,18 @@ type Key struct {
 	match match
 }
 
+// setLayerValue sets Default, Managed or Custom, for the layer 0, 1 or 2.
+func (k *Key) setLayerValue(layer int, value any) {
+	switch layer {
+	case 0:
+		k.Default = &value
+	case 1:
+		k.Managed = &value
+	case 2:
+		k.Custom = &value
+	}
+}
+
 // match tells where a key has the words. Better matches are lower.
 type match int
 
@@ -122,36 +134,37 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 // layers holds the maps at one path of the defaults, the managed values and the custom values.
 type layers [3]map[string]any
 
-// masker returns a masker that hides the secrets of the three layers: l[0] has the chart's defaults, l[1] the managed
-// values and l[2] the custom values. A default such as "admin" is public, so it is hidden only at its own path, not
-// wherever the text appears.
+// masker returns a masker that hides the secrets of all three layers.
 func (l layers) masker(detector *secret.Detector) *mask.Masker {
-	user := values.Merge(l[1], l[2])
-	m := mask.New(detector, l[1], l[2], user)
-	for _, path := range mask.Find(detector, l[0], values.Merge(l[0], user)).Paths {
+	defaults, managed, custom := l[0], l[1], l[2]
+	user := values.Merge(managed, custom)
+	m := mask.New(detector, managed, custom, user)
+	// A default such as "admin" is public. Hide it only at its own path, not wherever the text appears.
+	for _, path := range mask.Find(detector, defaults, values.Merge(defaults, user)).Paths {
 		m.Add(path)
 	}
 	return m
 }
 
-// maskers returns a function that gives the masker with which to show a value at a path. A generated value is secret if it
-// ends up in a Secret, and only a render shows that. So the function renders the app lazily, the first time that it gets a
-// value that may be such a secret. release.Chart may be nil.
+// maskers returns a function that gives the masker for a value. release.Chart may be nil.
+//
+// A generated value is secret if it ends up in a Secret, and only a render shows that. The function renders the app only
+// when it first meets a value that may be such a secret.
 func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, release helmtemplate.Input) func(values.Path, any) *mask.Masker {
 	scanned := sync.OnceValue(func() *mask.Masker { return l.masker(b.detector) })
 	candidates := sync.OnceValue(func() redact.Index { return redact.NewIndex(secretvalues.Candidates(a, b.coalesced)) })
-	trace := sync.OnceFunc(func() {
+	maskRenderedSecrets := sync.OnceFunc(func() {
 		found, _ := secretvalues.Find(ctx, a, release, []values.Path{nil})
 		scanned().AddTexts(secretvalues.Texts(found))
 	})
-	traceWords := sync.OnceFunc(func() { scanned().AddTexts(secrets.Words(ctx, a, release, []values.Path{nil})) })
+	maskSecretWords := sync.OnceFunc(func() { scanned().AddTexts(secrets.Words(ctx, a, release, []values.Path{nil})) })
 	return func(path values.Path, value any) *mask.Masker {
 		if secrets.MayHaveWords(a, path) {
-			traceWords()
+			maskSecretWords()
 		}
 		isCandidate := func(step values.Step) bool { return candidates().In(step.Key) }
 		if release.Chart != nil && (candidates().In(value) || slices.ContainsFunc(path, isCandidate)) {
-			trace()
+			maskRenderedSecrets()
 		}
 		return scanned()
 	}
@@ -166,28 +179,29 @@ type searcher struct {
 	found     []Key
 }
 
-// walk searches the keys of the map at the path at, recursively, and adds the matches to s.found. n is the schema of that
-// map, and here holds the map as each layer sets it.
-func (s *searcher) walk(at values.Path, n node, here layers) {
+// walk searches the keys of a map recursively, and adds the matches to s.found. mapPath and n are the map's path and
+// schema. contents has the map's entries, once for each layer.
+func (s *searcher) walk(mapPath values.Path, n node, contents layers) {
 	properties := propertiesOf(n)
-	names := slices.Concat(values.Keys(properties, here[0]), values.Keys(here[1], here[2]))
+	names := slices.Concat(values.Keys(properties, contents[0]), values.Keys(contents[1], contents[2]))
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
-		path := at.Key(name)
+		path := mapPath.Key(name)
 		child, _ := properties[name].(node)
 		hasChildren := len(propertiesOf(child)) > 0
 		var next layers
-		for i, layer := range here {
+		for i, layer := range contents {
 			next[i], _ = layer[name].(map[string]any)
 			hasChildren = hasChildren || len(next[i]) > 0
 		}
 		description := cmp.Or(kube.NestedString(child, "description"), kube.NestedString(child, "title"))
 		found := s.match(itempath.Of(path), description)
 		if found == noMatch && !hasChildren {
-			found = s.searchValue(path, here)
+			found = s.searchValue(path, contents)
 		}
-		if found != noMatch && (!hasChildren || description != "") {
-			s.add(path, child, here, Key{Description: description, match: found})
+		isWorthListing := !hasChildren || description != ""
+		if found != noMatch && isWorthListing {
+			s.add(path, child, contents, Key{Description: description, match: found})
 		}
 		s.walk(path, child, next)
 	}
@@ -229,13 +243,13 @@ func (s *searcher) isBelow(path merge.Path) bool {
 	return len(path) >= len(s.below) && itempath.String(path[:len(s.below)]) == itempath.String(s.below)
 }
 
-// searchValue searches the value at path, taken from the highest layer that sets it. It returns inValue if the value
-// itself matches. If fields inside a list match, it adds those fields to s.found and returns noMatch. A value must also
-// match after masking, or a user could guess a secret by searching for it.
+// searchValue looks for the search words in the value at path. It returns inValue if the value itself matches.
+// A matching field inside a list is a result of its own: it is added to s.found, and searchValue returns noMatch.
 func (s *searcher) searchValue(path values.Path, parent layers) match {
+	name := path[len(path)-1].Key
 	layer, value := -1, any(nil)
-	for i := range parent {
-		if found, isSet := parent[i][path[len(path)-1].Key]; isSet {
+	for i, entries := range parent { // The last layer that sets the key wins.
+		if found, isSet := entries[name]; isSet {
 			layer, value = i, found
 		}
 	}
@@ -245,33 +259,35 @@ func (s *searcher) searchValue(path values.Path, parent layers) match {
 	if value == nil || !slices.ContainsFunc(itempath.Leaves(value, path), matches) {
 		return noMatch
 	}
+	// The value must also match after masking, or a user could guess a secret by searching for it.
 	masker := s.maskerFor(path, value)
 	shown := masker.Path(path)
 	for _, leaf := range itempath.Leaves(masker.Tree(shown, value), shown) {
 		if !matches(leaf) {
 			continue
 		}
-		if len(leaf.At) == len(path) {
+		if isWholeValue := len(leaf.At) == len(path); isWholeValue {
 			return inValue
 		}
 		key := Key{App: s.app, Path: itempath.String(leaf.Path), Type: cmp.Or(typeOf(leaf.Value), "any"), match: min(s.match(leaf.Path, ""), inValue)}
-		fieldOfLayer := []**any{&key.Default, &key.Managed, &key.Custom}
-		*fieldOfLayer[layer] = &leaf.Value
+		key.setLayerValue(layer, leaf.Value)
 		s.found = append(s.found, key)
 	}
 	return noMatch
 }
 
-// add fills in key with its path, its type and its masked value in each layer, and appends it to s.found. n is the key's
-// schema, and parent holds the map that contains the key, as each layer sets it.
+// add completes a matching key and appends it to s.found. It fills in the path, the type and the masked value in each layer.
+// n is the key's schema. parent has the map that contains the key, once for each layer.
 func (s *searcher) add(path values.Path, n node, parent layers, key Key) {
 	shown := s.maskerFor(path, nil).Path(path)
 	key.App = s.app
 	key.Path = shown.String()
 	key.Type = strings.Join(declaredTypes(n), " or ")
-	for i, field := range []**any{&key.Default, &key.Managed, &key.Custom} {
-		if value, found := parent[i][path[len(path)-1].Key]; found {
-			*field = new(s.maskerFor(path, value).Tree(shown, value))
+	name := path[len(path)-1].Key
+	for layer, entries := range parent {
+		if value, found := entries[name]; found {
+			masked := s.maskerFor(path, value).Tree(shown, value)
+			key.setLayerValue(layer, masked)
 			key.Type = cmp.Or(key.Type, typeOf(value))
 		}
 	}

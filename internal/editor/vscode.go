@@ -150,10 +150,11 @@ func (s *settings) associate(schema, file string) {
 // are kept, and move to the next entry. An entry with a comment inside is not removed.
 func (s *settings) dropStale(root string) {
 	var kept []hujson.ObjectMember
-	var comments hujson.Extra
+	var comments hujson.Extra // The comments before a removed entry, until the next entry takes them.
 	for _, m := range s.schemas.Members {
 		m.Name.BeforeExtra = slices.Concat(comments, m.Name.BeforeExtra)
 		comments = nil
+		// IsStandard means plain JSON, which has no comments.
 		hasCommentInside := !m.Name.AfterExtra.IsStandard() || !m.Value.IsStandard()
 		switch {
 		case hasCommentInside || !isStale(root, textOf(m.Name)):

@@ -33,8 +33,8 @@ func (f *Fleet) pinsDefaultTo(b *block, revision string) bool {
 	return b != nil && b.own[Revision] == revision && !f.isOwnRepo(b)
 }
 
-// canaryPins returns the chart blocks in which a user has pinned the environment to revision. It looks in cicd.yaml and in
-// the environment's request file. If no request was read, it looks in identity.yaml instead of the request.
+// canaryPins returns the chart blocks in which a user has pinned the environment to the given revision. It looks in
+// cicd.yaml and in the request file. Without a request file, it looks in identity.yaml.
 func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
 	if e.request == nil && f.pinsDefaultTo(e.identity, revision) {
 		pins = append(pins, e.identity)
@@ -42,7 +42,7 @@ func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
 	if f.pinsDefaultTo(e.declared, revision) {
 		pins = append(pins, e.declared)
 	}
-	// If the request only repeats the pin of the whole app, the command chart sync has copied it there, not a user.
+	// "chart sync" copies the pin of a whole app into the request. Such a copy is not a user's pin.
 	isCopy := e.declared != nil && e.declared.own[Revision] == "" && f.pinsDefaultTo(f.apps[e.App], revision)
 	if f.pinsDefaultTo(e.request, revision) && !isCopy {
 		pins = append(pins, e.request)

@@ -142,7 +142,8 @@ func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 			cmp.Or(e.declared, e.identity, e.request).fail(id+" and "+other+" would share one Application", "rename one of them")
 		}
 		applications[e.Application()] = id
-		if !slices.ContainsFunc(e.blocks(), func(b *block) bool { return b != nil && b.file.broken }) {
+		hasBrokenFile := slices.ContainsFunc(e.blocks(), func(b *block) bool { return b != nil && b.file.broken })
+		if !hasBrokenFile {
 			f.resolve(e)
 			f.all = append(f.all, e)
 		}
@@ -169,16 +170,19 @@ func (f *Fleet) resolve(e *Environment) {
 	}
 	asked := cmp.Or(e.request, e.identity)
 	requestIsDeployed := maps.Equal(asked.Chart, e.Chart)
-	if requestIsDeployed && !maps.Equal(e.wanted(asked.own, false), asked.own) { // cicd.yaml is ahead of the request.
-		asked = e.declared
+	if requestIsDeployed {
+		afterSync := e.wanted(asked.own, false)
+		if !maps.Equal(afterSync, asked.own) { // cicd.yaml is ahead of the request.
+			asked = e.declared
+		}
 	}
 	if !maps.Equal(asked.Chart, e.Chart) {
 		e.Pending = &asked.Resolved
 	}
 }
 
-// wanted returns the chart fields that the environment's request file should have according to cicd.yaml. An override
-// that is only in the request file is kept, unless prune is true.
+// wanted returns the chart fields that the request file should have, according to cicd.yaml. The first argument is the
+// fields that it has now. A field that only the request file has is kept, unless prune is true or the repo changes.
 func (e *Environment) wanted(have Reference, prune bool) Reference {
 	if e.declared == nil {
 		return have

@@ -21,7 +21,12 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 	}
 	return f.plan(subject, live, func(p *Plan) error {
 		b := f.apps[target]
-		affected := slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return e.App != target && e.ID() != target })
+		var affected []*Environment
+		for _, e := range f.all {
+			if e.App == target || e.ID() == target {
+				affected = append(affected, e)
+			}
+		}
 		if strings.Contains(target, "/") {
 			e, err := f.find(target)
 			if err != nil {
@@ -33,15 +38,16 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 		}
 		want := fields
 		// If the chart stays in the same repo, the block keeps its other fields. Otherwise fields replaces the block.
-		if len(fields) > 0 && cmp.Or(fields[RepoURL], b.Chart[RepoURL]) == b.Chart[RepoURL] {
+		if len(fields) > 0 && (fields[RepoURL] == "" || fields[RepoURL] == b.Chart[RepoURL]) {
 			merged := fields.with(RepoURL, "").over(b.own)
 			want = merged.with(RepoURL, cmp.Or(fields[RepoURL], b.own[RepoURL]))
 		}
 		for _, e := range affected {
+			editsRequest := b == e.request
 			switch {
-			case b == e.request && !maps.Equal(e.wanted(want, false), want):
+			case editsRequest && !maps.Equal(e.wanted(want, false), want):
 				p.warn(e, e.declared.node, "cicd.yaml names another chart, so chart sync will undo this", "change it there too")
-			case e.Tier == flight && b != e.request && e.declared != nil && !maps.Equal(want, b.own):
+			case e.Tier == flight && !editsRequest && e.declared != nil && !maps.Equal(want, b.own):
 				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync, with --prune to drop a pin")
 			}
 		}

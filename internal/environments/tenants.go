@@ -85,15 +85,17 @@ func checkFolderName(at node, folder string) {
 func (f *Fleet) readFlight(folders []tenantFolder) {
 	for _, folder := range folders {
 		name := filepath.Join(folder.dir, identityFile)
+		const environmentDepth = 2 // tenants/APP/ENV
+		depth := len(folder.names)
 		switch {
-		case len(folder.names) > 2 || folder.linked:
+		case depth > environmentDepth || folder.linked:
 			f.warnIfNotDeployed(filepath.Join(folder.repo, name))
-		case len(folder.names) == 2:
+		case depth == environmentDepth:
 			if root, ok := f.open(folder.repo, name); ok || root.file.broken {
 				f.readIdentity(root, folder)
 			}
 		}
-		if len(folder.names) == 2 && folder.names[1] == "xr-requests" {
+		if depth == environmentDepth && folder.names[1] == "xr-requests" {
 			f.readRequestFolder(folder)
 		}
 	}
@@ -179,9 +181,8 @@ func (f *Fleet) readRequests(repo, name string) {
 	}
 }
 
-// readRequest records one ApplicationEnvironment as the request of its Flight environment. If the environment has requests
-// for several clusters, the request for f.cluster wins. A second request for the same cluster is an error, and so is any
-// second request if f.cluster is not set.
+// readRequest records one ApplicationEnvironment as the request of its Flight environment. An environment may have one
+// request for each cluster. The request for f.cluster wins.
 func (f *Fleet) readRequest(root node) {
 	for _, n := range []node{root, root.child("metadata")} {
 		n.refuse("this key is outside the spec block, and is not read", "write it in spec.chart", Fields()...)
@@ -197,11 +198,13 @@ func (f *Fleet) readRequest(root node) {
 	if isForOtherCluster {
 		e.isOnSeveralClusters = true
 	}
+	replacesEarlier := isForOtherCluster && cluster == f.cluster
+	isAmbiguous := !isForOtherCluster || f.cluster == "" // No cluster name decides between two requests.
 	switch {
-	case e.request == nil, isForOtherCluster && cluster == f.cluster:
+	case e.request == nil, replacesEarlier:
 		e.request = request
 		e.Cluster = cmp.Or(cluster, e.Cluster)
-	case !isForOtherCluster || f.cluster == "":
+	case isAmbiguous:
 		spec.child("env").fail("the environment is also requested in "+e.request.file.doc.Name,
 			"keep one request for each cluster, and choose the cluster by clusterName in the defaults")
 		e.request = request

@@ -147,14 +147,14 @@ func (e *EditResult) pushedChange(ctx context.Context, repo *gitrepo.Repo, remot
 	return objectChange(ctx, before, after)
 }
 
-// commitBefore returns the commit that has the files as they were before the pushed change, or "" if there is no such
-// commit. Usually that is remoteBefore, the commit that the remote had before the push. If remoteBefore has the same files
-// as HEAD, as when a command is repeated, it is the parent of the last commit that changed the files.
+// commitBefore returns a commit that has the files as they were before the pushed change, or "" if there is none.
+// remoteBefore is the commit that the remote had before the push.
 func commitBefore(ctx context.Context, log *filelog.Log, remoteBefore string, files []string) string {
 	isNew := func(file string) bool { return !log.SameAt(remoteBefore, log.Head, file) }
 	if remoteBefore != "" && slices.ContainsFunc(files, isNew) {
 		return remoteBefore
 	}
+	// The push may not have changed the files, as when a command is repeated. Go back to before their last change.
 	last, err := log.LastChangeBelow(ctx, log.Head, files...)
 	if err != nil || len(last.Parents) == 0 {
 		return ""
@@ -174,6 +174,8 @@ func objectChange(ctx context.Context, before, after App) *livefields.Change {
 	}
 	_, earlier, _ := before.Release().TryApplied(ctx) // If the app did not render, all its objects count as new.
 	return &livefields.Change{
-		Before: assess.IndexObjects(earlier.Texts, later.Texts, false), After: assess.IndexObjects(later.Texts, earlier.Texts, false), Random: randomFields,
+		Before: assess.IndexObjects(earlier.Texts, later.Texts, false),
+		After:  assess.IndexObjects(later.Texts, earlier.Texts, false),
+		Random: randomFields,
 	}
 }

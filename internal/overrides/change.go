@@ -79,8 +79,8 @@ func (r Repo) changeObjects(ctx context.Context, request changeRequest) (*Edits,
 func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRequest) (*Edits, error) {
 	isMissed := len(request.missed) > 0 || slices.ContainsFunc(apps, func(a *appChange) bool { return len(a.found.Missed) > 0 })
 	changing := slices.DeleteFunc(slices.Clone(apps), func(a *appChange) bool { return len(a.reached) == 0 })
-	goesOn := request.keepGoing && len(changing) > 0
-	if isMissed && !goesOn {
+	mayEditRest := request.keepGoing && len(changing) > 0
+	if isMissed && !mayEditRest {
 		return newEdits(request.EditRequest), nil
 	}
 	if len(changing) == 0 { // An edit without a change still pushes an earlier commit, and waits for it.
@@ -98,10 +98,10 @@ func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRe
 	return edits, nil
 }
 
-// plan pairs each app with its own request: a copy of empty, to which the edits found for the app are added.
-func plan(apps []*appChange, empty customedit.Request) (each []plannedEdit) {
+// plan builds one request for each app. Each is a copy of the base request, plus the edits found for the app.
+func plan(apps []*appChange, base customedit.Request) (each []plannedEdit) {
 	for _, a := range apps {
-		request := empty
+		request := base
 		request.Add(a.edits...)
 		each = append(each, plannedEdit{app: a.App, request: request})
 	}

@@ -101,9 +101,10 @@ func (a *appChange) record(result keysearch.Result, searched []wantedObject) {
 		a.found.Missed = append(a.found.Missed, a.describeMiss(miss))
 	}
 	a.found.Missed = slices.Compact(a.found.Missed) // A removed list item and the item that takes its index have the same path.
-	a.reached = slices.DeleteFunc(searched, func(w wantedObject) bool {
+	hasMiss := func(w wantedObject) bool {
 		return slices.ContainsFunc(result.Misses, func(miss keysearch.Miss) bool { return miss.Object == w.Object.ID })
-	})
+	}
+	a.reached = slices.DeleteFunc(searched, hasMiss)
 	for _, id := range result.Others {
 		a.found.Others = append(a.found.Others, ObjectName{App: a.Name, Object: a.objectName(id)})
 	}

@@ -13,9 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// reader returns the function that reads the files of an app. For an edit that is going to be committed, the function
-// returns HEAD's text of the files that an edit can change, because a killed run leaves its changes in the work tree.
-// Override later accepts uncommitted changes only if they are exactly this edit.
+// reader returns the function that reads the files of an app. A killed run can leave its changes in the work tree. So an
+// edit that will be committed starts from HEAD's text of the files that it writes. Override later accepts uncommitted
+// changes only if they are exactly this edit.
 func (r Repo) reader(id app.ID) func(file string) ([]byte, error) {
 	committed := r.committedFiles(id)
 	return func(file string) ([]byte, error) {
@@ -30,9 +30,8 @@ func (r Repo) reader(id app.ID) func(file string) ([]byte, error) {
 	}
 }
 
-// committedFiles returns, by path, HEAD's text of each file of the app that an edit can have changed in the work tree. The
-// text is nil if HEAD lacks the file. The whole result is nil if a file cannot be read, if the custom or the managed file is
-// missing in HEAD or in the work tree, or if HEAD's text cannot be parsed.
+// committedFiles returns HEAD's text of the app's files that have uncommitted changes, by path. It looks only at the files
+// that an edit writes. A nil text means that HEAD lacks the file. The whole result is nil if HEAD's files cannot be used.
 func (r Repo) committedFiles(id app.ID) map[string][]byte {
 	if r.Head == nil {
 		return nil

@@ -185,8 +185,8 @@ func encodedLike(text, other []byte) []byte {
 	return text
 }
 
-// caughtUp returns the values that an app would have if the followed keys that overlap path had the platform's latest
-// changes. It also returns the keys at or below path for which those changes conflict with the user's edits.
+// caughtUp returns an app's values with the platform's latest changes merged in. It merges only the followed keys that
+// overlap path. It also returns the conflicts with the user's edits at or below path.
 func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
 	supplied, conflicts, err := followAt(ctx, a, path)
 	if err != nil {

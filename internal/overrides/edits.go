@@ -107,23 +107,23 @@ func newEdits(request EditRequest) *Edits {
 }
 
 // editAll checks the edit of each app, and previews all edits together. Every command that edits values calls it. It zeroes
-// the elements of each, so that their parsed files can be freed.
-func (r Repo) editAll(ctx context.Context, each []plannedEdit, request EditRequest) (*Edits, error) {
+// the elements of the plans slice, so that their parsed files can be freed.
+func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequest) (*Edits, error) {
 	edits := newEdits(request)
-	isOfSeveral := len(each) > 1
-	for i := range each {
-		planned := each[i]
-		each[i] = plannedEdit{} // The edit frees the parsed file, unless something else holds it.
+	hasSeveralApps := len(plans) > 1
+	for i := range plans {
+		planned := plans[i]
+		plans[i] = plannedEdit{} // The edit frees the parsed file, unless something else holds it.
 		name := planned.app.Name
 		ownRequest := request
 		ownRequest.Request = planned.request
 		edited, err := r.editOne(ctx, planned.app, ownRequest)
 		switch {
-		case err != nil && isOfSeveral:
+		case err != nil && hasSeveralApps:
 			return nil, fmt.Errorf("%s: %w", name, err)
 		case err != nil:
 			return nil, err
-		case len(edited.Unknown) > 0 && isOfSeveral:
+		case len(edited.Unknown) > 0 && hasSeveralApps:
 			edits.LeftAlone = append(edits.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: edited.Unknown[0].Reason})
 		default:
 			edits.Apps = append(edits.Apps, edited)

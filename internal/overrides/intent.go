@@ -95,8 +95,9 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 		}
 		without := i.after
 		without.Values = tree.Without(i.after.Values, leaf.Path)
-		if _, reached := changedObjects(ctx, without, i.after); len(reached) > 0 {
-			kind := slices.MinFunc(slices.Collect(maps.Keys(reached)), assess.CompareIDs).Kind
+		if _, changed := changedObjects(ctx, without, i.after); len(changed) > 0 {
+			ids := slices.Collect(maps.Keys(changed))
+			kind := slices.MinFunc(ids, assess.CompareIDs).Kind
 			found = append(found, findingAt(i.app, leaf.Path, ruleNull, finding.Warning,
 				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
 				"remove the key with --remove "+phrase.ShellQuote(state.ShownKey(i.app.Detector, leaf.Path).String())))
@@ -138,13 +139,12 @@ func firstGap(old, now map[manifest.ID]manifest.Object) (kind string, field valu
 // emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
 var emptySetting = regexp.MustCompile(`[:=] *(""|''|null|<nil>)?,?$`)
 
-// leavesGap reports whether a field that had the scalar before is left without a value: after is null or "", or has a new
-// line such as "limit:". It returns false if before is a map or a list, because a null in their place is the same as no
-// field.
+// leavesGap reports whether a scalar field has lost its value. That is so if the new value is null or "", or if it gains a
+// line without a value, such as "limit:".
 func leavesGap(before, after any) bool {
 	switch before.(type) {
 	case nil, merge.Absent, map[string]any, []any:
-		return false
+		return false // A null in place of these is the same as no field.
 	}
 	if after == nil || after == "" {
 		return true

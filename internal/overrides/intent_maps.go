@@ -72,8 +72,8 @@ func addsMap(root map[string]any, leaf values.Leaf) bool {
 	return isInNewMap || addsMapsToList
 }
 
-// withDots returns the path of an existing value in root that is spelled like path, where neighbouring steps may be joined
-// into one key with dots. For the path a.b.c, the result can be "a.b".c. It returns nil if there is no such value.
+// withDots finds the existing key that the user probably meant by a path. For a.b.c, that can be "a.b".c, whose first key
+// has a dot in its name. It returns nil if root has no such key.
 func withDots(root map[string]any, path values.Path) values.Path {
 	var names []string
 	for i, step := range path {

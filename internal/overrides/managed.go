@@ -76,8 +76,8 @@ func loadState(a App) (state.App, error) {
 	return state.Load(a.platform.files, a.split(), a.platform.history())
 }
 
-// withChoices returns request with the app's managed file and its choices: the keys that overrides.yaml follows or removes
-// before the edit. Reading the git history is slow, so the request gets the history only if the edit can need it.
+// withChoices adds the app's managed file and the choices of its overrides.yaml to the request. The choices say which keys
+// follow the platform or are removed. The git history is slow to read, so it is added only if the edit can need it.
 func withChoices(a App, request customedit.Request) (customedit.Request, error) {
 	if a.platform == nil {
 		return request, nil
@@ -116,9 +116,8 @@ type keyInConflict struct {
 	key values.Path
 }
 
-// followAt returns the user-supplied values of an app, after merging the platform's latest changes into each followed key
-// at, above or below path. A key whose merge has a conflict keeps its value. Such a key is listed in conflicts if it is at
-// or below path.
+// followAt returns an app's user-supplied values with the platform's latest changes merged in. It merges only the followed keys
+// at, above or below the given path. A key with a conflict keeps its value.
 func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]any, conflicts []keyInConflict, err error) {
 	supplied = a.Supplied()
 	if a.platform == nil {
@@ -128,8 +127,8 @@ func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]
 	pathKey := itempath.Key(path)
 	leadsIntoList := len(pathKey) < len(path)
 	for _, key := range loaded.Choices.For(loaded.Custom.Values).Followed() {
-		isCovered := key.HasPrefix(pathKey) && !leadsIntoList
-		if !isCovered && !pathKey.HasPrefix(key) {
+		isAtOrBelow := key.HasPrefix(pathKey) && !leadsIntoList
+		if !isAtOrBelow && !pathKey.HasPrefix(key) {
 			continue
 		}
 		merged, err := loaded.Merge(ctx, key, tree.At(loaded.Managed.Values, key))
@@ -138,7 +137,7 @@ func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]
 			return nil, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
 		case len(merged.Conflicts) == 0:
 			supplied = tree.With(supplied, key, merged.Value)
-		case isCovered:
+		case isAtOrBelow:
 			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(tree.At(supplied, key))})
 		}
 	}

@@ -90,9 +90,8 @@ func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Docume
 	return export.Document{}, false
 }
 
-// withMasksOf returns value with a mask wherever plain and masked differ. These two are versions of the same value, with
-// and without its secrets. They are compared because masked keeps the types of its fields, and so can have 0 or a word in
-// place of a secret.
+// withMasksOf copies the masks of another value onto the given one. The other value comes in two versions, plain and masked.
+// Each difference between them counts as a mask, because a masked field keeps its type and can be 0 or a word.
 func withMasksOf(value, plain, masked any) any {
 	if values.Equal(plain, masked) {
 		return value

@@ -144,7 +144,7 @@ func subchartKeys(loaded *chart.Chart, effective map[string]any) []values.Path {
 	return keysWithGlobals(effective, nil)
 }
 
-// keysWithGlobals returns the keys below a path whose maps have the key "global". Helm adds it to the values of each subchart.
+// keysWithGlobals returns the path of each nested map that has the key "global". Helm adds that key to the values of each subchart.
 func keysWithGlobals(tree map[string]any, at values.Path) (keys []values.Path) {
 	for _, name := range values.Keys(tree, nil) {
 		inner, _ := tree[name].(map[string]any)

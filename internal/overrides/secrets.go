@@ -75,21 +75,19 @@ func hideAll(ctx context.Context, a App) hider {
 	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()))
 }
 
-// hideBeforeEdit returns a hider that masks the secrets among the values that request is about to replace. The hider also
-// masks every secret that the detector finds in the editable layer now, because the edit can change the key that marks a
-// value as secret.
+// hideBeforeEdit returns a hider for the secrets that an edit is about to replace.
 func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()))
 	if parsed := a.editable().Document; parsed != nil {
+		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
 		return hidden.with(a.Detector.Texts(parsed.Values))
 	}
 	return hidden
 }
 
-// hideAfterEdit returns hidden, extended by the values at the edited keys that end up in a Secret. newSecrets has the key of
-// each such generated value that is not in git yet and that the detector does not recognize. The caller must warn about
-// these keys, because nothing else keeps their values out of git.
+// hideAfterEdit extends the hider with the edited values that end up in a Secret. It also returns the keys of new secrets that
+// the detector misses. The caller must warn about these keys, because nothing else keeps their values out of git.
 func hideAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)

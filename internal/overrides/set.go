@@ -69,9 +69,8 @@ func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, 
 	return targets, nil, err
 }
 
-// wantedBy returns each target as it should be after change. The change may not apply to a workload: the workload lacks the
-// field or the container, or the change spares it. Such a workload is skipped if the user named only its app, and is an
-// error otherwise. If all targets are skipped, the error gives the reason for the last target.
+// wantedBy returns each target as it should be after the given change. It is an error if the change does not apply to a target.
+// But a workload is only skipped if the user named just its app. If all are skipped, the error gives the last reason.
 func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, err error) {
 	whyNone := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
 	for _, t := range targets {
@@ -113,8 +112,8 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 // isSparedBy reports whether change leaves the target alone. A target that the user has named directly is never spared.
 func (t Target) isSparedBy(change workload.Change) bool { return t.isOfApp && change.Spares(t.Object) }
 
-// passedOver returns the names of the targets that change spares. It leaves out the targets in changedAnyway, which change
-// because they share a values key with another workload.
+// passedOver returns the names of the targets that were deliberately left unchanged. A target in changedAnyway does not count:
+// it shares a values key with a changed workload.
 func passedOver(change workload.Change, targets []Target, changedAnyway []ObjectName) (names []ObjectName) {
 	for _, t := range targets {
 		if t.isSparedBy(change) && !slices.Contains(changedAnyway, t.objectName()) {
@@ -124,8 +123,8 @@ func passedOver(change workload.Change, targets []Target, changedAnyway []Object
 	return names
 }
 
-// platformSettings returns the platform's own settings with which the user could make the same change as subcommand: the
-// setting for all apps, if it exists, and the settings of the apps of the wanted objects.
+// platformSettings lists the platform settings that could make the same change as the subcommand. The setting for all apps
+// comes first, then those of the changed apps.
 func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedObject) (settings []string) {
 	if subcommand.Setting != "" {
 		settings = append(settings, subcommand.Setting+" in "+layout.SettingsFile+", for all apps")
@@ -140,8 +139,7 @@ func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedOb
 	return settings
 }
 
-// appSettings returns "KEY in FILE" for each key in keys that is set under spec in one of the platform's settings files for
-// the app.
+// appSettings looks for the given keys under spec in the app's settings files. It returns "KEY in FILE" for each one that is set.
 func (r Repo) appSettings(id app.ID, keys []string) (settings []string) {
 	for _, file := range rawvalues.Files(id) {
 		text, _ := r.Tree.Read(file) // Most of these files do not exist.

@@ -11,11 +11,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// withSecretTrace returns loaded with a Trace, which finds out by rendering which values end up in a Secret. Messages about
-// overrides may then quote the other generated-looking values. If the chart is incomplete, no Trace is set and no such value
-// is quoted, because a missing subchart could have a Secret.
+// withSecretTrace gives the loaded app a Trace function, which tells which values end up in a Secret.
+// Without that function, messages quote no value that looks generated.
 func withSecretTrace(ctx context.Context, loaded state.App, a App) state.App {
-	if a.hasWholeChart() {
+	if a.hasWholeChart() { // A missing subchart could have a Secret.
 		loaded.Trace = secretvalues.NewTracer(ctx, a.Release().Input)
 	}
 	return loaded
@@ -51,8 +50,7 @@ func overrideFindings(ctx context.Context, a App, unread []origin.Key) []finding
 	return loaded.Findings(ctx, a.Detector)
 }
 
-// conflictsAt returns the conflict findings at or below key. Each is about an override that should follow the platform, but
-// lacks the platform's latest change.
+// conflictsAt returns the findings about overrides at or below key that conflict with the platform's latest change.
 func conflictsAt(ctx context.Context, a App, key values.Path) []finding.Finding {
 	if a.platform == nil {
 		return nil
@@ -61,8 +59,10 @@ func conflictsAt(ctx context.Context, a App, key values.Path) []finding.Finding 
 	if err != nil { // The edit reports a file that cannot be read.
 		return nil
 	}
-	return slices.DeleteFunc(withSecretTrace(ctx, loaded, a).Findings(ctx, a.Detector), func(f finding.Finding) bool {
+	findings := withSecretTrace(ctx, loaded, a).Findings(ctx, a.Detector)
+	isUnrelated := func(f finding.Finding) bool {
 		at, _ := values.ParsePath(f.Path) // A finding about a whole file has no path.
 		return f.Rule != state.RuleConflict || !at.HasPrefix(key)
-	})
+	}
+	return slices.DeleteFunc(findings, isUnrelated)
 }

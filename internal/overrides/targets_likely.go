@@ -15,32 +15,45 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
-// inLikelyApps returns the object that text names, searching only the apps that are likely to have it. It tries, in order:
-// the apps in f.namespace that are named like the object, all apps in f.namespace, all apps named like the object, and the
-// apps that mention each word of the name. The error wraps errNoObject if the object is not found.
+// inLikelyApps looks for the object that text names. It searches only the apps that are likely to have it, the likeliest
+// first. The error wraps errNoObject if the object is not found.
 func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) {
 	stem := workload.ParseName(text).Stem()
 	named := f.namedLike(stem)
-	inNamespace := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return id.Namespace != f.namespace })
-	namedInNamespace := slices.DeleteFunc(slices.Clone(inNamespace), func(id app.ID) bool { return !slices.Contains(named, id) })
+	var inNamespace, namedInNamespace []app.ID
+	for _, id := range f.deployed() {
+		if id.Namespace != f.namespace {
+			continue
+		}
+		inNamespace = append(inNamespace, id)
+		if slices.Contains(named, id) {
+			namedInNamespace = append(namedInNamespace, id)
+		}
+	}
 	for _, ids := range [][]app.ID{namedInNamespace, inNamespace, named} {
 		if target, err := f.among(ctx, ids, text); !errors.Is(err, errNoObject) {
 			return target, err
 		}
 	}
-	withWords := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return !f.hasWords(ctx, id, stem) })
+	var withWords []app.ID // The apps that mention each word of the name.
+	for _, id := range f.deployed() {
+		if f.hasWords(ctx, id, stem) {
+			withWords = append(withWords, id)
+		}
+	}
 	return f.among(ctx, withWords, text)
 }
 
-// namedLike returns the apps that are likely to have an object called name, because name begins with their release name or
-// name override. If f.namespace is empty, it adds the other apps that use the same charts. These apps can have an object of
-// the same name, which makes the name ambiguous.
+// namedLike returns the apps that are likely to have an object with the given name.
+// For example, the release "loki" is likely to have "loki-gateway".
 func (f *finder) namedLike(name string) []app.ID {
 	beginsName := func(prefix string) bool { return strings.HasPrefix(name+"-", prefix+"-") }
-	named := slices.DeleteFunc(f.deployed(), func(id app.ID) bool { return !slices.ContainsFunc(f.namePrefixes(id), beginsName) })
+	hasOtherPrefixes := func(id app.ID) bool { return !slices.ContainsFunc(f.namePrefixes(id), beginsName) }
+	named := slices.DeleteFunc(f.deployed(), hasOtherPrefixes)
 	if len(named) == 0 || f.namespace != "" {
 		return named
 	}
+	// Another app with the same chart can have an object of the same name, which makes the name ambiguous.
 	return f.sharingCharts(named)
 }
 

@@ -84,6 +84,7 @@ func prunedTo(a App, keys []values.Path) App {
 
 // pruned returns the parts of a tree at or below the given paths. It also keeps the key "global" of each parent map.
 func pruned(tree map[string]any, paths []values.Path) map[string]any {
+	// below maps each key to the paths to keep inside it. An empty path keeps the whole value.
 	below := map[string][]values.Path{"global": {nil}}
 	for _, path := range paths {
 		if len(path) == 0 {

@@ -17,8 +17,7 @@ func undefinedKeys(a App) []finding.Finding {
 	return a.Checks.Unknown(a.Chart, a.ID, a.split().Managed, a.editable().Document)
 }
 
-// unreadKeys returns the findings in undefined whose key no template reads. It renders the app to find out. undefined is the
-// result of undefinedKeys.
+// unreadKeys narrows the result of undefinedKeys to the keys that no template reads. It renders the app to find out.
 func unreadKeys(ctx context.Context, a App, undefined []finding.Finding) []finding.Finding {
 	if len(undefined) == 0 {
 		return nil

@@ -19,10 +19,12 @@ type unmasker struct {
 	replaced merge.Path
 }
 
-// value returns saved with each mask replaced by the real value behind it. The parameters are three versions of the field at
-// the path at: rendered is the real value, draft is the masked copy that the editor showed, and saved is what the user
-// saved. If the user has overwritten a masked value, u.replaced records the path. It is an error if the user has added a
-// mask.
+// value puts the real values back in place of the masks in a field that the user has edited. It takes three versions:
+//   - rendered is the real value,
+//   - draft is the masked copy that the editor showed,
+//   - saved is what the user saved.
+//
+// An overwritten mask is recorded in u.replaced. A mask that the user has added is an error.
 func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error) {
 	if !merge.IsAbsent(draft) && values.Equal(saved, draft) {
 		return rendered, nil
@@ -56,9 +58,8 @@ func (u *unmasker) replace(at merge.Path) {
 	}
 }
 
-// fields returns the map saved with the real values in place of its masks. draft is the masked map that the editor showed,
-// and rendered is the real map. An entry whose key is masked is copied from rendered. If the user has changed or deleted
-// such an entry, u.replaced records its path.
+// fields is u.value for a map: it puts the real values back in place of the masks.
+// An entry with a masked key always keeps its real value. An attempt to change or delete it is recorded in u.replaced.
 func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) (map[string]any, error) {
 	out := map[string]any{}
 	for key, value := range rendered {
@@ -86,9 +87,8 @@ func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) 
 	return out, nil
 }
 
-// items returns the list saved with the real values in place of its masks. It pairs each saved item with its item in draft,
-// the masked list that the editor showed, and takes the real values from the same index of rendered. A renamed item counts
-// as a new item, so its masks have no real values.
+// items is u.value for a list: it puts the real values back in place of the masks.
+// A renamed item counts as a new item, so its masks have no real values.
 func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, error) {
 	savedSteps, draftSteps := merge.Steps(saved), merge.Steps(draft)
 	pairs := merge.Pair(draft, saved)
@@ -98,8 +98,9 @@ func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, er
 		if partner != merge.None {
 			draftItem, renderedItem = draft[partner], rendered[partner]
 		}
+		itemPath := slices.Concat(at, savedSteps[i:i+1])
 		var err error
-		out[i], err = u.value(slices.Concat(at, savedSteps[i:i+1]), saved[i], draftItem, renderedItem)
+		out[i], err = u.value(itemPath, saved[i], draftItem, renderedItem)
 		if err != nil {
 			return nil, err
 		}

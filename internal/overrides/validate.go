@@ -47,16 +47,15 @@ func withoutNotes(found []finding.Finding) []finding.Finding {
 	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
 }
 
-// countsAgain reports whether f should be reported for an edit, although the file had the same finding before the edit. That
-// is so if f says that a check could not run, because the new values are then unchecked. It is also so if f is about a
-// secret at an edited key, because a new secret has replaced the old secret.
+// countsAgain reports whether a finding that the file already had before the edit must be reported again.
 func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.Path) bool {
 	switch {
 	case f.Rule != check.RuleSecret:
-		return f.Rule == check.RuleSchemaUnusable
-	case strings.HasPrefix(f.Message, secret.RuleUnscanned):
+		return f.Rule == check.RuleSchemaUnusable // The new values could not be checked either.
+	case strings.HasPrefix(f.Message, secret.RuleUnscanned): // The new values could not be scanned either.
 		return true
 	}
+	// A secret at an edited key is a new secret.
 	return slices.ContainsFunc(keyNames(detector, edited), func(key string) bool { return isAtOrBelow(f.Path, key) })
 }
 

@@ -20,15 +20,14 @@ import (
 
 const ruleRender = "values-render"
 
-// judge refuses the edit if its effect is certain to fail a sync. If the edit stands, judge warns of keys that reach no
-// object. When the effect includes earlier commits, a failure in the effect is not enough to refuse the edit, because only
-// findProblems can tell whether the edit is the cause.
+// judge refuses the edit if it is certain to fail a sync. Otherwise it warns of edited keys that affect no object.
 func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable bool) {
 	for _, edited := range e.Apps {
 		if edited.isValid && edited.files.changeValues() {
 			e.judgeObjects(ctx, edited, allowImmutable)
 		}
 	}
+	// A failure in e.Effect may come from an earlier commit. Then only judgeObjects can tell whether the edit is the cause.
 	isEffectOfEdit := !hasEarlierCommits && e.firstForUpgrade() == nil
 	if isEffectOfEdit && !e.Refused() {
 		e.refuseFailures(allowImmutable)
@@ -49,8 +48,8 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 	}
 }
 
-// judgeObjects records the verdict on the objects of an edited app. It copies the verdict from the effect where it can. It
-// renders the app again only to find the key that causes a problem, or if the effect does not cover the app.
+// judgeObjects records what the edit does to the objects of an app. Usually e.Effect already has the answer.
+// The app is rendered again only if e.Effect may not cover it, or to find the key behind a problem.
 func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmutable bool) {
 	entry := e.entryOf(edited)
 	mayBeLeftOut := entry == nil && e.Effect.Uncertain()
@@ -144,10 +143,10 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 	}
 }
 
-// failedRender returns the errors of an entry that rendered before the edit of app a, and fails to render after it. It
-// returns nil if .apl.yaml lowers the rule. It also returns nil if the cluster's API versions are unknown and the chart
-// asks for some, because the render may then fail only for lack of an API that the cluster has.
+// failedRender returns the render errors in entry, if the app rendered before the edit. a is the edited app.
+// It returns nil if .apl.yaml lowers the severity of render errors.
 func failedRender(a App, entry result.App) (found []finding.Finding) {
+	// If the cluster's APIs are unknown, the render may fail for lack of an API that the cluster does have.
 	mayLackAPI := len(a.Cluster.APIVersions) == 0 && len(a.Chart.APIVersions()) > 0
 	isNew := entry.Result == result.Failed && !entry.FailsInBase
 	if !isNew || mayLackAPI || isLowered(a.Config, ruleRender) {
@@ -163,7 +162,8 @@ func failedRender(a App, entry result.App) (found []finding.Finding) {
 	return found
 }
 
-// refusals returns an error for each risk of an entry that is certain to fail its sync. The errors name the edited app's file.
+// refusals returns an error finding for each risk in entry that is certain to fail the sync.
+// The findings point to the edited values file of the app a.
 func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Finding) {
 	if isLowered(a.Config, blame.RuleRefused) || isLowered(a.Config, blame.RuleDropped) {
 		return nil

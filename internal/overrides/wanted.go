@@ -25,15 +25,14 @@ const ofSecret = "a Secret's data does not belong in git; give the chart the nam
 // isSecret reports whether the object is a Secret, which no command shows or changes.
 func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Object.ID.Group == "" }
 
-// maskedField returns the path of a masked field (a secret or a random value) that the user wants to replace, or nil if
-// there is no such field. The user may only remove a masked value, and only by its name, because an index could point to
-// another item.
+// maskedField returns the path of a masked field that the user wants to replace, or nil. Secrets and random values are masked.
 func (w wantedObject) maskedField(ctx context.Context) (merge.Path, error) {
 	if w.want.Shown != nil { // The editor has shown the masks.
 		return w.replaced, nil
 	}
 	for _, field := range w.want.Fields() {
 		isNew := merge.IsAbsent(field.Before)
+		// A masked value may be removed, but not by index: an index could point to another item.
 		isRemovedByName := merge.IsAbsent(field.After) && !field.Path[len(field.Path)-1].IsIndex
 		if isNew || isRemovedByName || mask.Ordinary(fmt.Sprint(field.Before)) {
 			continue
@@ -42,7 +41,9 @@ func (w wantedObject) maskedField(ctx context.Context) (merge.Path, error) {
 		if err != nil {
 			return nil, err
 		}
-		if phrase.JSON(merge.At(masked, field.Path)) != phrase.JSON(merge.At(w.Object.Tree, field.Path)) {
+		shown := phrase.JSON(merge.At(masked, field.Path))
+		actual := phrase.JSON(merge.At(w.Object.Tree, field.Path))
+		if shown != actual {
 			return field.Path, nil
 		}
 	}

@@ -86,9 +86,8 @@ func (d keyDescriber) placeOf(key merge.Path) values.Path {
 	return at
 }
 
-// valueInField returns what to show as the value of the source's key, which is usually value itself. If masking has
-// removed that value from the object's field that the key sets, valueInField returns a mask, so that the key does not
-// reveal what the field hides.
+// valueInField returns the value to show for a key that sets a field of the object. That is usually the given value.
+// If the value is masked in the field, it is masked here too, so that the key does not reveal it.
 func (d keyDescriber) valueInField(source keysearch.Source, value any) any {
 	if _, err := itempath.Resolve(d.effective, source.Key); err != nil {
 		// The key selects one item of a list that is written inside a string. Show that item's field, not the whole string.

@@ -23,8 +23,10 @@ type OverrideRequest struct {
 	edits []*EditResult
 }
 
-// Override writes the edited files of apps, commits, pushes, and waits until the cluster has the changed fields. It fails if,
-// since the edit was checked, an edited file has changed in the work tree, or any file of an edited app on the remote.
+// Override writes the edited files, commits, pushes, and waits until the cluster has the changed fields.
+//
+// It fails if files have changed since the edit was checked. In the work tree, only the edited files count.
+// On the remote, every file of an edited app counts.
 func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) (workflow.Written, error) {
 	changes := &arrival{apps: request.edits, namespace: deps.Namespace}
 	awaited := workflow.Awaited{RootApp: request.RootApp, Look: changes.look}

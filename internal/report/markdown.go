@@ -43,7 +43,9 @@ func Markdown(r *Report) string { return MarkdownWithin(r, GitHubLimit) }
 // does not crowd out the others.
 func MarkdownWithin(r *Report, limit int) (text string) {
 	const all = math.MaxInt
-	for _, c := range []cuts{{all, all}, {all, 300}, {1000, 100}, {400, 40}, {200, 15}, {200, 0}, {100, 0}, {40, 0}, {15, 0}, {5, 0}} {
+	// Each attempt is {lines per diff, lines per listing}.
+	attempts := []cuts{{all, all}, {all, 300}, {1000, 100}, {400, 40}, {200, 15}, {200, 0}, {100, 0}, {40, 0}, {15, 0}, {5, 0}}
+	for _, c := range attempts {
 		m := &markdown{cuts: c}
 		text = m.report(r, limit-reserve)
 		if m.omitted == 0 {
@@ -127,7 +129,7 @@ func (m *markdown) fold(title string, isOpen bool, content func()) {
 	}
 }
 
-// content writes all of a group except its title, shortened by the cuts of m.
+// content writes a group without its title. Long diffs and listings are shortened to the limits in m.cuts.
 func (m *markdown) content(r *Report, g Group) {
 	lines := g.Lines
 	if g.Folded {
@@ -248,8 +250,10 @@ var shortcode = regexp.MustCompile(`:[\w+-]+(:[\w+-]+)*:|![0-9]`)
 
 // prose escapes text so that GitHub, GitLab and Gitea show it literally.
 func prose(text string) string {
-	text = markup.ReplaceAllStringFunc(strings.TrimSpace(phrase.Cut(oneLine(text), maxProse)), func(match string) string {
-		return match[:len(match)-1] + `\` + match[len(match)-1:]
+	text = strings.TrimSpace(phrase.Cut(oneLine(text), maxProse))
+	text = markup.ReplaceAllStringFunc(text, func(match string) string {
+		last := len(match) - 1 // the character to escape
+		return match[:last] + `\` + match[last:]
 	})
 	// The hosts find emojis, mentions and references in the rendered text, so only an invisible character prevents them.
 	text = shortcode.ReplaceAllStringFunc(text, func(match string) string {

@@ -116,7 +116,11 @@ func (r *Report) Steps() (steps []Step) {
 	steps = append(r.labelled("Next", r.Next), r.labelled("Undo", r.Undo)...)
 	worst := finding.Finding{Severity: finding.Info}
 	for _, g := range r.Groups {
-		worst = slices.MinFunc(append([]finding.Finding{worst}, g.Findings...), bySeverity)
+		for _, f := range g.Findings {
+			if bySeverity(f, worst) < 0 {
+				worst = f
+			}
+		}
 	}
 	if worst.Rule != "" {
 		steps = append(steps, Step{"Why", "kubectl apl explain " + phrase.ShellQuote(worst.Rule)})

@@ -72,8 +72,10 @@ func (t *Text) Continue(table Group) string {
 func (t *Text) Message(text string) string {
 	t.out.Reset()
 	for line := range strings.SplitSeq(text, "\n") {
-		if words := strings.TrimLeft(line, " "); t.Width > 0 && width(line) > t.Width {
-			t.hanging(len(line)-len(words), 2, words, true)
+		words := strings.TrimLeft(line, " ")
+		indent := len(line) - len(words)
+		if t.Width > 0 && width(line) > t.Width {
+			t.hanging(indent, 2, words, true)
 		} else {
 			t.out.WriteString(line + "\n")
 		}
@@ -131,9 +133,8 @@ func diffTone(line string) string {
 	return ""
 }
 
-// findings prints the findings of a group, combined into causes. Causes in a row that concern the same apps share one
-// heading with the apps' names. Without -o wide, notes are printed in brief form, and on a terminal so are the warnings of
-// a Brief group.
+// findings prints the findings of a group, combined into causes. Neighbouring causes about the same apps share a heading.
+// Notes and some warnings get a short form, except with -o wide.
 func (t *Text) findings(r *Report, g Group) {
 	most := Few
 	heading := "" // the apps that the previous cause was printed under
@@ -168,8 +169,8 @@ func (t *Text) findings(r *Report, g Group) {
 	}
 }
 
-// brief prints a cause without its list of places. The apps, or else the only place, follow the message in parentheses. If
-// the message does not fit on one line, brief prints the rule's meaning instead.
+// brief prints a short form of a cause, such as "note: MESSAGE (APPS)". If that is too long for one line, the rule's
+// meaning replaces the message.
 func (t *Text) brief(c cause) {
 	suffix := c.Apps
 	if len(c.Places) == 1 {
@@ -179,6 +180,7 @@ func (t *Text) brief(c cause) {
 		suffix = " (" + suffix + ")"
 	}
 	text := oneLine(c.Message + suffix)
+	// The severity and the rule share the line with the text.
 	room := t.Width - width("  "+c.Severity+":  []"+c.Rule)
 	if t.Width > 0 && width(text) > room {
 		switch {
@@ -198,10 +200,14 @@ func (t *Text) headline(c cause, message string) {
 	lines := wrap(c.Severity+": "+message, t.Width-4, false)
 	rule := "[" + oneLine(c.Rule) + "]"
 	for i := range lines {
-		lines[i] = t.indented(2+2*min(i, 1), lines[i])
+		indent := 4
+		if i == 0 {
+			indent = 2
+		}
+		lines[i] = t.indented(indent, lines[i])
 	}
 	if t.Width > 0 && width(lines[len(lines)-1])+width(rule) >= t.Width {
-		lines = append(lines, "")
+		lines = append(lines, "") // The rule needs a line of its own.
 	}
 	const rightmost = 120 // keeps the rule near its message on wide terminals
 	last := &lines[len(lines)-1]
@@ -262,16 +268,17 @@ func (t *Text) prose(prefix, text string, commands bool) {
 	}
 }
 
-// hanging prints wrapped text. The first line is indented by first spaces, and the other lines by rest spaces. If commands
-// is true, a line break inside a command gets a backslash.
-func (t *Text) hanging(first, rest int, text string, commands bool) {
-	room := t.Width - rest
-	if first+width(oneLine(text)) <= t.Width {
+// hanging prints wrapped text, with one indent for the first line and another for the rest. If commands is true, a line
+// break inside a command gets a backslash.
+func (t *Text) hanging(firstIndent, restIndent int, text string, commands bool) {
+	room := t.Width - restIndent
+	if firstIndent+width(oneLine(text)) <= t.Width {
 		room = 0 // The text fits on the first line, and 0 turns wrapping off.
 	}
+	indent := firstIndent
 	for _, line := range wrap(text, room, commands) {
-		t.line(t.indented(first, line))
-		first = rest
+		t.line(t.indented(indent, line))
+		indent = restIndent
 	}
 }
 

@@ -84,13 +84,13 @@ func With(root map[string]any, key values.Path, value any) map[string]any {
 	return values.Merge(root, Nested(key, value))
 }
 
-// Reset returns a copy of root in which each of the paths has the value that it has in lower. A path that lower lacks
-// is deleted. If that leaves a map empty, the map itself is reset in the same way. The paths must consist of keys only.
-func Reset(root, lower map[string]any, paths []values.Path) map[string]any {
+// Reset returns a copy of root with the given paths set back to their values in defaults. A path without a default is
+// deleted. A map that becomes empty is reset too. The paths must consist of keys only.
+func Reset(root, defaults map[string]any, paths []values.Path) map[string]any {
 	root = maps.Clone(root)
 	resetKey := func(key string) {
 		delete(root, key)
-		if value, inLower := lower[key]; inLower {
+		if value, hasDefault := defaults[key]; hasDefault {
 			root[key] = value
 		}
 	}
@@ -108,8 +108,8 @@ func Reset(root, lower map[string]any, paths []values.Path) map[string]any {
 		if !isMap {
 			continue
 		}
-		lowerChild, _ := lower[key].(map[string]any)
-		child = Reset(child, lowerChild, rest)
+		childDefaults, _ := defaults[key].(map[string]any)
+		child = Reset(child, childDefaults, rest)
 		root[key] = child
 		if len(child) == 0 {
 			resetKey(key)

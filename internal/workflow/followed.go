@@ -29,8 +29,8 @@ func readOverrides(repo *gitrepo.Repo, read readFile, id app.ID, major helm.Majo
 	return state.Load(files, a, repo.FileLog())
 }
 
-// CheckEarlierCommits checks the unpushed commits that the branch already has. If one of these commits would make
-// Commit refuse to push the changes, it returns the error that Commit would return.
+// CheckEarlierCommits tells in advance whether the branch's unpushed commits block a push of the given changes.
+// If so, it returns the same error as Commit.
 func (d Deps) CheckEarlierCommits(ctx context.Context, repo *gitrepo.Repo, changes []gitrepo.Change) error {
 	plan := git.Plan{Changes: changes}
 	if err := d.guardFollowed(ctx, repo, &plan); err != nil {
@@ -39,11 +39,10 @@ func (d Deps) CheckEarlierCommits(ctx context.Context, repo *gitrepo.Repo, chang
 	return plan.Refusal
 }
 
-// guardFollowed keeps a push from undoing a change of the platform. A followed key is an override that takes over the
-// platform's changes. After a rebase, an unpushed commit can set such a key to a value that conflicts with the current
-// managed value. guardFollowed then sets plan.Refusal, unless the plan resolves the conflict. It also adds the managed
-// file of each app with an unpushed followed key to plan.Inputs, so that the push does not rebase over a new change of
-// that file.
+// guardFollowed keeps a push from undoing a change of the platform.
+//
+// A followed key is an override that takes over the platform's changes. After a rebase, an unpushed commit may lack
+// the latest of those changes. guardFollowed then sets plan.Refusal. It also extends plan.Inputs; see followGuard.check.
 func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *git.Plan) error {
 	head, err := repo.Head()
 	if err != nil {
@@ -81,9 +80,8 @@ type followGuard struct {
 	plan     *git.Plan
 }
 
-// check does the work of guardFollowed for one app. If unpushed commits change followed keys of the app, it adds the
-// app's managed file to the plan's inputs. It refuses the plan for each of these keys that conflicts with the managed
-// value both in HEAD and after the plan's changes.
+// check does the work of guardFollowed for one app. It looks at the followed keys that unpushed commits change.
+// It refuses the plan if such a key conflicts with the managed value, unless the plan resolves the conflict.
 func (g followGuard) check(ctx context.Context, id app.ID) {
 	head := readFile(g.repo.HeadFile)
 	committed, errCommitted := readOverrides(g.repo, head, id, g.helm)
@@ -103,6 +101,7 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	if len(unpushedKeys) == 0 {
 		return
 	}
+	// The push must not rebase over a new change of the managed file.
 	g.plan.Inputs = append(g.plan.Inputs, layout.ManagedFile(id))
 
 	detector := secret.New()
@@ -113,8 +112,8 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	}
 	for _, o := range committed.Overrides(ctx, detector) {
 		isUnpushed := slices.ContainsFunc(unpushedKeys, o.Path.HasPrefix)
-		isUnmended := o.State == state.Conflict && staysInConflict[o.Path.String()]
-		if isUnpushed && isUnmended {
+		isUnresolved := o.State == state.Conflict && staysInConflict[o.Path.String()]
+		if isUnpushed && isUnresolved {
 			const format = "an unpushed commit sets %s of %s without the platform's latest change, so nothing was written or pushed; first: %s"
 			g.plan.Refusal = errors.Join(g.plan.Refusal, fmt.Errorf(format, detector.MaskPath(o.Path), id, o.Next))
 		}

@@ -194,8 +194,9 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 	if written.Pushed != nil {
 		plan.Pushed = migrate.NewPushed(*written.Pushed)
 	}
+	wroteWithoutCommit := m.write.NoCommit && err == nil
 	switch {
-	case plan.Commit == "" && (err != nil || !m.write.NoCommit): // Nothing was written.
+	case plan.Commit == "" && !wroteWithoutCommit: // Nothing was written.
 		err = errors.Join(err, removeBackup(plan))
 	case plan.Commit != "":
 		m.WarnIfUncommitted(m.repo, layout.ConfigFile)

@@ -52,13 +52,11 @@ func (r *remedy) action() string {
 
 func isStallWarning(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls }
 
-// chooseRemedy decides whether this run applies the remedy that keeps the root app from stalling. It returns the remedy
-// if the user passed --fix-root-app or agrees when asked, and nil otherwise. A run that does not push, or whose plan is
-// held, does not ask. It sets m.isRemedyOffered, and a dry run or a held plan also names the flag in the plan's
-// warning.
+// chooseRemedy returns the remedy for a stalling root app, or nil if this run applies none. The user chooses the remedy
+// with --fix-root-app, or by agreeing when asked. If only a later run can apply it, chooseRemedy sets m.isRemedyOffered.
 func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*remedy, error) {
-	warning := slices.IndexFunc(plan.Preflight, isStallWarning)
-	if warning < 0 {
+	warningIndex := slices.IndexFunc(plan.Preflight, isStallWarning)
+	if warningIndex < 0 {
 		return nil, nil
 	}
 	fix := m.request.FixRootApp
@@ -76,7 +74,8 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 		return nil, nil
 	case m.write.DryRun || plan.Held():
 		m.isRemedyOffered = true
-		plan.Preflight[warning].Next = "add --fix-root-app to --push, which prevents that first; or " + plan.Preflight[warning].Next
+		warning := &plan.Preflight[warningIndex]
+		warning.Next = "add --fix-root-app to --push, which prevents that first; or " + warning.Next
 		return nil, nil
 	case fix.Ask == nil: // There is nobody to ask.
 		return nil, nil
@@ -127,9 +126,8 @@ func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, er
 	return configMap.Data, nil
 }
 
-// checkRawValueArrives checks that the remedy can go through git. It returns an error if a value under _rawValues in
-// argoSettingsFile would not reach argocd-cm, or if pushing that value would also push Application files, which must
-// arrive later. owner is the Application that manages argocd-cm.
+// checkRawValueArrives checks that the remedy can go through git. A value under _rawValues in argoSettingsFile must be
+// able to reach argocd-cm. owner is the Application that manages argocd-cm.
 func (m *migration) checkRawValueArrives(ctx context.Context, owner *argocd.Application) error {
 	const byHand = "; leave out the flag, and run the command that the plan gives for " + preflight.RuleRootStalls
 	switch {
@@ -148,13 +146,14 @@ func (m *migration) checkRawValueArrives(ctx context.Context, owner *argocd.Appl
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(committed, func(file string) bool { return !slices.Contains(pushed, file) }) {
+	isUnpushed := func(file string) bool { return !slices.Contains(pushed, file) }
+	if slices.ContainsFunc(committed, isUnpushed) { // Application files must arrive after the setting.
 		return errors.New("an unpushed commit has Application files, which would be pushed with the setting; drop that commit with git reset, and run again")
 	}
 	return nil
 }
 
-// settingsWith returns the committed argoSettingsFile with the options among its raw values.
+// settingsWith returns the text of argoSettingsFile in HEAD, with the given compare options added under _rawValues.
 func (m *migration) settingsWith(options string) ([]byte, error) {
 	text, found, err := m.repo.HeadFile(argoSettingsFile)
 	if err != nil {

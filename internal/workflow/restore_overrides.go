@@ -22,9 +22,10 @@ import (
 // word matches the parts of a host name, without short ones such as those of a version.
 var word = regexp.MustCompile(`[[:alnum:]]{3,}`)
 
-// checkOldOverrides adds an error to planned.Findings for each override that still has a setting of the lost cluster,
-// such as its domain. It returns the commands that give these keys their new values. The errors do not stop the plan
-// from being written, because the user can run --keep or edit by hand only once the new managed values are in git.
+// checkOldOverrides finds the overrides that still have a setting of the lost cluster, such as its domain. It adds an
+// error to planned.Findings for each, and returns the commands that fix them.
+//
+// The plan is written despite these errors. The user can only resolve them once the new managed values are in git.
 func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helm.Major) (commands []string) {
 	id, _ := app.Parse(planned.App) // A plan has only valid IDs.
 	read := readFile(r.repo.HeadFile)
@@ -51,6 +52,7 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 		f := finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: planned.App, File: a.Custom.Name, Path: key,
 			Message: "the new cluster would get the old setting: " + o.Why, Next: command + afterwards + "; or --keep if the value is meant"}
 		f.Line, f.Column = a.Custom.Position(o.Path)
+		// The new finding replaces the more general ones about this key.
 		planned.Findings = slices.DeleteFunc(planned.Findings, func(other finding.Finding) bool {
 			return other.Path == key && slices.Contains([]string{state.RuleStale, state.RuleConflict, state.RuleUnknown}, other.Rule)
 		})
@@ -59,10 +61,8 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 	return commands
 }
 
-// keepsOldSetting reports whether an override still has something that the platform has changed. That is true of every
-// override that needs attention. It is true of a stale override in three cases: the platform has dropped the key, the
-// override equals the old managed value, or the override contains a word that only the old managed value had. For
-// example, the override is "shop.old.org", and the managed value went from "app.old.org" to "app.new.org".
+// keepsOldSetting reports whether an override still holds something that the platform has changed. For example, the
+// override is "shop.old.org", and the managed value went from "app.old.org" to "app.new.org".
 func keepsOldSetting(ctx context.Context, a state.App, o state.Override) bool {
 	if o.NeedsAttention() {
 		return true
@@ -73,12 +73,14 @@ func keepsOldSetting(ctx context.Context, a state.App, o state.Override) bool {
 	old := a.Past.Origin(ctx, o.Path, o.Value).Managed
 	managed := tree.At(a.Managed.Values, o.Path)
 	isCopy := !merge.IsAbsent(old) && values.Equal(old, o.Value)
-	if isCopy || merge.IsAbsent(managed) {
+	isDroppedByPlatform := merge.IsAbsent(managed)
+	if isCopy || isDroppedByPlatform {
 		return true
 	}
-	remaining := wordsOf(managed)
-	lost := slices.DeleteFunc(wordsOf(old), func(w string) bool { return slices.Contains(remaining, w) })
-	return slices.ContainsFunc(wordsOf(o.Value), func(w string) bool { return slices.Contains(lost, w) })
+	newWords := wordsOf(managed)
+	oldWords := wordsOf(old)
+	isOutdated := func(w string) bool { return slices.Contains(oldWords, w) && !slices.Contains(newWords, w) }
+	return slices.ContainsFunc(wordsOf(o.Value), isOutdated)
 }
 
 func wordsOf(value any) []string {

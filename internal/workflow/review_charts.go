@@ -60,17 +60,17 @@ func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.C
 	return r.oldChart(ctx, c), after
 }
 
-// oldChart returns the chart that the app used before a change, or nil if that chart is not available. With nil, every
-// failure counts as new. oldChart also returns nil if the chart would come from a local checkout that lacks the old
-// revision: the checkout would supply the new chart instead, and the new chart's failures would all seem old.
+// oldChart returns the chart that the app used before the change, or nil if that chart is not available.
+// With nil, every failure counts as new.
 func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
 	if c.before.application == nil {
 		return nil
 	}
 	source := live.ChartSource(c.before.source)
 	otherRevision := !argo.SameRevision(source.Revision, c.after.source.TargetRevision)
-	if otherRevision && r.inCheckout != nil && r.store.Local(source) && !r.inCheckout(ctx, source.Revision) {
-		return nil
+	needsOldCheckout := otherRevision && r.inCheckout != nil && r.store.Local(source)
+	if needsOldCheckout && !r.inCheckout(ctx, source.Revision) {
+		return nil // The local checkout would supply the new chart, whose failures would then seem old.
 	}
 	old, _ := r.Chart(ctx, source) // The findings tell that updates were not checked.
 	return old
@@ -104,19 +104,19 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	return nil
 }
 
-// readFacts sets r.known, the facts about the cluster, and r.helm. Facts from flags come first. The other facts come
-// from the run's own recording, or else from the cluster and then from the recording that .apl.yaml names. A run whose
-// input comes from files does not read the cluster, because the current context may point to a different cluster.
+// readFacts sets r.known (the facts about the cluster) and r.helm. Flags take precedence over the live cluster, and the
+// live cluster over a recording.
 func (r *reviewer) readFacts(ctx context.Context) (err error) {
 	r.known = r.flags.Facts()
 	recorded := r.recorded
-	if recorded == nil {
+	if recorded == nil { // Use the recording that .apl.yaml names.
 		recorded, err = recording.ReadNamed(r.config.Recording, r.base().existing)
 		if err != nil { // The platform's updates must go on.
 			r.Warn("apps are checked without the recording: %v", err)
 		}
 	}
-	if r.recorded != nil || r.Snapshot != nil || r.Helmfile != nil {
+	isInputFromFiles := r.recorded != nil || r.Snapshot != nil || r.Helmfile != nil
+	if isInputFromFiles { // Skip the cluster: the current context may point to a different one.
 		r.known = r.known.Or(recorded.Known())
 		r.helm = HelmOf(r.helm, r.known.ArgoCD)
 		return nil

@@ -111,8 +111,8 @@ func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) blame.Ap
 	return blame.NewApp(a, loaded, r.known)
 }
 
-// problems returns findings for the problems in result that the change introduces. A problem that the custom values do
-// not cause counts only if it makes the API server refuse an object.
+// problems returns findings for the new problems in result. It reports those that the custom values cause, and those
+// that make the API server refuse an object.
 func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 	var certain, doubtful []blame.Problem
 	for _, p := range result.Problems {
@@ -166,12 +166,10 @@ func gaps(c change, result blame.Result, old *chart.Chart) (notes []finding.Find
 	return notes
 }
 
-// renderFailure returns the finding for an app that does not render. The finding is an error if the change is to blame:
-// the user has submitted it, or the custom values cause the failure. It is only a warning if the app did not render
-// before either, unless the change edits the key that causes the failure. before is nil if the earlier state is
-// unknown.
+// renderFailure returns the finding for an app that does not render. The finding is an error if the change is to blame,
+// and a warning otherwise. before is nil if the earlier state is unknown.
 func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after blame.App, cause error) finding.Finding {
-	f, key := after.Failure(ctx, cause, func(key values.Path) string { return secret.New().MaskPath(key).String() })
+	f, failingKey := after.Failure(ctx, cause, func(key values.Path) string { return secret.New().MaskPath(key).String() })
 	f.Rule = ruleRender
 	f.Severity = finding.Warning
 	renders := func(a blame.App) bool {
@@ -179,14 +177,15 @@ func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after b
 		return err == nil
 	}
 	if before != nil {
-		isKeyEdited := key != nil && tree.Differs(before.Custom.Values, after.Custom.Values, key)
-		if !isKeyEdited && !renders(*before) {
+		isKeyEdited := failingKey != nil && tree.Differs(before.Custom.Values, after.Custom.Values, failingKey)
+		if !isKeyEdited && !renders(*before) { // The app was already broken.
 			return f
 		}
 	}
 	withoutCustom := after
 	withoutCustom.Values = after.Below
-	if r.submitted || key != nil || renders(withoutCustom) {
+	// The change is to blame if the user has submitted it, or if the custom values cause the failure.
+	if r.submitted || failingKey != nil || renders(withoutCustom) {
 		f.Severity = finding.Error
 		f.File = after.Custom.Name
 	}

@@ -13,9 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Edit checks an edit of an app's custom values. a has the values after the edit, and must have an Application and
-// custom values. before has the custom values before the edit, and may be nil. Edit renders both versions, and returns
-// sorted findings for what the edit breaks: the render, an object, or the update of an object.
+// Edit returns sorted findings for what an edit of an app's custom values breaks. It renders the app before and after.
+// The app a is the edited one, and must have an Application and custom values. before is the old custom values, or nil.
 func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a apps.App, before *values.Document) ([]finding.Finding, gate.Counts) {
 	source, err := a.Application.ChartSource()
 	if err != nil || !renderable(source, loaded) {
@@ -28,12 +27,15 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 	old := blame.NewApp(a, loaded, cluster)
 	result, err := blame.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {
-		if _, errBefore := old.Try(ctx); errBefore == nil || ctx.Err() != nil {
+		_, errBefore := old.Try(ctx)
+		wasAlreadyBroken := errBefore != nil && ctx.Err() == nil
+		if !wasAlreadyBroken {
 			check.renderFailed(ctx, source, result.App, err)
 		}
 		return c.findings(check), gate.Counts{}
 	}
-	problems := slices.DeleteFunc(slices.Clone(result.Problems), func(p blame.Problem) bool { return !p.New })
+	isOld := func(p blame.Problem) bool { return !p.New }
+	problems := slices.DeleteFunc(slices.Clone(result.Problems), isOld)
 	for i := range problems {
 		problems[i].Custom = true // The edit is the cause, also if it only uncovers a problem of the chart.
 	}

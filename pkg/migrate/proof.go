@@ -116,18 +116,17 @@ func (p *planner) setProofInfo(plan *Plan) {
 	}
 }
 
-// warnOfHelm warns if Argo CD's bundled Helm treats nulls differently from the Helm that verified the apps, and lists
-// the apps that this can affect. With VerifyValues, only an app that gains keys can be affected, because identical
-// values give identical results in any Helm version.
+// warnOfHelm warns if Argo CD's Helm treats nulls differently from the Helm that verified the apps. The warning lists
+// the apps that this can affect.
 func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	bundled := plan.Proof.ArgoCDHelm
 	difference, affectsChartDefaults := chart.NullsOf(bundled)
 	bundledIs4 := strings.HasPrefix(bundled, "v4.")
-	agrees := difference == ""
+	treatsNullsAlike := difference == ""
 	if p.helm.Is4() {
-		agrees = bundledIs4
+		treatsNullsAlike = bundledIs4
 	}
-	if bundled == "" || agrees {
+	if bundled == "" || treatsNullsAlike {
 		return
 	}
 	next := "render these apps with that Helm version and compare"
@@ -142,6 +141,7 @@ func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	var apps []string
 	for _, d := range decisions {
 		isProven := d.Proof != nil && d.custom != nil
+		// A proof by values holds in any Helm version, unless the app gains keys.
 		dependsOnHelm := len(d.Introduced) > 0 || p.options.Verify == VerifyManifests
 		if !isProven || !dependsOnHelm {
 			continue
@@ -208,13 +208,14 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	return nil
 }
 
-// needsProof reports whether to verify an app. A blocked app is skipped, with one exception: if its existing custom
-// file conflicts with the planned custom file, VerifyManifests renders the app to show what the existing file changes.
+// needsProof reports whether to verify an app. Blocked apps are usually skipped.
 func (p *planner) needsProof(d *decision) bool {
 	if d.custom == nil { // No value files were planned for the app.
 		return false
 	}
-	rendersConflict := d.kept != nil && p.options.Verify == VerifyManifests
+	// If an existing custom file conflicts with the planned one, a render shows what the existing file changes.
+	hasConflictingFile := d.kept != nil
+	rendersConflict := hasConflictingFile && p.options.Verify == VerifyManifests
 	return !d.blocked() || rendersConflict
 }
 

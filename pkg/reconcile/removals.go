@@ -90,9 +90,8 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	return choices, f.replace(file, f.customText, text)
 }
 
-// losesDefault reports whether the null at key removed a default of the old chart (before), but would reach the
-// templates of the new chart (after) as a null. It returns false if the managed values lack the key and the key has no
-// parent map under the new chart either. The null then stays, so that it is reported as a dead key.
+// losesDefault reports whether a chart update takes away the default that the user's null removes. In the old chart
+// (before), the null at key deleted a default. The new chart (after) has no such default, so its templates get the null.
 func (f *follower) losesDefault(key values.Path, userValues map[string]any, before, after *chart.Chart) bool {
 	neededNull := before != nil && state.FormFor(key, userValues, before.Effective) == state.ByNull
 	if !neededNull || state.FormFor(key, userValues, after.Effective) != state.ByOmission {
@@ -102,6 +101,7 @@ func (f *follower) losesDefault(key values.Path, userValues map[string]any, befo
 	_, isManaged := values.Lookup(f.managed.Values, key)
 	_, hasParent := values.Lookup(withoutCustom, key[:len(key)-1])
 	isInKnownMap := hasParent && len(key) > 1
+	// If the key is neither managed nor in a known map, the null stays and is reported as a dead key.
 	return isManaged || isInKnownMap
 }
 

@@ -33,10 +33,10 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 
 func isConflict(f finding.Finding) bool { return f.Rule == state.RuleConflict }
 
-// conflict returns the reason for an app's first override conflict, or the zero reason if the app has no conflict. It
-// looks at the controller's findings first, and then at the findings inRepo.
-func (r *reporter) conflict(id app.ID, inRepo []finding.Finding) reason {
-	for _, f := range slices.Concat(r.in.Controller.ConflictsOf(id.String()), inRepo) {
+// conflict returns the reason for an app's first override conflict, or the zero reason if there is none.
+// The controller's findings come before those from the repo.
+func (r *reporter) conflict(id app.ID, repoFindings []finding.Finding) reason {
+	for _, f := range slices.Concat(r.in.Controller.ConflictsOf(id.String()), repoFindings) {
 		if isConflict(f) {
 			return reason{codeOverrideConflict, phrase.Join(": ", f.Path, f.Message), f.Next, true}
 		}

@@ -39,6 +39,7 @@ func (p *Plan) Check(ctx context.Context) error {
 // Apply runs each step and waits up to timeout for it to take effect. It calls the begin function before each step.
 func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text string)) error {
 	written := 0
+	// next waits for the previous step to take effect. Then it returns the next step, or nil after the last one.
 	next := func(ctx context.Context) (*step, error) {
 		if written > 0 {
 			if err := p.Steps[written-1].verify(ctx, timeout); err != nil {

@@ -22,9 +22,8 @@ type comparison struct {
 	trusted []string
 }
 
-// missing returns the fields that differ between the manifests before and after, and whose change has not reached the live
-// object. If a sync would change none of these fields, missing looks for fields that after has removed but that another
-// field manager keeps in the live object. For a new object, before is nil.
+// missing returns the edited fields whose change has not reached the live object. before and after are the object's
+// manifests around the edit. For a new object, before is nil.
 func (c comparison) missing(before, after map[string]any) (missing []Missing, err error) {
 	now, drift, err := c.drift(after)
 	if err != nil {
@@ -39,6 +38,7 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 	if missing != nil || before == nil {
 		return missing, nil
 	}
+	// A sync would change no edited field. But a field that the edit has removed may still be in the live object.
 	_, driftFromBefore, err := c.drift(before)
 	for _, edit := range edits {
 		field := beforeIndex(edit.Path)
@@ -79,8 +79,8 @@ func IsArgoCD(manager string) bool {
 	return manager == "argocd-controller" || manager == "argocd-application-controller"
 }
 
-// concerns reports whether drift, a change that a sync would make to the live object, is in a field that edit has changed.
-// A field that only the live object has can be a default, so it counts only if edit has removed that field.
+// concerns reports whether a difference from the live object is related to an edit. drift is the change that a sync would
+// make to the live object. edit is the change between two manifests.
 func concerns(drift, edit merge.Change) bool {
 	if !overlap(drift.Path, edit.Path) {
 		return false
@@ -88,7 +88,9 @@ func concerns(drift, edit merge.Change) bool {
 	if !tree.IsEmpty(drift.After) {
 		return true
 	}
-	isInOtherItem := len(beforeIndex(edit.Path)) < len(edit.Path) && len(drift.Path) > len(edit.Path)
+	// Only the live object has the field, so it may be a default. It counts only if the edit has removed it.
+	isEditInList := len(beforeIndex(edit.Path)) < len(edit.Path)
+	isInOtherItem := isEditInList && len(drift.Path) > len(edit.Path)
 	return tree.IsEmpty(edit.After) && !isInOtherItem
 }
 
@@ -129,9 +131,8 @@ func ownersOf(live map[string]any, field merge.Path) (owners []manager) {
 	return owners
 }
 
-// covers reports whether set, a tree in the FieldsV1 format of managedFields, includes the given field of value. In that
-// format, "f:name" is a key of a map, and "k:{...}" selects a list item by some of its fields. An entry without children
-// includes everything below it.
+// covers reports whether a manager owns the given field of value. set is the manager's FieldsV1 tree from managedFields.
+// In that tree, "f:name" is a key of a map, and "k:{...}" selects a list item. An entry without children owns all below it.
 func covers(set map[string]any, value any, field merge.Path) bool {
 	part := merge.At(value, field[:1])
 	for element := range set {
@@ -154,5 +155,7 @@ func selects(key string, item any) bool {
 	if !isMap || jsonnum.Decode([]byte(key), &wanted) != nil {
 		return false
 	}
-	return values.Equal(values.Merge(fields, wanted), fields)
+	// The item has the wanted fields if merging them in changes nothing.
+	merged := values.Merge(fields, wanted)
+	return values.Equal(merged, fields)
 }

@@ -155,9 +155,7 @@ func (d *directory) render(ctx context.Context, _ Options) ([]chart.Document, er
 	return documents, nil
 }
 
-// objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object. Argo CD refuses
-// a YAML file that does not decode only if the file looks like a manifest: an earlier document was an object, or the text
-// has apiVersion, kind and metadata. It skips any other such file, so objects returns nil and true.
+// objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object.
 func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 	if f.isJsonnet() {
 		return jsonnetObjects(f.Text)
@@ -176,6 +174,7 @@ func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 		case errors.Is(err, io.EOF):
 			return objects, true
 		case err != nil:
+			// Argo CD refuses broken YAML only if it looks like a manifest. It skips other broken files.
 			has := func(key string) bool { return bytes.Contains(f.Text, []byte(key)) }
 			hasKeysOfObject := has("apiVersion:") && has("kind:") && has("metadata:")
 			isManifest := len(objects) > 0 || hasKeysOfObject
@@ -193,8 +192,10 @@ func (f File) explain() error {
 	}
 	if path.Ext(f.Name) == ".json" {
 		wrong := &values.Error{Name: f.Name, Line: 1, Message: "a JSON file must hold exactly one Kubernetes object"}
-		if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(f.Text, new(any))); ok {
-			wrong.Line += bytes.Count(f.Text[:max(syntax.Offset-1, 0)], []byte("\n"))
+		err := json.Unmarshal(f.Text, new(any))
+		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+			textBeforeError := f.Text[:max(syntax.Offset-1, 0)]
+			wrong.Line += bytes.Count(textBeforeError, []byte("\n"))
 			wrong.Message = "invalid JSON: " + wrong.Message
 		}
 		return wrong

@@ -152,7 +152,8 @@ func WithIntegers(user map[string]any, layers []Layer) map[string]any {
 	return integersOf(user, layers[i].Values).(map[string]any)
 }
 
-// integersOf returns a copy of value in which an integer is an int64 wherever parameter has a value at the same path.
+// integersOf returns a copy of value in which the integers that Helm parameters set are int64. The second argument is the
+// matching part of the parameters' values.
 func integersOf(value, parameter any) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -60,6 +60,7 @@ func (a App) removable(keys []values.Path) []values.Path {
 	return slices.DeleteFunc(slices.Clone(keys), func(key values.Path) bool {
 		_, has := values.Lookup(a.Values, key)
 		leadsIntoList := slices.ContainsFunc(key, func(s values.Step) bool { return s.IsIndex })
-		return !has || len(key) == 0 || leadsIntoList
+		isMissing := !has || len(key) == 0
+		return isMissing || leadsIntoList
 	})
 }

@@ -40,13 +40,13 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey
 	if len(unused) == 0 {
 		return nil
 	}
-	without, _ := a.Chart.Effective(a.Without(unused...).Values) // Unused has rendered these values.
+	fallbacks, _ := a.Chart.Effective(a.Without(unused...).Values) // Unused has rendered these values.
 	for _, key := range unused {
 		value, _ := values.Lookup(a.Values, key)
-		below, hasBelow := values.Lookup(without, key)
+		fallback, hasFallback := values.Lookup(fallbacks, key)
 		isRedundant := isEmpty(value)
-		if hasBelow {
-			isRedundant = fmt.Sprint(below) == fmt.Sprint(value)
+		if hasFallback {
+			isRedundant = fmt.Sprint(fallback) == fmt.Sprint(value)
 		}
 		switch {
 		case isRedundant: // A redundant key is not reported as idle.
@@ -99,17 +99,23 @@ func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 // maxMarked limits the keys whose marks are searched for.
 const maxMarked = 1000
 
-// Dead returns the findings of Unread, except for keys that the chart would read if a switch or a global had another
-// value. It tests only the first maxExplained findings for that.
+// Dead returns the findings about keys that the chart never reads. It starts from the findings of Unread. It drops a
+// finding if a switch or a global is all that keeps the chart from reading the key.
 func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Finding {
 	a.Engine.Parsed = cmp.Or(a.Engine.Parsed, &engine.Parsed{})
-	tried := 0
-	return slices.DeleteFunc(a.Unread(ctx, undefined), func(f finding.Finding) bool {
+	unread := a.Unread(ctx, undefined)
+	dead := unread[:0]
+	for i, f := range unread {
 		key, _ := values.ParsePath(f.Path) // A truncated path names no value.
-		tried++
-		mayTry := len(key) > 0 && tried <= maxExplained
-		return mayTry && a.Cause(ctx, key).Cause != nil
-	})
+		if len(key) > 0 && i < maxExplained {
+			explained := a.Cause(ctx, key)
+			if explained.Cause != nil {
+				continue
+			}
+		}
+		dead = append(dead, f)
+	}
+	return dead
 }
 
 // Cause looks for the setting that keeps key from having an effect: a boolean switch such as ingress.enabled, or a global
@@ -145,16 +151,15 @@ func (a App) reads(ctx context.Context, key values.Path) bool {
 	return err == nil && !isEqual
 }
 
-// suspects returns the settings that may keep key from having an effect, likeliest first. First come the switches that
-// turn off a map around key, as ingress.enabled does for ingress.host. Then come the switches and globals that a template
-// mentions near key.
+// suspects returns the settings that may keep the given key from having an effect, likeliest first. A suspect is a
+// boolean switch or a global value. For example, ingress.enabled is a suspect for ingress.host.
 func (a App) suspects(key values.Path) []state.IdleKey {
 	effective, err := a.Chart.Effective(a.Values)
 	if err != nil {
 		return nil
 	}
 	excerpts := a.textsAround(key)
-	var own, near []state.IdleKey
+	var enclosing, near []state.IdleKey
 	for _, leaf := range values.Leaves(effective, nil) {
 		isOn, isSwitch := leaf.Value.(bool)
 		text, _ := leaf.Value.(string)
@@ -167,13 +172,14 @@ func (a App) suspects(key values.Path) []state.IdleKey {
 		isOff := isSwitch && !isOn
 		switch {
 		case isOff && enablesMapAround(leaf.Path, key):
-			own = append(own, suspect)
+			enclosing = append(enclosing, suspect)
 		case isNear(suspect, excerpts):
 			near = append(near, suspect)
 		}
 	}
+	// A suspect is likelier the more of its path it shares with the key.
 	slices.SortStableFunc(near, func(x, y state.IdleKey) int { return sharedSteps(y.Cause, key) - sharedSteps(x.Cause, key) })
-	all := slices.Concat(own, near)
+	all := slices.Concat(enclosing, near)
 	return all[:min(len(all), maxCauses)]
 }
 
@@ -183,16 +189,20 @@ func enablesMapAround(switchKey, key values.Path) bool {
 	return key.HasPrefix(parent) && slices.Contains([]string{"enabled", "enable", "create"}, lastName(switchKey))
 }
 
-// isNear reports whether excerpts, the template text around suspect.Key, mentions suspect.Cause. For a switch, the key
-// must also be in the map that the switch may guard. A global counts even without a mention if its name contains the key's
-// name, as global.imageRegistry does for image.registry.
+// isNear reports whether a suspected setting seems related to its idle key. excerpts is the template text around that key.
 func isNear(suspect state.IdleKey, excerpts string) bool {
 	scope, name := guard.Split(suspect.Cause)
 	isMentioned := strings.Contains(excerpts, name)
-	if !suspect.IsGlobal {
+	if !suspect.IsGlobal { // A switch guards only the keys in its scope.
 		return isMentioned && suspect.Key.HasPrefix(scope)
 	}
-	return isMentioned || strings.Contains(strings.ToLower(lastName(suspect.Cause)), strings.ToLower(lastName(suspect.Key)))
+	if isMentioned {
+		return true
+	}
+	// A similar name is enough for a global, as with global.imageRegistry and image.registry.
+	globalName := strings.ToLower(lastName(suspect.Cause))
+	keyName := strings.ToLower(lastName(suspect.Key))
+	return strings.Contains(globalName, keyName)
 }
 
 func lastName(key values.Path) string { return key[len(key)-1].Key }

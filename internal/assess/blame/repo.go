@@ -152,10 +152,10 @@ func (r *Repo) Level(namespace string) podsecurity.Level {
 	return r.levels[namespace]
 }
 
-// Mentions implements assess.Repo. It reports whether a file of the repo contains word, ignoring the folder with the value
-// files of the Application apartFrom.
-func (r *Repo) Mentions(word string, apartFrom *argocd.Application) bool {
-	id, _ := apartFrom.ID() // Without an ID, it has no value files.
+// Mentions implements assess.Repo. It reports whether any file of the repo contains the given word. It skips the folder
+// with the given Application's value files.
+func (r *Repo) Mentions(word string, skipped *argocd.Application) bool {
+	id, _ := skipped.ID() // Without an ID, it has no value files.
 	return slices.ContainsFunc(r.Files.Files, func(file string) bool {
 		if path.Dir(file) == path.Dir(layout.CustomFile(id)) {
 			return false

@@ -40,6 +40,7 @@ func (in Input) TryApplied(ctx context.Context) (Input, random.Side, error) {
 	return in.tryWithOutput(ctx, Input.applied)
 }
 
+// tryWithOutput is like try, but also returns the output of the last render.
 func (in Input) tryWithOutput(ctx context.Context, render func(Input, context.Context) (random.Side, error)) (Input, random.Side, error) {
 	var output random.Side
 	in, err := in.try(func(in Input) (_ []chart.Document, err error) {
@@ -65,15 +66,15 @@ func (in Input) try(render func(Input) ([]chart.Document, error)) (Input, error)
 	return in, err
 }
 
-// kubeVersion returns in.KubeVersion if that is set. Otherwise it returns the first version that the chart accepts: it
-// tries the constant Kubernetes, and then 1.99.99, 1.98.99 and so on. If the chart accepts no version, it returns the
-// constant.
+// kubeVersion returns the Kubernetes version to render for. Unless in.KubeVersion is set, it looks for one that the chart
+// accepts. It tries the default version first, and then counts down: 1.99.99, 1.98.99 and so on.
 func (in Input) kubeVersion() string {
 	if in.KubeVersion != "" {
 		return in.KubeVersion
 	}
 	const lastMinor = 99
-	for version, minor := Kubernetes, lastMinor; minor >= 0; minor-- {
+	version := Kubernetes
+	for minor := lastMinor; minor >= 0; minor-- {
 		if takes, _ := in.Chart.Takes(version); takes {
 			return version
 		}

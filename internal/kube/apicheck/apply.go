@@ -44,8 +44,8 @@ func keepStringData(secret, before map[string]any) {
 	secret["stringData"] = kept
 }
 
-// withoutEmptied returns a copy of value, a part of a manifest, with null in place of each map that is empty now but had
-// fields in before. Server-side apply removes such a map, unless it is atomic. List items are paired by their index.
+// withoutEmptied returns a copy of a part of a manifest, in which each newly emptied map is null. Server-side apply removes
+// such a map, unless it is atomic. before is the same part of the earlier manifest. List items are paired by their index.
 func withoutEmptied(before, value any) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -68,9 +68,8 @@ func withoutEmptied(before, value any) any {
 	return value
 }
 
-// keepDefaults returns a copy of manifest plus the defaults of live: the fields that neither manifest nor the earlier
-// manifest, before, sets. It does not look into lists. With serverSide, a map of defaults stays even if manifest sets it
-// to null, because server-side apply does not own those fields.
+// keepDefaults returns a copy of the manifest with the live object's defaults added. A live field counts as a default if
+// neither this manifest nor the earlier one sets it. Lists are not searched for defaults.
 func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[string]any {
 	out := map[string]any{}
 	maps.Copy(out, manifest)
@@ -81,6 +80,7 @@ func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[st
 		isDefault := !inManifest && !inBefore
 		isNull := inManifest && value == nil
 		isMapOfDefaults := before[key] == nil && len(kube.NestedMap(liveValue)) > 0
+		// Server-side apply does not own a map of defaults, so a null does not remove it.
 		survivesNull := serverSide && isNull && isMapOfDefaults
 		if isDefault || survivesNull {
 			out[key] = liveValue

@@ -47,6 +47,7 @@ func locate(value any, at values.Path, decode func(any) error) []Problem {
 	if err == nil {
 		return nil
 	}
+	// Look inside a map or a list only if an empty one decodes. Otherwise the value itself has the wrong type.
 	var found []Problem
 	if m, ok := value.(map[string]any); ok && decode(map[string]any{}) == nil {
 		for _, key := range slices.Sorted(maps.Keys(m)) {
@@ -91,10 +92,14 @@ func describe(err error, value any) Problem {
 	problem := Problem{Message: "expected " + typeName(wrong.Type), Next: explain}
 	text, isString := value.(string)
 	isScalar := wrong.Value != "object" && wrong.Value != "array"
+	decodesUnquoted := func() bool {
+		target := reflect.New(wrong.Type).Interface()
+		return json.Unmarshal([]byte(text), target) == nil
+	}
 	switch {
 	case wrong.Type.Kind() == reflect.String && isScalar:
 		problem.Next = Quote
-	case isString && json.Unmarshal([]byte(text), reflect.New(wrong.Type).Interface()) == nil:
+	case isString && decodesUnquoted():
 		problem.Next = "remove the quotes"
 	}
 	return problem

@@ -86,28 +86,30 @@ type Change struct {
 
 // Parse splits the arguments into targets and a change. Its errors quote no value, which may be a secret.
 func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change Change, err error) {
-	first := len(args)
+	// In "deployment/wiki A=1 B=2", the targets end where the first argument of the change, A=1, begins.
+	targetCount := len(args)
 	if s.isArgument != nil && slices.ContainsFunc(args, s.isArgument) {
-		first = slices.IndexFunc(args, s.isArgument)
+		targetCount = slices.IndexFunc(args, s.isArgument)
 	}
+	changeArgs := args[targetCount:]
 	isTarget := func(text string) bool { return !s.isArgument(text) }
-	if slices.ContainsFunc(args[first:], isTarget) {
+	if slices.ContainsFunc(changeArgs, isTarget) {
 		return nil, change, fmt.Errorf("expected the targets first, and then only %s; put a value with spaces in quotes", s.Arguments)
 	}
 	change = Change{field: s.field, container: flags.Container, Literals: map[string]string{}}
-	change.edits, err = s.parse(args[first:], flags)
+	change.edits, err = s.parse(changeArgs, flags)
 	if err != nil {
 		return nil, change, err
 	}
 	if len(change.edits) == 0 {
 		return nil, change, fmt.Errorf("expected %s, as in kubectl apl set %s %s", s.Arguments, s.Name, s.Example)
 	}
-	for _, argument := range args[first:] {
+	for _, argument := range changeArgs {
 		if name, value, hasValue := strings.Cut(argument, "="); hasValue && s.field == env {
 			change.Literals[name] = value
 		}
 	}
-	return args[:first], change, nil
+	return args[:targetCount], change, nil
 }
 
 // Spares reports whether the change skips the object o when the user targets a whole app. Only a node selector skips

@@ -148,18 +148,19 @@ func (o object) placesInContainers(pod map[string]any, f field) (found []place, 
 	return found, nil
 }
 
-// placesInSpec returns where the field f is in a custom resource without a pod template. op gives the path of each such
-// field below spec.
+// placesInSpec returns where a field is in a custom resource that has no pod template. Such a resource has its own
+// fields below spec, and the operator's description says which one to use.
 func (o object) placesInSpec(op *operator, f field) ([]place, error) {
-	own := op.containers[0]
-	below := cmp.Or(op.pod[f.inPod()], own.fields[string(f)])
+	defaultContainer := op.containers[0]
+	pathInSpec := cmp.Or(op.pod[f.inPod()], defaultContainer.fields[string(f)])
+	selectsDefault := slices.Contains([]string{"", "*", defaultContainer.name}, o.container)
 	switch {
-	case below == "":
+	case pathInSpec == "":
 		return nil, fmt.Errorf("it has no field for %s", f)
-	case !slices.Contains([]string{"", "*", own.name}, o.container):
-		return nil, fmt.Errorf("it has no container %s, but %s", o.container, own.name)
+	case !selectsDefault:
+		return nil, fmt.Errorf("it has no container %s, but %s", o.container, defaultContainer.name)
 	}
-	return []place{{o.Tree, inSpec(below)}}, nil
+	return []place{{o.Tree, inSpec(pathInSpec)}}, nil
 }
 
 // placesInUnknown returns where the field f is in an object of a kind that this package does not know. It fails unless the

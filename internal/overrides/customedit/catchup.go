@@ -12,10 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// catchUp handles each key that follows the platform and that the request has edited in part, as with --set list[0].a=1. It
-// records the key's new edits in the choices. If the override lacked changes of the platform, as after a git rebase, it
-// first adds those changes; otherwise they would be recorded as if the user had reverted them. text is the custom file
-// before the edit.
+// catchUp records partial edits, such as --set list[0].a=1, of the keys that follow the platform. An override can lack
+// changes of the platform, as after a git rebase. catchUp adds those first, so that they do not count as reverted by the
+// user. The parameter text is the custom file before the edit.
 func (e *editor) catchUp(ctx context.Context, text []byte) error {
 	keys := slices.DeleteFunc(slices.Clone(e.Set), func(key values.Path) bool { return !e.request.editsFollowedInPart(key) })
 	if len(keys) == 0 {

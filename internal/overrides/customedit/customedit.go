@@ -221,8 +221,7 @@ func (e *editor) unsetAndSet() error {
 	return nil
 }
 
-// followAndKeep applies the request's Follow, Items and Keep, which are the edits that also change overrides.yaml. It then
-// drops the notes about a copied value for keys that now follow or are kept, and parses the changed text into e.App.Custom.
+// followAndKeep applies the request's Follow, Items and Keep. These are the edits that also change overrides.yaml.
 func (e *editor) followAndKeep(ctx context.Context) (err error) {
 	text := e.Text
 	for _, path := range e.request.Follow {
@@ -230,20 +229,27 @@ func (e *editor) followAndKeep(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	for edits := e.request.Items; len(edits) > 0; {
+	for edits := e.request.Items; len(edits) > 0; { // Each round applies all edits of one key.
 		key := itempath.Key(edits[0].Path)
-		isOfKey := func(edit ItemEdit) bool { return itempath.Key(edit.Path).Compare(key) == 0 }
-		editsOfKey := slices.DeleteFunc(slices.Clone(edits), func(edit ItemEdit) bool { return !isOfKey(edit) })
+		var editsOfKey, rest []ItemEdit
+		for _, edit := range edits {
+			if itempath.Key(edit.Path).Compare(key) == 0 {
+				editsOfKey = append(editsOfKey, edit)
+			} else {
+				rest = append(rest, edit)
+			}
+		}
 		if err := e.editItems(ctx, key, editsOfKey); err != nil {
 			return err
 		}
-		edits = slices.DeleteFunc(slices.Clone(edits), isOfKey)
+		edits = rest
 	}
 	for _, path := range e.request.Keep {
 		if err := e.keep(path); err != nil {
 			return err
 		}
 	}
+	// A key that now follows or is kept needs no note about a copied value.
 	e.Findings = slices.DeleteFunc(e.Findings, func(f finding.Finding) bool {
 		key, _ := values.ParsePath(f.Path) // A finding has a valid path.
 		return f.Rule == ruleCopied && e.Choices.Answers(key, e.managed.Values)

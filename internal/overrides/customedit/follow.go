@@ -130,10 +130,10 @@ func (e *editor) merge(ctx context.Context, a state.App, key values.Path) (state
 	return m, err
 }
 
-// record notes in the choices that a key follows the platform, with the edits that turn the managed value into value. value
-// must have all changes of the platform. A merge that is stored for the key is recorded first, and then forgotten.
+// record notes in the choices that a key follows the platform. It stores how the given value differs from the managed one.
+// The given value must already have all changes of the platform.
 func (e *editor) record(key values.Path, value any) {
-	if m, isMerged := e.merged[key.String()]; isMerged {
+	if m, isMerged := e.merged[key.String()]; isMerged { // Record the result of an earlier e.merge, once.
 		e.Choices = e.Choices.Recording(key, m)
 		delete(e.merged, key.String())
 	}
@@ -172,28 +172,27 @@ func (e *editor) errUnanswered(key values.Path, c merge.Conflict) error {
 	return fmt.Errorf(format, state.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(e.name(key)))
 }
 
-// requireAnswers returns an error for the first conflict with the platform that the edits do not resolve, because the user
-// may not know of it. An edit resolves a conflict if it sets or removes the value in conflict, or names each new item of the
-// list there. before and after are the app's values before and after the edits.
+// requireAnswers returns an error if the edits leave a conflict with the platform open, because the user may not know of it.
+// The parameters before and after are the app's values around the edits.
 func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.Conflict, edits []ItemEdit, before, after map[string]any) error {
-	last := values.Merge(a.Managed.Values, a.Custom.Values)
+	lastGoodValues := values.Merge(a.Managed.Values, a.Custom.Values)
 	for _, c := range conflicts {
 		path := slices.Concat(itempath.Of(key), c.Path)
-		place, now := valueAt(before, path)
-		_, result := valueAt(after, path)
-		_, lastGood := valueAt(last, path)
-		setsPlace := func(edit ItemEdit) bool {
+		conflictPath, valueBefore := valueAt(before, path)
+		_, valueAfter := valueAt(after, path)
+		_, lastGood := valueAt(lastGoodValues, path)
+		overwritesValue := func(edit ItemEdit) bool {
 			at, _ := valueAt(before, edit.Path)
-			bothExist := place != nil && at != nil
-			return edit.Operation == Set && bothExist && place.HasPrefix(at)
+			bothExist := conflictPath != nil && at != nil
+			return edit.Operation == Set && bothExist && conflictPath.HasPrefix(at)
 		}
-		isPlaceRemoved := place != nil && merge.IsAbsent(result)
-		isAnswered := isPlaceRemoved || slices.ContainsFunc(edits, setsPlace)
-		if items, isList := now.([]any); isList {
+		isValueRemoved := conflictPath != nil && merge.IsAbsent(valueAfter)
+		isAnswered := isValueRemoved || slices.ContainsFunc(edits, overwritesValue)
+		if items, isList := valueBefore.([]any); isList {
 			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
 		}
 		if c.Cause == merge.Undone { // The edits say that the override is meant as it is.
-			isAnswered = isSame(result, lastGood)
+			isAnswered = isSame(valueAfter, lastGood)
 		}
 		if !isAnswered {
 			return e.errUnanswered(key, c)
@@ -212,8 +211,8 @@ func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
 	return at, tree.At(root, at)
 }
 
-// decidesNewItems reports whether items has new items, which the earlier list lastGood lacks, and each new item is named by
-// one of the edits.
+// decidesNewItems reports whether the edits mention every new item of a list. An item is new if the earlier list lastGood
+// lacks it. The result is false if no item is new.
 func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 	old, _ := lastGood.([]any)
 	decided := 0
@@ -222,7 +221,8 @@ func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 			continue
 		}
 		namesItem := func(edit ItemEdit) bool {
-			selector := edit.Path[len(edit.Path)-1].Item
+			lastStep := edit.Path[len(edit.Path)-1]
+			selector := lastStep.Item
 			byPath := selector != nil && slices.Contains(selector.Find(items), i)
 			byValue := values.Equal(edit.Value, items[i]) || edit.names(items[i])
 			return byPath || byValue
@@ -332,9 +332,9 @@ func (e *editor) keep(path values.Path) error {
 	return nil
 }
 
-// afterSet updates the choices and the notes for the lists and multi-line texts among keys, which have just been set. For a
-// followed key that was replaced whole, it records the new edits. For a new override that hides a managed value or copies a
-// default of the chart, it adds a note. before is the custom file before the change.
+// afterSet does the bookkeeping for lists and multi-line texts that have just been set. If such a key follows the platform,
+// afterSet records the user's edits. If a new override hides a managed value or copies a default, it adds a note.
+// The parameter before is the old text of the custom file.
 func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
 	old := sync.OnceValue(func() map[string]any {
 		custom, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
@@ -343,16 +343,16 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)
 	for _, key := range keys {
 		value, managed := tree.At(e.App.Custom.Values, key), tree.At(e.managed.Values, key)
-		isFirst := state.IsMergeable(value) && merge.IsAbsent(tree.At(old(), key))
+		isNewOverride := state.IsMergeable(value) && merge.IsAbsent(tree.At(old(), key))
 		switch {
 		case !state.IsMergeable(value): // Only a list or a multi-line text can follow.
 		case e.request.editsFollowedInPart(key): // catchUp records it.
 		case e.Choices.Follows(key):
 			e.Choices = e.Choices.Following(key, managed, value)
-		case isFirst && state.IsMergeable(managed):
+		case isNewOverride && state.IsMergeable(managed):
 			e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
 				"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
-		case isFirst && setsItem && !merge.IsAbsent(e.defaultList(key)):
+		case isNewOverride && setsItem && !merge.IsAbsent(e.defaultList(key)):
 			e.noteCopyOfDefault(key)
 		}
 	}

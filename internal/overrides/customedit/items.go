@@ -215,17 +215,18 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 	return nil, fmt.Errorf("the value names %d items of %s; name one in full", len(items)-len(left), itempath.String(e.Path))
 }
 
-// names reports whether the edit's value identifies the item. A map does so if the item has all its fields. A typed text
-// does so if it is the item's flag name, or the value of an identifying field such as name.
+// names reports whether the edit's value identifies the given list item. For example, both {name: web} and the plain text
+// web identify the item {name: web, port: 80}. A flag's name identifies that flag in a command line.
 func (e ItemEdit) names(item any) bool {
 	fields, _ := item.(map[string]any)
 	if wanted, _ := e.Value.(map[string]any); len(wanted) > 0 {
+		// The item has all wanted fields if merging them in changes nothing.
 		return fields != nil && values.Equal(values.Merge(fields, wanted), fields)
 	}
-	isIdentity := func(f merge.Field) bool { return f.Name != "kind" && f.Name != "namespace" && f.Value == e.Typed }
+	isTypedName := func(f merge.Field) bool { return f.Name != "kind" && f.Name != "namespace" && f.Value == e.Typed }
 	isFlagName := e.Typed != "" && merge.FlagName(item) == e.Typed
-	identity := merge.Steps([]any{item})[0].Item
-	return isFlagName || slices.ContainsFunc(identity, isIdentity)
+	stepToItem := merge.Steps([]any{item})[0]
+	return isFlagName || slices.ContainsFunc(stepToItem.Item, isTypedName)
 }
 
 func isMap(value any) bool {
@@ -233,8 +234,8 @@ func isMap(value any) bool {
 	return ok
 }
 
-// with returns a copy of the parent with a value at path[depth:]. The value merge.Absent removes what is there. Missing maps
-// are created. The steps before depth lead to the parent, and only errors use them.
+// with returns a copy of parent in which path[depth:] has the given value. It creates missing maps. Pass merge.Absent to
+// remove what is there. The steps path[:depth] lead to parent, and appear only in error messages.
 func with(parent any, path values.Path, depth int, value any) (_ any, err error) {
 	if depth == len(path) {
 		return value, nil

@@ -91,9 +91,8 @@ func withLastKeyRenamed(doc *values.Document, text []byte, r Rename) []byte {
 	return []byte(strings.Join(lines, ""))
 }
 
-// moveEdits carries the user's edits of a followed key over to its new name: it applies the edits of from to the managed
-// value of to. If the platform has not renamed its key yet, or the edits do not fit, it warns that the override stops
-// following.
+// moveEdits makes a renamed key keep following the platform. It replays the user's edits of the old key on the managed
+// value of the new key. If that fails, it warns that the override stops following.
 func (e *editor) moveEdits(ctx context.Context, before state.App, from, to values.Path) error {
 	if !before.Choices.Follows(from) {
 		return nil

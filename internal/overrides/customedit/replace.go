@@ -102,9 +102,8 @@ func isSame(a, b any) bool {
 	return values.Equal(a, b)
 }
 
-// requireCurrent returns an error if the override of key, which does not follow the platform yet, lacks a change of the
-// platform. A value that the user edited from that override lacks the change too. If the key started to follow now, the
-// missing change would be recorded as the user's own edit.
+// requireCurrent returns an error if a key's override lacks a change of the platform. Call it before the key starts to
+// follow the platform. Otherwise the missing change is recorded as the user's own edit.
 func (e *editor) requireCurrent(ctx context.Context, a state.App, key values.Path) error {
 	override := tree.At(a.Custom.Values, key)
 	if !state.IsMergeable(override) || merge.IsAbsent(tree.At(a.Managed.Values, key)) {

@@ -21,7 +21,9 @@ func link(commits []*commit) []*node {
 			n.mainline = first.number
 		}
 		if len(n.parents) == 1 { // git lists a merge's differences from every parent. Keep only those from the remaining parent.
-			c.files = slices.DeleteFunc(c.files, func(f fileChange) bool { return f.before != blobs[first.node][f.path] })
+			parentBlobs := blobs[first.node]
+			isFromOtherParent := func(f fileChange) bool { return f.before != parentBlobs[f.path] }
+			c.files = slices.DeleteFunc(c.files, isFromOtherParent)
 		}
 		if len(n.parents) == 1 && len(c.files) == 0 {
 			byID[c.id] = first.node
@@ -98,8 +100,8 @@ func (n *node) findDiscarded() {
 	}
 }
 
-// goesBack reports whether the merge n reverts a change that its parent loser made at path. That is so if the merge takes
-// the value of another parent, and the commit that set this value is already in the history of loser.
+// goesBack reports whether the merge n brings back an old value at path. The value is old if the parent loser once had it,
+// and has replaced it since.
 func (n *node) goesBack(loser parent, path values.Path) bool {
 	if len(n.changesAt(path)) > 0 {
 		return false
@@ -116,12 +118,11 @@ func (n *node) goesBack(loser parent, path values.Path) bool {
 	return true
 }
 
-// noteChart records in n.state which commit last set the app's chart. That is n itself if its chart differs from that of
-// every parent. It is also n if n is a merge that reverts a parent's change of the chart; the revert is then recorded in
-// n.chart.
+// noteChart records in n.state which commit last set the app's chart. If n is a merge that reverts a change of the chart,
+// noteChart also records that revert in n.chart.
 func (n *node) noteChart() {
 	same := slices.IndexFunc(n.parents, func(p parent) bool { return chartChanges(p.state().chart, n.state.chart) == nil })
-	if same < 0 {
+	if same < 0 { // The chart differs from that of every parent.
 		n.state.chartSetBy = n
 		return
 	}
@@ -129,7 +130,7 @@ func (n *node) noteChart() {
 	for _, loser := range n.parents {
 		changes := chartChanges(loser.state().chart, n.state.chart)
 		losesItsChart := changes != nil && n.state.hasApplication
-		if losesItsChart && loser.node.contains(n.state.chartSetBy) {
+		if losesItsChart && loser.node.contains(n.state.chartSetBy) { // This parent had already replaced the merge's chart.
 			n.chart = changes
 			n.mainline = loser.number
 			n.state.chartSetBy = n

@@ -30,10 +30,10 @@ type RecentEntry struct {
 	Undo string `json:"undo,omitempty"`
 }
 
-// Recent returns the latest commits that change the files of an app, without merges. most limits the number of commits that
-// are read.
-func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int) (*Recent, error) {
-	commits, err := r.log(ctx, []string{layout.ValuesDir, layout.ApplicationsDir}, "--no-merges", "--max-count="+strconv.Itoa(most))
+// Recent returns the latest commits that change the files of an app, without merges. It reads at most maxCommits commits.
+func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits int) (*Recent, error) {
+	dirs := []string{layout.ValuesDir, layout.ApplicationsDir}
+	commits, err := r.log(ctx, dirs, "--no-merges", "--max-count="+strconv.Itoa(maxCommits))
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,8 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, most int) (*
 		if c.cause() == Edit { // Only a person's message can repeat a secret.
 			m.AddTexts(r.secretsAround(ctx, last, LastRequest{Owners: owners, WorkTree: workTree}, m.detector))
 		}
-		entry := RecentEntry{Commit: c.describe(app.ID{}, m.text), Apps: phrase.Strings(slices.SortedFunc(maps.Keys(last), app.Compare))}
+		changedApps := slices.SortedFunc(maps.Keys(last), app.Compare)
+		entry := RecentEntry{Commit: c.describe(app.ID{}, m.text), Apps: phrase.Strings(changedApps)}
 		if apps := c.overridden(known); apps != nil {
 			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
 		}
@@ -70,12 +71,13 @@ func UndoCommand(commit string, apps []string) string {
 	return phrase.Join(" ", "kubectl apl undo", strings.Join(apps, " "), fmt.Sprintf("--commit %.10s", commit))
 }
 
-// owners maps the path of each value file and Application file that the commit changes to the app that the file belongs to.
-// An Application file is left out unless its app is in known.
+// owners returns the app that each changed file belongs to, by path. It covers all value files, and the Application files of
+// the known apps.
 func (c *commit) owners(known []app.ID) map[string]app.ID {
 	owners := map[string]app.ID{}
 	for _, file := range c.files {
-		for _, id := range (inventory.Repo{Files: []string{file.path}}).Apps() {
+		onlyThisFile := inventory.Repo{Files: []string{file.path}}
+		for _, id := range onlyThisFile.Apps() {
 			owners[file.path] = id
 		}
 		if i := slices.IndexFunc(known, func(id app.ID) bool { return layout.ApplicationFile(id) == file.path }); i >= 0 {

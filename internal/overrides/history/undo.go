@@ -14,10 +14,7 @@ import (
 const maxNamed = 3
 
 // undo returns the command that undoes an entry of the history, and a note for the user. The command is "" if there is
-// none. If only values have changed, undo prefers a values command to git revert, because that command is previewed and
-// leaves other apps and later changes alone. It never suggests reverting a commit of the platform, because apl-controller
-// would make the commit again. It also does not revert an edit of the settings that is only a possible cause of that
-// commit.
+// none. A values command is preferred to git revert, because it is previewed and leaves other apps and later changes alone.
 func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (command, note string) {
 	git := "git"
 	target := h.id.String()
@@ -42,6 +39,7 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		const note = "This takes all apps back to the earlier version. Preview it with diff --base before you push."
 		return fmt.Sprintf("%s revert %.10s", git, n.revert), note
 	case entry.Cause == Platform:
+		// apl-controller would make a reverted commit again. An earlier edit of the settings is only a possible cause.
 		return "", "change the platform's settings or version back, in the console"
 	case n.mainline > 0:
 		return fmt.Sprintf("%s revert -m %d %.10s", git, n.mainline, n.id), "This reverts the whole merge."
@@ -49,9 +47,8 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	return fmt.Sprintf("%s revert %.10s", git, n.id), "This reverts the whole commit."
 }
 
-// undoFlags returns the flags of the values command that undo changes, each after a space. It returns "" if a flag would
-// show a secret or cannot name its key, or if no flag would change anything. It also reports whether the flags overwrite
-// a later change.
+// undoFlags returns the flags of a values command that undoes the given changes. Each flag starts with a space. The flags
+// are "" if there is nothing to undo, or no safe way to write them. overwrites is true if they also undo a later change.
 func (h *History) undoFlags(changes []change) (flags, note string, overwrites bool) {
 	var list, overwritten []string
 	var laterNote, pinNote, nullNote, repeatNote string
@@ -61,7 +58,12 @@ func (h *History) undoFlags(changes []change) (flags, note string, overwrites bo
 			continue
 		}
 		shown := h.masker.path(edit.path)
-		if !slices.Equal(shown, edit.path) || slices.ContainsFunc(edit.path, isUntypable) || !values.Equal(h.masker.Tree(shown, edit.value), edit.value) {
+		keyHasSecret := !slices.Equal(shown, edit.path)
+		if keyHasSecret || slices.ContainsFunc(edit.path, isUntypable) {
+			return "", "", false
+		}
+		valueHasSecret := !values.Equal(h.masker.Tree(shown, edit.value), edit.value)
+		if valueHasSecret {
 			return "", "", false
 		}
 		list = append(list, " "+edit.flag())

@@ -29,11 +29,13 @@ func (n node) name() string { return n.key[len(n.key)-1].Key }
 func PrivateKeys(tree map[string]any) []string {
 	return slices.DeleteFunc(values.Keys(tree, nil), func(name string) bool {
 		_, isMap := tree[name].(map[string]any)
-		return !isMap || !strings.HasPrefix(name, "_")
+		isPrivate := isMap && strings.HasPrefix(name, "_")
+		return !isPrivate
 	})
 }
 
-// withoutPrivate returns the values as the templates merge them: the defaults in each private map lie below the other keys.
+// withoutPrivate returns the values as the templates see them. It moves the content of each private map (see PrivateKeys)
+// to the top level. A key that is set there already wins.
 func withoutPrivate(tree map[string]any) map[string]any {
 	for _, name := range PrivateKeys(tree) {
 		defaults, _ := tree[name].(map[string]any)
@@ -58,7 +60,8 @@ func (s *search) addNodes(tree map[string]any, at values.Path) {
 	}
 }
 
-// isCopyOfGlobal reports whether Helm overwrites a subchart's key with a global of the chart.
+// isCopyOfGlobal reports whether a subchart's key only holds Helm's copy of a global. For example, Helm overwrites
+// redis.global.tag if global.tag is set.
 func (s *search) isCopyOfGlobal(key values.Path) bool {
 	i := slices.Index(key, values.Step{Key: "global"})
 	if i <= 0 {
@@ -66,7 +69,7 @@ func (s *search) isCopyOfGlobal(key values.Path) bool {
 	}
 	global, isSet := values.Lookup(s.effective, key[i:])
 	entries, _ := global.(map[string]any)
-	return isSet && len(entries) == 0
+	return isSet && len(entries) == 0 // A map with entries is merged, not overwritten.
 }
 
 // synonyms returns the other words with which charts end the key for a field of Kubernetes.
@@ -152,11 +155,11 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 	return routes
 }
 
-// byName adds the first probes to a goal, and returns them. They test the keys whose name fits the field. Unless the field
-// has a scalar now, they also test the keys that share content with the map or list around the field.
+// byName guesses the keys for a field from the field's name. It adds a probe for each such key, and returns the new probes.
 func (s *search) byName(g *goal) []*probe {
 	routes := s.routesByName(g, presentShape)
 	around := merge.At(g.before, parentOf(g.Path))
+	// For a field that has no scalar yet, also try the keys that share content with the map or list around it.
 	var neighbours []route
 	for _, n := range s.nodes {
 		if !isScalar(g.Before) && sharesContent(n.value, around) {
@@ -181,9 +184,8 @@ func sharesContent(value, field any) bool {
 	return slices.ContainsFunc(others, func(other any) bool { return count(items, other) > 0 })
 }
 
-// byValue adds probes for the keys whose value appears in the goal's scalar field, and returns the new probes. A value
-// appears if it equals the field, is a token in the field's changed lines, or is a multi-line string that shares a line
-// with the field. For example, tag: v1 appears in the image nginx:v1.
+// byValue guesses the key for a scalar field from the field's current value. For example, the image nginx:v1 suggests a key
+// with the value v1. It adds a probe for each such key, and returns the new probes.
 func (s *search) byValue(g *goal) []*probe {
 	whole := fmt.Sprint(g.Before)
 	changed := strings.Join(changedLines(g.Change), "\n")
@@ -238,17 +240,16 @@ func changedLines(c merge.Change) []string {
 	return lines
 }
 
-// lastResorts returns the probes that are tried last, because their markers are likelier to hide another key or to break
-// the chart. For an image, it adds the registry keys to the probes that the chart has accepted. For any other field, it
-// tries the empty keys in other shapes, such as a list in place of {}.
+// lastResorts returns the probes to try last. Their markers are more likely to hide another key, or to break the chart.
 func (s *search) lastResorts(g *goal) []*probe {
-	if g.isImage() {
+	if g.isImage() { // Try the registry keys, together with the probes that the chart has accepted.
 		var routes []route
 		for _, n := range s.keysNamed("registry") {
 			routes = append(routes, route{at: itempath.Of(n.key), depth: len(g.Path)})
 		}
 		return slices.Concat(g.probesWith(isAccepted), s.addProbes(g, routes))
 	}
+	// Try the empty keys in other shapes, such as a list in place of {}. Skip the keys that work already.
 	works := map[string]bool{}
 	for _, p := range g.probesWith(func(m *mark) bool { return m.isWhole }) {
 		works[itempath.String(p.at)] = true

@@ -55,17 +55,19 @@ func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []opti
 	return options
 }
 
-// addUntested adds an option for each key that a marker cannot test, because the chart refuses the marker or only checks
-// whether the key is true. It then sorts the goal's options, best first, drops duplicates, and keeps at most maxOptions.
+// addUntested adds an option for each key that a marker cannot test. It then sorts the goal's options, best first, drops
+// duplicates, and keeps at most maxOptions.
 func (g *goal) addUntested() {
 	_, wasSwitch := g.Before.(bool)
 	_, isSwitch := g.After.(bool)
 	for _, p := range g.probes {
-		isOnlyTested := (wasSwitch || isSwitch) && !p.isWhole
-		if p.refused || isOnlyTested {
+		// A template that only checks whether a key is true never prints the marker.
+		isOnlyCondition := (wasSwitch || isSwitch) && !p.isWhole
+		if p.refused || isOnlyCondition {
 			g.options = append(g.options, option{steps: []step{{probe: p, change: g.Change}}, isUntested: true})
 		}
 	}
+	// A lower rank is better. Tested options come first: those with the fewest side effects, then those that reach most goals.
 	rank := func(o option) []int {
 		if o.isUntested {
 			return []int{1, -affinity(o.steps[0].at, g.object.Name)}
@@ -151,8 +153,8 @@ func (s *search) tryBestOptions(ctx context.Context, goals []*goal) (best plan, 
 	return best, !slices.ContainsFunc(goals, losesFields)
 }
 
-// reach returns p extended by the first option that works for g. If no option works, it sets g.miss and returns p
-// unchanged.
+// reach extends the plan p with the first option that works for the goal g. If no option works, it sets g.miss and returns
+// p unchanged.
 func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 	holdsAlready := p.output != nil && g.holds(p.output.object(g.object))
 	if holdsAlready && len(g.lost(g.options[0], p.output)) == 0 {
@@ -164,6 +166,7 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 		if err == nil {
 			return extended
 		}
+		// Report the first tested option that fails.
 		if miss.Key == nil && !o.isUntested {
 			miss.Key = o.steps[0].place
 			miss.Err = err
@@ -197,19 +200,22 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	return p, err
 }
 
-// lost returns the steps that restore the fields that the object had before, should keep, and lacks in the render out. It
-// looks only at the part of the object that the option's key stands for, such as a container's resources.
+// lost returns the steps that bring back the fields that an option has removed by accident in the render out. It looks only
+// at the part of the object that the option's key controls, such as a container's resources.
 func (g *goal) lost(o option, out *output) (steps []step) {
 	p := o.steps[0].probe
 	part := itempath.String(g.Path[:p.depth])
 	for _, c := range changesBetween(out.object(g.object), g.after) {
 		isInPart := len(c.Path) > p.depth && itempath.String(c.Path[:p.depth]) == part
 		had := merge.At(g.before, c.Path)
-		if c.Path[len(c.Path)-1].IsIndex {
+		isListItem := c.Path[len(c.Path)-1].IsIndex
+		if isListItem { // Indexes can shift, so look for the item anywhere in the old list.
 			items, _ := merge.At(g.before, parentOf(c.Path)).([]any)
-			had = items[:count(items, c.After)]
+			copies := count(items, c.After)
+			had = items[:copies] // It only matters whether this is empty.
 		}
-		isLost := merge.IsAbsent(c.Before) && !isEmpty(had)
+		isMissingInRender := merge.IsAbsent(c.Before)
+		isLost := isMissingInRender && !isEmpty(had)
 		if isInPart && isLost {
 			steps = append(steps, step{probe: p, change: c})
 		}

@@ -61,15 +61,15 @@ func asObject(object map[string]any) map[string]any {
 	return deepcopy.WithoutNulls(tree.AsInFile(object))
 }
 
-// isMasked reports whether the field or list item that c names was hidden from the user, wholly or in part. It looks at
-// g.shown, the version of the object in which secrets are masked.
+// isMasked reports whether a change touches a field or list item that the user saw masked, wholly or in part.
 func (g *goal) isMasked(c merge.Change) bool {
 	if g.shown == nil {
 		return false
 	}
 	if c.Path[len(c.Path)-1].IsIndex {
 		items, _ := merge.At(g.shown, parentOf(c.Path)).([]any)
-		return count(items, c.After) == 0
+		isShownInFull := count(items, c.After) > 0
+		return !isShownInFull
 	}
 	shown := merge.At(g.shown, c.Path)
 	return merge.IsAbsent(shown) || HasMask(shown)
@@ -143,6 +143,7 @@ func count(items []any, item any) (n int) {
 func hasFields(item, wanted any) bool {
 	fields, _ := item.(map[string]any)
 	if wantedFields, isMap := wanted.(map[string]any); isMap {
+		// If the item has the wanted fields, merging them in changes nothing.
 		return fields != nil && values.Equal(values.Merge(fields, wantedFields), fields)
 	}
 	return values.Equal(item, wanted)

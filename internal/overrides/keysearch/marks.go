@@ -84,15 +84,16 @@ func (g *goal) sample(mark any) merge.Change {
 	return merge.Change{Path: slices.Concat(list, merge.Steps([]any{item})), Before: merge.Absent{}, After: item}
 }
 
-// markedItem returns a copy of a list item with mark in the field that identifies the item, such as name. Without such a
-// field, mark goes into the first field. If item is not a map with fields, the result is mark itself.
+// markedItem returns a copy of a list item with the marker in its identifying field, such as name. Without such a field, the
+// first field gets the marker. An item without fields is replaced by the marker.
 func markedItem(item, mark any) any {
 	fields, _ := item.(map[string]any)
 	if len(fields) == 0 {
 		return mark
 	}
 	name := values.Keys(fields, nil)[0]
-	if identity := merge.Steps([]any{item})[0].Item; len(identity) == 1 {
+	stepToItem := merge.Steps([]any{item})[0]
+	if identity := stepToItem.Item; len(identity) == 1 {
 		name = identity[0].Name
 	}
 	fields = maps.Clone(fields)
@@ -123,21 +124,22 @@ func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (cust
 // addProbes adds a probe for each route that can make the goal's change, and returns the new ones.
 func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 	for _, r := range routes {
-		edit, ok := s.markEdit(s.effective, g, r, "marker")
-		if !ok || !s.applies(edit) {
+		marking, ok := s.markEdit(s.effective, g, r, "marker")
+		if !ok || !s.applies(marking) {
 			continue
 		}
 		wanted, ok := s.edit(s.effective, g, r, g.Change)
 		if !ok || !s.applies(wanted) {
 			continue
 		}
+		// Probes that put the same marker at the same place share one mark.
 		sample := g.sample("marker")
-		id := fmt.Sprint(itempath.String(edit.Path), edit.Operation, sample.After)
+		id := fmt.Sprint(itempath.String(marking.Path), marking.Operation, sample.After)
 		if r.shape == asYAML {
 			id += itempath.String(sample.Path[r.depth:])
 		}
 		if s.marks[id] == nil {
-			s.marks[id] = s.newMark(g, r, edit.Path)
+			s.marks[id] = s.newMark(g, r, marking.Path)
 		}
 		p := &probe{route: r, mark: s.marks[id], goal: g}
 		if !slices.ContainsFunc(g.probes, func(other *probe) bool { return other.mark == p.mark }) {
@@ -153,29 +155,29 @@ func (s *search) applies(edit customedit.ItemEdit) bool {
 	return err == nil
 }
 
-// newMark returns a mark whose marker looks like the value that it replaces, so that the chart is likely to take it.
+// newMark returns a mark for a place in the values. Its marker resembles the value there, so the chart is likely to accept it.
 func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	m := &mark{place: place, present: merge.At(s.effective, place)}
 	m.isSet = !isEmpty(m.present)
-	var like any
+	var imitated any
 	switch {
-	case r.shape == asYAML && isScalar(g.Before):
+	case r.shape == asYAML && isScalar(g.Before): // The value is inside a string of YAML.
 		text, _ := merge.At(s.effective, r.at).(string)
 		m.isSet = strings.Contains(text, fmt.Sprint(g.Before))
 		m.present = g.Before
-		like = g.Before
+		imitated = g.Before
 	case !g.isOfScalar(), r.shape == asLines: // The marker replaces no value.
 	case isScalar(m.present) && m.isSet:
-		like = m.present
+		imitated = m.present
 	default:
-		like = g.After
+		imitated = g.After
 	}
-	m.Distinct = s.numbers.Next(like)
+	m.Distinct = s.numbers.Next(imitated)
 	return m
 }
 
-// markRound renders the chart with the markers of the probes that probesOf returns for goals, and so adds options to the
-// goals. A key can have only one shape in a render, so the probes are split into at most three batches.
+// markRound tests which keys reach the goals, by rendering the chart with markers. probesOf chooses the probes for each goal.
+// A key can have only one shape in a render, so the probes are split into at most three batches.
 func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*goal) []*probe) {
 	var batches [3][]*probe
 	seen := map[*mark]bool{}
@@ -197,7 +199,8 @@ func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*go
 		if s.sift(ctx, batch) {
 			continue
 		}
-		// The parts of one field, such as an image, may have been in different halves.
+		// sift has split the batch, and may have separated the parts of one field, such as an image and its tag.
+		// So render the accepted probes together once more.
 		accepted := slices.DeleteFunc(slices.Clone(batch), func(p *probe) bool { return p.refused })
 		if len(accepted) > 1 && len(accepted) < len(batch) {
 			s.renderMarks(ctx, accepted)
@@ -225,39 +228,40 @@ func (s *search) sift(ctx context.Context, probes []*probe) bool {
 	return false
 }
 
-// renderMarks renders the chart once with the markers of probes, records where each marker appears, and adds the resulting
-// options to the goals. It returns false if the render fails, or lacks the object or list item that holds a goal's field.
+// renderMarks renders the chart once with the markers of the given probes. A marker that reaches a goal's field gives that goal
+// an option. It returns false if the render fails, or if a goal's object or list item has disappeared.
 func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 	out, err := s.render(ctx, s.withMarks(probes))
 	losesPlace := func(g *goal) bool { return !g.hasPlaceIn(out.object(g.object)) }
 	if err != nil || slices.ContainsFunc(s.goals, losesPlace) {
 		return false
 	}
-	marks := map[*mark]bool{}
+	inRender := map[*mark]bool{}
 	for _, p := range probes {
-		marks[p.mark] = true
+		inRender[p.mark] = true
 	}
 	arrivals := make([][]*probe, len(s.goals))
-	reached := map[*mark]int{}
+	goalsReached := map[*mark]int{}
 	for i, g := range s.goals {
 		for _, p := range g.probes {
-			if marks[p.mark] && p.arrivesIn(out.object(g.object)) {
+			if inRender[p.mark] && p.arrivesIn(out.object(g.object)) {
 				arrivals[i] = append(arrivals[i], p)
-				reached[p.mark]++
+				goalsReached[p.mark]++
 				p.arrived = true
-				p.reach = max(p.reach, reached[p.mark])
+				p.reach = max(p.reach, goalsReached[p.mark])
 			}
 		}
 	}
-	places := out.countMarkers(marks)
-	for m, count := range places {
-		m.isElsewhere = m.isElsewhere || count > reached[m]
+	occurrences := out.countMarkers(inRender)
+	for m, count := range occurrences {
+		m.isElsewhere = m.isElsewhere || count > goalsReached[m]
 	}
 	for i, g := range s.goals {
 		for _, o := range g.optionsFor(arrivals[i], out.object(g.object)) {
 			for _, step := range o.steps {
-				o.spread += max(places[step.mark]-reached[step.mark], 0)
-				o.reach = max(o.reach, reached[step.mark])
+				outsideGoals := occurrences[step.mark] - goalsReached[step.mark]
+				o.spread += max(outsideGoals, 0)
+				o.reach = max(o.reach, goalsReached[step.mark])
 			}
 			g.options = append(g.options, o)
 		}

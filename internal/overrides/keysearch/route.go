@@ -35,8 +35,8 @@ type route struct {
 	shape shape
 }
 
-// presentShape returns the one shape that present, the current value of a key, suggests. The parameter field is the field
-// of the object that the key is named after, and rest is the path from there to the wanted field.
+// presentShape guesses the shape of a key from its current value. The result has exactly one shape.
+// For the wanted field env[name=A].value and the key extraEnv, field is "env" and rest is [name=A].value.
 func presentShape(present any, field string, rest merge.Path) []shape {
 	_, isText := present.(string)
 	_, isMap := present.(map[string]any)
@@ -65,8 +65,8 @@ func otherShapes(present any, field string, rest merge.Path) (others []shape) {
 	return slices.DeleteFunc(others, func(form shape) bool { return form == presentShape(present, field, rest)[0] })
 }
 
-// edit translates c, a change of the goal's object, into an edit of the values root at the route r. It reports false if
-// the route cannot make the change.
+// edit turns a change of the rendered object into an edit of the Helm values in root. The route says which key to edit.
+// It reports false if that key cannot make the change.
 func (s *search) edit(root map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
 	present := merge.At(root, r.at)
 	inner := merge.Change{Path: s.withOwnIndexes(g, r, c), Before: c.Before, After: c.After}
@@ -104,13 +104,12 @@ func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
 	return rest
 }
 
-// editInPlace returns the edit that makes the change c below the key at, whose value has the same structure as the field
-// of the object. c.Path is relative to at. It reports false if the change does not fit, such as a scalar in place of a
-// map.
-func editInPlace(root map[string]any, at merge.Path, c merge.Change) (edit customedit.ItemEdit, ok bool) {
-	path := slices.Concat(at, c.Path)
+// editInPlace returns the edit for a key whose value has the same structure as the rendered field. The path of the change is
+// relative to that key. It reports false if the change does not fit, such as a scalar in place of a map.
+func editInPlace(root map[string]any, key merge.Path, c merge.Change) (edit customedit.ItemEdit, ok bool) {
+	path := slices.Concat(key, c.Path)
 	present := merge.At(root, path)
-	whole := merge.At(root, at)
+	whole := merge.At(root, key)
 	items, isList := whole.([]any)
 	isEmptyListOrText := whole == "" || (isList && len(items) == 0)
 	isPathOfKeys := len(c.Path) > 0 && len(itempath.Key(c.Path)) == len(c.Path)
@@ -125,7 +124,7 @@ func editInPlace(root map[string]any, at merge.Path, c merge.Change) (edit custo
 	case isScalar(c.After) && isMapOrList(present):
 		return edit, false
 	case isEmptyListOrText && isPathOfKeys: // The key becomes a map.
-		return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true
+		return customedit.ItemEdit{Operation: customedit.Set, Path: key, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true
 	case state.IsMergeable(present) && state.IsMergeable(c.After):
 		return customedit.ItemEdit{Operation: customedit.Replace, Path: path, Value: c.After}, true
 	}
@@ -151,12 +150,15 @@ func appendItem(root map[string]any, list merge.Path, item any) (customedit.Item
 // entryOf converts the change of a variable in a list, such as env[name=A].value, to the change of an entry in a map, such as
 // env.A. It reports false if the change is not about a variable.
 func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
-	if len(c.Path) == 0 || len(c.Path[0].Item) != 1 {
+	selectsByOneField := len(c.Path) > 0 && len(c.Path[0].Item) == 1
+	if !selectsByOneField {
 		return c, false
 	}
-	name, rest := merge.Path{{Key: c.Path[0].Item[0].Value}}, c.Path[1:]
+	selector, rest := c.Path[0].Item[0], c.Path[1:]
+	name := merge.Path{{Key: selector.Value}}
 	field := "value"
-	if fitting("valueFrom")(key[len(key)-1].Key) {
+	endsInValueFrom := fitting("valueFrom")
+	if endsInValueFrom(key[len(key)-1].Key) {
 		field = "valueFrom"
 	}
 	if len(rest) > 0 && rest[0].Key == field {
@@ -167,7 +169,7 @@ func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
 		fields := maps.Clone(variable)
 		delete(fields, "name")
 		c.After = fields
-		if value, isOnly := fields[field]; isOnly && len(fields) == 1 {
+		if value, hasField := fields[field]; hasField && len(fields) == 1 {
 			c.After = value
 		}
 	}
@@ -183,10 +185,12 @@ func editYAML(at merge.Path, present any, c merge.Change) (edit customedit.ItemE
 	}
 	var revised []byte
 	var err error
-	switch keys := itempath.Key(c.Path); {
-	case len(keys) == 0:
+	keys := itempath.Key(c.Path)
+	leadsIntoList := len(keys) < len(c.Path)
+	switch {
+	case len(keys) == 0: // The text is a list.
 		return editListInText(at, text, c)
-	case len(keys) < len(c.Path), merge.IsAbsent(c.After):
+	case leadsIntoList, merge.IsAbsent(c.After):
 		return edit, false
 	case isBlank:
 		revised, err = values.Marshal(tree.Nested(keys, c.After))
@@ -231,9 +235,8 @@ func newText(at merge.Path, before, after string) customedit.ItemEdit {
 	return customedit.ItemEdit{Operation: customedit.Set, Path: at, Value: after}
 }
 
-// editLines returns the edit that applies the line changes of c to present, the string at the key at. The string's other
-// lines stay, with their template actions. It reports false if the string shares no line with the field, or the changes
-// conflict.
+// editLines repeats a change of a rendered text in the string that it was rendered from. The string's other lines stay, with
+// their template actions. It reports false if the two texts share no line, or if the changes conflict.
 func editLines(at merge.Path, present any, c merge.Change) (edit customedit.ItemEdit, ok bool) {
 	text, _ := present.(string)
 	before, _ := c.Before.(string)
@@ -265,8 +268,10 @@ func indentOf(text, field string) (indent string, shares bool) {
 	}
 	for _, line := range merge.SplitLines(text) {
 		content := strings.TrimSpace(line)
-		if indent, shares := strings.CutSuffix(inField[content], line); shares && len(content) >= shortestLine {
-			return indent, true
+		renderedLine := inField[content]
+		added, isShared := strings.CutSuffix(renderedLine, line)
+		if isShared && len(content) >= shortestLine {
+			return added, true
 		}
 	}
 	return "", false

@@ -20,24 +20,25 @@ const (
 	guardDistance = 300
 )
 
-// findSwitches looks, for each missed goal, for a boolean such as metrics.enabled that makes the chart ignore the keys for
-// the goal's field. It flips the likeliest booleans one at a time, and checks whether a marker then reaches the field.
+// findSwitches explains missed goals. A boolean such as metrics.enabled can make the chart ignore the right key.
+// findSwitches flips the likeliest booleans one at a time, and checks whether a marker then reaches the field.
 func (s *search) findSwitches(ctx context.Context, missed []*goal) {
+	// A miss with a key has its explanation already.
 	missed = slices.DeleteFunc(slices.Clone(missed), func(g *goal) bool { return g.miss.Key != nil })
-	isIdle := func(m *mark) bool { return !m.isWhole && !m.arrived }
-	var idle []*probe
+	isIgnored := func(m *mark) bool { return !m.isWhole && !m.arrived }
+	var ignored []*probe
 	for _, g := range missed {
-		for _, p := range g.probesWith(isIdle) {
+		for _, p := range g.probesWith(isIgnored) {
 			hasSameKey := func(other *probe) bool { return slices.Equal(itempath.Key(other.at), itempath.Key(p.at)) }
-			if !slices.ContainsFunc(idle, hasSameKey) {
-				idle = append(idle, p)
+			if !slices.ContainsFunc(ignored, hasSameKey) {
+				ignored = append(ignored, p)
 			}
 		}
 	}
-	marked := s.withMarks(idle)
+	marked := s.withMarks(ignored)
 	tried := map[string]bool{}
 	for _, g := range missed {
-		for _, suspect := range s.guardsOf(g, g.probesWith(isIdle)) {
+		for _, suspect := range s.guardsOf(g, g.probesWith(isIgnored)) {
 			if g.miss.Switch != nil || tried[suspect.key.String()] {
 				continue
 			}
@@ -51,13 +52,12 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	}
 }
 
-// blame examines out, a render in which the boolean suspect is flipped. If a marker reaches a missed goal for the first
-// time there, blame records suspect in the goal's miss. If suspect is normally true, blame also records the sibling keys
-// whose markers did not newly arrive, as the keys that apply while it is true.
+// blame records the suspected boolean as the cause of each miss that it explains. It gets a render with that boolean flipped.
+// A miss is explained if a marker reaches its field only in this render.
 func (s *search) blame(suspect node, missed []*goal, out *output) {
 	for _, g := range missed {
-		arrives := func(p *probe) bool { return !p.arrived && p.arrivesIn(out.object(g.object)) }
-		if g.miss.Switch != nil || !slices.ContainsFunc(g.probes, arrives) {
+		newlyArrives := func(p *probe) bool { return !p.arrived && p.arrivesIn(out.object(g.object)) }
+		if g.miss.Switch != nil || !slices.ContainsFunc(g.probes, newlyArrives) {
 			continue
 		}
 		g.miss.Switch = suspect.key
@@ -65,19 +65,20 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 		if !g.miss.IsOn {
 			continue
 		}
+		// The sibling keys that the flip did not bring to the field are those that apply while the boolean is on.
 		for _, p := range g.probes {
 			key := itempath.Key(p.at)
-			isBeside := len(key) > 1 && slices.Equal(key[:len(key)-1], suspect.key[:len(suspect.key)-1])
+			isSibling := len(key) > 1 && slices.Equal(key[:len(key)-1], suspect.key[:len(suspect.key)-1])
 			isListed := slices.ContainsFunc(g.miss.Instead, key.HasPrefix)
-			if isBeside && !isListed && !arrives(p) {
+			if isSibling && !isListed && !newlyArrives(p) {
 				g.miss.Instead = append(g.miss.Instead, key)
 			}
 		}
 	}
 }
 
-// guardsOf returns the booleans of the values that a template names shortly before the fields that probes stand for. The
-// likeliest come first, and there are at most maxSwitches.
+// guardsOf returns the booleans that may switch the probed fields on or off. A boolean counts if a template names it shortly
+// before such a field. The likeliest come first, and there are at most maxSwitches.
 func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 	excerpts := s.textBeforeFields(g, probes)
 	for _, n := range s.nodes {
@@ -91,19 +92,26 @@ func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 		}
 	}
 	rank := func(n node) []int {
-		return []int{-affinity(itempath.Of(n.key), g.object.Name), oneIf(n.value == false), len(n.key)}
+		nameMatch := affinity(itempath.Of(n.key), g.object.Name)
+		isOff := n.value == false
+		return []int{-nameMatch, oneIf(isOff), len(n.key)} // The lowest comes first.
 	}
 	slices.SortStableFunc(guards, func(a, b node) int { return slices.Compare(rank(a), rank(b)) })
 	return guards[:min(len(guards), maxSwitches)]
 }
 
-// textBeforeFields returns what the templates have just before each field that a probe stands for, such as "resources:".
+// textBeforeFields returns the template text that precedes the probed fields. For a probe of the field resources, that is the
+// text just before each " resources:" in the templates.
 func (s *search) textBeforeFields(g *goal, probes []*probe) string {
-	fieldOf := func(p *probe) string { return " " + g.Path[p.depth-1].Key + ":" }
+	fieldOf := func(p *probe) string {
+		name := g.Path[p.depth-1].Key
+		return " " + name + ":"
+	}
+	window := guard.Window{Before: guardDistance}
 	var excerpts strings.Builder
 	for _, same := range group.By(probes, fieldOf) {
 		field := fieldOf(same[0])
-		excerpts.WriteString(guard.Window{Before: guardDistance}.Excerpts(s.Templates(field), field))
+		excerpts.WriteString(window.Excerpts(s.Templates(field), field))
 	}
 	return excerpts.String()
 }

@@ -61,8 +61,8 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 	return keys
 }
 
-// partsForHelpers returns the keys that a helper template may read below one of maps, although that map lacks them. For
-// example, a helper that is passed .Values.image may read .tag. Only names that satisfy fits are returned.
+// partsForHelpers guesses keys that a helper template reads but the values lack. For example, a helper that is passed
+// .Values.image may read .tag. It looks below the given maps, and only for names that pass the given test.
 func (s *search) partsForHelpers(maps []node, fits func(string) bool) (parts []node) {
 	var names []string
 	for _, m := range s.mentions {
@@ -82,12 +82,13 @@ func (s *search) partsForHelpers(maps []node, fits func(string) bool) (parts []n
 	return parts
 }
 
-// lacksOnly reports whether the values have the map above a key, but not the key.
+// lacksOnly reports whether a key is missing from the values while its parent map exists.
 func (s *search) lacksOnly(key values.Path) bool {
-	above, _ := values.Lookup(s.effective, key[:len(key)-1])
-	entries, isMap := above.(map[string]any)
-	_, isSet := entries[key[len(key)-1].Key]
-	return isMap && !isSet && !s.isCopyOfGlobal(key[:len(key)-1])
+	parentKey, name := key[:len(key)-1], key[len(key)-1].Key
+	parent, _ := values.Lookup(s.effective, parentKey)
+	entries, isMap := parent.(map[string]any)
+	_, isSet := entries[name]
+	return isMap && !isSet && !s.isCopyOfGlobal(parentKey)
 }
 
 // mentionsIn returns the keys that the actions of a template name, each once.

@@ -38,16 +38,23 @@ func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.
 		sources = s.traceEmpty(ctx, field, newGoal)
 		return sources, !s.isOver(), ctx.Err()
 	}
-	leaves := slices.DeleteFunc(itempath.Leaves(value, nil), func(leaf itempath.Leaf) bool { return !isScalar(leaf.Value) })
+	var leaves []itempath.Leaf
+	for _, leaf := range itempath.Leaves(value, nil) {
+		if isScalar(leaf.Value) {
+			leaves = append(leaves, leaf)
+		}
+	}
 	for _, leaf := range leaves[:min(len(leaves), MaxTraced)] {
-		if len(leaf.Path) < 2 || !namesItem(leaf.Path) {
+		isItemName := len(leaf.Path) >= 2 && namesItem(leaf.Path)
+		if !isItemName {
 			s.goals = append(s.goals, newGoal(merge.Change{Path: slices.Concat(field, leaf.Path), Before: leaf.Value, After: leaf.Value}))
 		}
 	}
 	s.traceScalars(ctx)
 	for _, g := range s.goals {
-		for _, same := range group.By(g.sources, func(p *probe) string { return itempath.String(p.place) }) {
-			source := Source{Field: g.Path, Key: same[0].place, IsSet: same[0].isSet, Takes: g.Before}
+		for _, atOnePlace := range group.By(g.sources, func(p *probe) string { return itempath.String(p.place) }) {
+			first := atOnePlace[0]
+			source := Source{Field: g.Path, Key: first.place, IsSet: first.isSet, Takes: g.Before}
 			if state.IsMergeable(merge.At(s.effective, source.Key)) {
 				source.Takes = nil
 			}
@@ -72,11 +79,14 @@ func (s *search) traceScalars(ctx context.Context) {
 		s.byName(g)
 		return g.probesWith(isSet)
 	})
-	isOpen := func(g *goal) bool {
-		hasWholeValue := func(p *probe) bool { return values.Equal(typedLike(p.present, g.Before), p.present) }
+	lacksWholeSource := func(g *goal) bool {
+		hasWholeValue := func(p *probe) bool {
+			fieldValue := typedLike(p.present, g.Before)
+			return values.Equal(fieldValue, p.present)
+		}
 		return !slices.ContainsFunc(g.sources, hasWholeValue)
 	}
-	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe {
+	s.markRound(ctx, s.open(lacksWholeSource), func(g *goal) []*probe {
 		s.byValue(g)
 		return g.probesWith(isSet)
 	})
@@ -85,17 +95,17 @@ func (s *search) traceScalars(ctx context.Context) {
 		s.traceSwitch(ctx, g)
 	}
 	isUnset := func(m *mark) bool { return !m.isSet }
-	s.markRound(ctx, s.open(isOpen), func(g *goal) []*probe { return g.probesWith(isUnset) })
+	s.markRound(ctx, s.open(lacksWholeSource), func(g *goal) []*probe { return g.probesWith(isUnset) })
 }
 
-// traceSwitch flips the boolean keys among the goal's probes, one at a time, and adds the first key that changes the field
-// to the goal's sources. A marker cannot find such a key if the template only tests it and never prints it.
+// traceSwitch looks for a boolean key that decides the goal's field, by flipping one key at a time. The first key that changes
+// the field becomes a source. Markers miss such a key if the template only tests it.
 func (s *search) traceSwitch(ctx context.Context, g *goal) {
 	switches := g.probesWith(func(m *mark) bool { return m.present == true || m.present == false })
 	slices.SortStableFunc(switches, func(a, b *probe) int { return affinity(b.at, g.object.Name) - affinity(a.at, g.object.Name) })
 	for _, p := range switches[:min(len(switches), maxSwitches)] {
 		key := itempath.Key(p.place)
-		if len(key) < len(p.place) {
+		if len(key) < len(p.place) { // The boolean is inside a list.
 			continue
 		}
 		opposite := p.present == false
@@ -124,9 +134,9 @@ func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(
 	}
 	examples := []any{"value", map[string]any{"name": "value"}, []any{map[string]any{"name": "name", "value": "value"}}}
 	if lists > maps || name == "env" {
-		slices.Reverse(examples)
+		slices.Reverse(examples) // list, map, scalar
 	} else if maps > 0 {
-		examples = append(examples[1:], examples[0])
+		examples = append(examples[1:], examples[0]) // map, list, scalar
 	}
 	for _, example := range examples {
 		change := changesBetween(map[string]any{}, map[string]any{name: example})[0]

@@ -319,11 +319,9 @@ func (c Choices) Without(key values.Path) Choices {
 	return out
 }
 
-// For returns c without the entries that no longer apply to the custom values. It drops a kept key that has no override, and
-// a followed key whose override is not a list or a multi-line text. It drops the removal of a key that custom sets to a
-// scalar. If custom sets a map or a list there, the removal stays, since the user may want that value in place of the
-// platform's.
+// For returns the choices that still apply to the given custom values.
 func (c Choices) For(custom map[string]any) Choices {
+	// Setting a scalar ends the removal of a key. A map or a list does not: the user may want it in place of the platform's.
 	for _, key := range c.Removed() {
 		value := tree.At(custom, key)
 		_, isMap := value.(map[string]any)
@@ -332,11 +330,13 @@ func (c Choices) For(custom map[string]any) Choices {
 			c = c.Restoring(key)
 		}
 	}
+	// Only a list or a multi-line text can follow the platform.
 	for key := range c.follow {
 		if !IsMergeable(tree.At(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))
 		}
 	}
+	// Only a key with an override can be kept.
 	for key := range c.keep {
 		if merge.IsAbsent(tree.At(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))

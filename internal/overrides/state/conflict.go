@@ -108,9 +108,8 @@ func linesInConflict(base, ours, theirs any) (theirPhrases, ourPhrases []string)
 	return theirPhrases, ourPhrases
 }
 
-// changePhrases returns a phrase for each change from before to after, such as `changes env[name=A].value from 1 to 2`.
-// before and after are two versions of the part of key's value that is at the path at. A multi-line text gets a phrase for
-// each changed group of lines.
+// changePhrases returns a phrase for each difference between two values, such as `changes env[name=A].value from 1 to 2`.
+// Both values are at the given path below the key. A multi-line text gets a phrase for each changed group of lines.
 func changePhrases(key values.Path, at merge.Path, before, after any, masker *mask.Masker) (phrases []string) {
 	for _, c := range merge.Changes(before, after) {
 		c.Path = slices.Concat(at, c.Path)
@@ -118,7 +117,9 @@ func changePhrases(key values.Path, at merge.Path, before, after any, masker *ma
 		now, isText := c.After.(string)
 		switch {
 		case wasText && isText && IsMergeable(old):
-			for _, chunk := range merge.Chunks(merge.SplitLines(old), merge.SplitLines(old), merge.SplitLines(now)) {
+			// A three-way merge in which our side is unchanged is a plain diff.
+			oldLines, newLines := merge.SplitLines(old), merge.SplitLines(now)
+			for _, chunk := range merge.Chunks(oldLines, oldLines, newLines) {
 				if chunk.IsTheirs() {
 					phrases = append(phrases, linePhrase(chunk.Base, chunk.Theirs))
 				}

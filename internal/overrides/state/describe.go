@@ -87,7 +87,9 @@ func (j *judge) masked(key values.Path, versions ...any) (hidden []any, masker *
 	masker = j.masker().For(trees...)
 	for _, value := range versions {
 		if !merge.IsAbsent(value) {
-			scanned := masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
+			shownKey := masker.Path(key)
+			maskedForApp := j.masker().Tree(shownKey, value)
+			scanned := masker.Tree(shownKey, maskedForApp)
 			value = j.secretsIn(key, value).Conceal(scanned)
 		}
 		hidden = append(hidden, value)

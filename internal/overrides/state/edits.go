@@ -71,21 +71,20 @@ func (a App) lineageOf(key values.Path) *lineage {
 	return l
 }
 
-// read fills l with the key's history from origin, newest version first. It stops at the managed value for which the user
-// ran --keep, because --keep accepts that the override hides all earlier changes. If the platform does not set the key, read
-// stops at the first version that has neither a managed value nor an override.
+// read loads the key's history into l, newest version first. It stops where older versions no longer matter.
 func (l *lineage) read(origin Origin) {
 	l.isWithChoices = origin.IsWithChoices
 	if origin.Commit != nil {
 		l.written = origin.Commit.Date
 	}
+	// With --keep, the user has accepted that the override hides all earlier changes. So the history ends at a kept value.
 	if origin.Older == nil || l.kept == digestOf(origin.Managed) {
 		return
 	}
 	for version := range origin.Older {
 		l.older = append(l.older, version)
-		isUnmanaged := isUnset(origin.Managed) && isUnset(version.Managed) && merge.IsAbsent(version.Override)
-		if isUnmanaged || l.kept == digestOf(version.Managed) {
+		wasSetByNobody := isUnset(origin.Managed) && isUnset(version.Managed) && merge.IsAbsent(version.Override)
+		if wasSetByNobody || l.kept == digestOf(version.Managed) {
 			return
 		}
 	}
@@ -105,20 +104,18 @@ func (l *lineage) gives(managed any) bool {
 	return len(conflicts) == 0 && same(result, l.override)
 }
 
-// byHand returns the recorded edits, amended by what a person has changed by hand since. To tell the two apart, it first
-// applies to the override the platform's changes that the override lacks. Whatever then still differs from the result of the
-// recorded edits was changed by hand.
+// byHand returns the recorded edits together with what a person has changed by hand since.
 func (l *lineage) byHand(origin Origin) foundEdits {
 	value, base := l.backToLastFit(origin.Managed)
+	// Catch up first, so that a missed change of the platform is not taken for an edit by hand.
 	caughtUp := l.catchUp(value, base)
 	edits := merge.Amend(l.recorded, l.base(base), caughtUp.value)
 	return foundEdits{edits: edits, base: base, isInDoubt: caughtUp.isInDoubt}
 }
 
-// backToLastFit handles recorded edits that conflict with managed, when the override has not resolved the conflict. To keep
-// the conflict open, it goes back in the history: base is the newest managed value that the edits fit, and override is
-// l.override without the platform's later changes. It also drops the versions newer than base from l.older. In all other
-// cases, it returns l.override and managed unchanged.
+// backToLastFit keeps an unresolved conflict open by going back in the history. It returns the newest managed value that the
+// recorded edits fit, and the override without the platform's later changes. It drops the newer versions from l.older.
+// Without such a conflict, it returns the override and the managed value unchanged.
 func (l *lineage) backToLastFit(managed any) (override, base any) {
 	lastFit := slices.IndexFunc(l.older, func(v Version) bool { return l.fits(v.Managed) })
 	if lastFit < 0 || l.fits(managed) {
@@ -126,7 +123,7 @@ func (l *lineage) backToLastFit(managed any) (override, base any) {
 	}
 	base = l.older[lastFit].Managed
 	old, now := l.base(base), l.base(managed)
-	if merge.Answers(l.recorded, old, now, l.override) {
+	if merge.Answers(l.recorded, old, now, l.override) { // The override has resolved the conflict.
 		return l.override, managed
 	}
 	l.older = l.older[lastFit:]
@@ -137,9 +134,8 @@ func (l *lineage) backToLastFit(managed any) (override, base any) {
 	return merge.CatchUp(l.override, after, before, func(merge.Addition) bool { return hasChange }), base
 }
 
-// withEdits applies the same edits to the managed values old and now, so that the results differ only where the user has
-// edited nothing. If the edits have a conflict with either value that only a person can resolve, it returns old and now
-// unedited.
+// withEdits applies the user's edits to two managed values. The results then differ only where the user has edited nothing.
+// If a conflict needs a person to resolve it, both values are returned unedited.
 func withEdits(edits []merge.Edit, old, now any) (before, after any) {
 	before, oldConflicts := merge.Apply(edits, old)
 	after, newConflicts := merge.Apply(edits, now)
@@ -157,23 +153,22 @@ type caughtUp struct {
 	isInDoubt bool
 }
 
-// catchUp updates value, an override, with the platform's changes that it lacks. For each distinct earlier managed value in
-// l.older, it applies the change from that earlier value to managed. For example, if the platform has added a list item that
-// the override never had, the result has the item.
+// catchUp brings an override up to date with the platform's changes. For example, it adds a list item that the platform has
+// added since. It applies the change from each earlier managed value to the given one.
 func (l *lineage) catchUp(value, managed any) caughtUp {
 	result := caughtUp{value: value}
-	tried := []any{managed}
+	seen := []any{managed}
 	for i, version := range l.older {
-		if slices.ContainsFunc(tried, func(other any) bool { return same(other, version.Managed) }) {
+		if slices.ContainsFunc(seen, func(other any) bool { return same(other, version.Managed) }) {
 			continue
 		}
-		tried = append(tried, version.Managed)
-		step := step{lineage: l, since: l.older[:i+1]}
-		step.old, step.now = withEdits(l.recorded, l.base(version.Managed), l.base(managed))
-		if next := step.apply(result.value); !same(next, result.value) {
+		seen = append(seen, version.Managed)
+		change := step{lineage: l, since: l.older[:i+1]}
+		change.old, change.now = withEdits(l.recorded, l.base(version.Managed), l.base(managed))
+		if next := change.apply(result.value); !same(next, result.value) {
 			result.value = next
 			result.since = version.Managed
-			if step.isInDoubt && l.isFollowed {
+			if change.isInDoubt && l.isFollowed {
 				result.isInDoubt = true
 			}
 		}
@@ -191,22 +186,21 @@ type step struct {
 	isInDoubt bool
 }
 
-// apply returns value, an override, updated with the platform's change from s.old to s.now. If value still has something
-// that the platform has changed or removed, it gets the whole change. s.isInDoubt is then set if an earlier override was up
-// to date, because a person may have gone back on purpose. Otherwise value can lack only additions, and s.takes decides on
-// each addition.
+// apply updates an override with the platform's change from s.old to s.now.
 func (s *step) apply(value any) any {
 	if !merge.IsBehind(value, s.old, s.now) {
+		// The override can lack only additions, and s.takes decides on each.
 		return merge.CatchUp(value, s.old, s.now, s.takes)
 	}
+	// The override still has something that the platform has changed or removed, so it gets the whole change.
+	// But if an earlier override was up to date, a person may have gone back on purpose.
 	wasCurrent := func(v Version) bool { return IsMergeable(v.Override) && !merge.IsBehind(v.Override, s.old, s.now) }
 	s.isInDoubt = slices.ContainsFunc(s.since[:len(s.since)-1], wasCurrent)
 	return merge.CatchUp(value, s.old, s.now, func(merge.Addition) bool { return true })
 }
 
-// takes reports whether an addition of the platform, such as a new list item, should be added to an override that lacks it.
-// It should if the override lacks it by accident. Where the history cannot tell accident from choice, takes sets
-// s.isInDoubt, and reports true only for a followed key.
+// takes decides whether an override gets something that the platform has added, such as a list item. It does if it lacks the
+// addition by accident. An unclear case sets s.isInDoubt, and then only a followed key gets the addition.
 func (s *step) takes(addition merge.Addition) bool {
 	lastWithAddition := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) })
 	if lastWithAddition >= 0 {
@@ -227,23 +221,24 @@ func (s *step) takes(addition merge.Addition) bool {
 	return true
 }
 
-// isRebased reports whether the override was written before the platform's change and committed after it, as in a rebase. It
-// compares the override's author date with the commit date of the change. A squash cannot be detected this way.
+// isRebased reports whether the override seems to have been rebased onto the platform's change. The sign is an author date
+// before the commit date of that change. A squash cannot be detected this way.
 func (s *step) isRebased() bool {
 	if len(s.since) < 2 {
 		return false
 	}
-	changed := s.since[len(s.since)-2].Committed
-	isEarlier := func(v Version) bool {
-		wasWrittenBefore := !v.Written.IsZero() && v.Written.Before(changed)
+	// The last version has the old managed value, so the next newer one made the change.
+	changedAt := s.since[len(s.since)-2].Committed
+	predatesChange := func(v Version) bool {
+		wasWrittenBefore := !v.Written.IsZero() && v.Written.Before(changedAt)
 		return wasWrittenBefore && same(v.Override, s.old)
 	}
-	return isEarlier(Version{Override: s.override, Written: s.written}) || slices.ContainsFunc(s.since, isEarlier)
+	current := Version{Override: s.override, Written: s.written}
+	return predatesChange(current) || slices.ContainsFunc(s.since, predatesChange)
 }
 
-// hiddenSince reports whether the override of key hides a change that the platform made before the override was last edited.
-// That happens when the edit was to another list item, for example. If hides is true, managed is the managed value before
-// that change. The key must not be a followed key.
+// hiddenSince reports whether an override hides a platform change that is older than the override's last edit. For example,
+// the edit was to another list item. If so, it also returns the managed value before that change. The key must not be followed.
 func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides bool) {
 	l := a.lineageOf(key)
 	l.read(origin)
@@ -260,7 +255,8 @@ func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides boo
 				return v.Managed, false
 			}
 			earlierEdits := merge.Diff(old, v.Override)
-			return v.Managed, !merge.Answers(earlierEdits, old, origin.Managed, l.override)
+			isResolved := merge.Answers(earlierEdits, old, origin.Managed, l.override)
+			return v.Managed, !isResolved
 		}
 	}
 	return nil, false

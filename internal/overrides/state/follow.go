@@ -32,18 +32,17 @@ func baseFor(managed, override any) any {
 
 func isUnset(managed any) bool { return managed == nil || merge.IsAbsent(managed) }
 
-// replay applies edits to managed, and returns the result with its conflicts. A result of another type than override, such
-// as a text in place of a list, is a conflict. If the platform does not set the key, any result that differs from override
-// is a conflict, because the user's items alone would replace the chart's default.
+// replay applies the user's edits to the managed value. It returns the result and its conflicts.
 func replay(edits []merge.Edit, managed, override any) (result any, conflicts []merge.Conflict) {
 	result, conflicts = merge.Apply(edits, baseFor(managed, override))
 	_, wasList := override.([]any)
 	_, isList := result.([]any)
-	hasOtherType := !IsMergeable(result) || wasList != isList
+	hasOtherType := !IsMergeable(result) || wasList != isList // For example, a text in place of a list.
 	switch {
 	case isUnset(managed) && hasOtherType:
 		return override, []merge.Conflict{{Cause: merge.Dropped}}
 	case isUnset(managed) && !same(result, override):
+		// The platform does not set the key, so the user's items alone would replace the chart's default.
 		return result, []merge.Conflict{{Cause: merge.Dropped}}
 	case len(conflicts) == 0 && hasOtherType:
 		return override, []merge.Conflict{{Cause: merge.BothChange}}
@@ -106,14 +105,14 @@ func (m Merged) Decided() (any, bool) {
 	return merge.PreferOurs(base, last, managed)
 }
 
-// Shown returns m with the three versions that an editor should merge: Base, Last and Managed. It replaces them in two
-// cases. If the platform no longer sets the key, they merge to override. If the override undoes a change of the platform,
-// and no conflict needs a person, they merge to m.Value.
+// Shown returns m prepared for a three-way merge in an editor. The three versions are Base, Last and Managed.
 func (m Merged) Shown(override any) Merged {
 	switch {
 	case m.Has(merge.Dropped):
+		// The platform no longer sets the key. Make the merge give the override.
 		m.Base, m.Last, m.Managed = override, override, override
 	case m.Has(merge.Undone) && merge.AreDecidable(m.Conflicts):
+		// The override undoes a change of the platform, and no conflict needs a person. Make the merge give m.Value.
 		m.Base, m.Last, m.Managed = override, override, m.Value
 	}
 	return m
@@ -154,11 +153,12 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		with := func(value any) map[string]any { return tree.With(doc.Values, update.Path, value) }
 		if IsMergeable(tree.At(doc.Values, update.Path)) {
-			text = withoutPlainValue(doc, text, with(""))
+			blanked := tree.With(doc.Values, update.Path, "")
+			text = withoutPlainValue(doc, text, blanked)
 		}
-		text, err = values.Revise(file, text, with(update.Value))
+		updated := tree.With(doc.Values, update.Path, update.Value)
+		text, err = values.Revise(file, text, updated)
 		if err != nil {
 			return nil, err
 		}
@@ -166,9 +166,9 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 	return text, nil
 }
 
-// withoutPlainValue returns text, the source of doc, with one value set to "". blanked holds the values of doc with that
-// change. The next value is then written from scratch, so its layout does not depend on earlier values. If the value has
-// comments or a style of its own, which blanking would lose, text is returned unchanged.
+// withoutPlainValue sets one value in a YAML text to "". Its next value is then laid out from scratch.
+// doc is the parsed text, and blanked is doc.Values with that one value set to "".
+// The text is returned unchanged if the value has comments or a style of its own.
 func withoutPlainValue(doc *values.Document, text []byte, blanked map[string]any) []byte {
 	blank, err := values.Revise(doc.Name, text, blanked)
 	if err != nil {

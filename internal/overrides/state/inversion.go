@@ -43,8 +43,8 @@ func (r Restored) In(c Choices) Choices {
 // ErrChangedSince means that a later change of a key does not fit the inverse of a commit.
 var ErrChangedSince = errors.New("it has changed since, and the two changes cannot be merged")
 
-// Keys returns the keys whose override or overrides.yaml entry the commit has changed. It considers only keys that are
-// followed or kept before the commit, after it, or today.
+// Keys returns the followed or kept keys that the commit has changed, in their override or in overrides.yaml.
+// A key counts if it is followed or kept in any of the three versions.
 func (v Inversion) Keys() (keys []values.Path) {
 	var names []string
 	for _, a := range []App{v.Before, v.After, v.Today} {
@@ -111,7 +111,7 @@ func (k keyState) on(ctx context.Context, managed any) (m Merged, fits bool) {
 // v.Keys(). The only error is ErrChangedSince.
 func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
 	before, after, today := v.Before.key(key), v.After.key(key), v.Today.key(key)
-	// chosen is the version whose entry in overrides.yaml applies: today's if a later commit has changed the entry.
+	// Choose the entry in overrides.yaml. Keep today's entry if a later commit has changed it, or else restore the old one.
 	chosen := today
 	if today.hasEntryOf(after) {
 		chosen = before
@@ -136,8 +136,9 @@ func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
 	return restored, nil
 }
 
-// Invert reverts the change from before to after in the value today, and returns the result. If a later change is in the
-// way, it returns before, and overwrites is true: the later change is lost. Each value can be merge.Absent.
+// Invert undoes one change of a value, and keeps later changes. The change led from before to after, and today is the
+// current value. Each of them can be merge.Absent.
+// If a later change is in the way, that change is lost: Invert returns the value before, and overwrites is true.
 func Invert(before, after, today any) (value any, overwrites bool) {
 	if same(today, after) || same(today, before) {
 		return before, false

@@ -141,7 +141,7 @@ func (h *History) changesChoices(commit filelog.Commit) bool {
 // maxVersions limits the commits of the value files in which an earlier value of the platform is looked for.
 const maxVersions = 50
 
-// versions yields the versions of key, going back in history from the commit from. It visits at most maxVersions commits,
+// versions yields the versions of key, newest first, starting at the given commit. It visits at most maxVersions commits,
 // and skips the versions that cannot be read.
 func (h *History) versions(ctx context.Context, from string, key values.Path) iter.Seq[Version] {
 	return func(yield func(Version) bool) {
@@ -159,9 +159,8 @@ func (h *History) versions(ctx context.Context, from string, key values.Path) it
 	}
 }
 
-// version returns the managed value and the override that key has after commit, or nil if a file cannot be read. earlier is
-// the commit at which the walk through the history continues, or "" at its end. It is the first parent, unless commit is a
-// merge that takes the override from another branch. Then it is the commit that wrote the override on that branch.
+// version returns the managed value and the override of key at the given commit, or nil if a file cannot be read.
+// It also returns the earlier commit to visit next, or "" at the end of the history.
 func (h *History) version(ctx context.Context, commit filelog.Commit, key values.Path) (version *Version, earlier string) {
 	if len(commit.Parents) > 0 {
 		earlier = commit.Parents[0]
@@ -183,7 +182,7 @@ func (h *History) version(ctx context.Context, commit filelog.Commit, key values
 	source, err := h.written(ctx, commit.ID, key, override)
 	isFromOtherBranch := err == nil && source.ID != commit.ID
 	if isFromOtherBranch && !merge.IsAbsent(override) {
-		earlier = source.ID
+		earlier = source.ID // A merge took the override from another branch, so continue on that branch.
 	}
 	return version, earlier
 }
@@ -229,8 +228,8 @@ func (h *History) Removal(ctx context.Context, key values.Path) (added *filelog.
 	return added
 }
 
-// written walks back from a commit, and returns the commit that gave a key its override. It passes over versions of the
-// custom file that cannot be read, so that repairing a typo does not renew every override.
+// written returns the commit that set key to the given override. It searches backwards from the given commit.
+// Unreadable versions of the custom file are skipped, so that repairing a typo does not renew every override.
 func (h *History) written(ctx context.Context, from string, key values.Path, override any) (written filelog.Commit, err error) {
 	file := layout.CustomFile(h.id)
 	for from != "" {
@@ -243,6 +242,7 @@ func (h *History) written(ctx context.Context, from string, key values.Path, ove
 		}
 		written.IsCut = commit.IsCut
 		from = ""
+		// Continue at a parent that already has the override, or whose file is unreadable. Stop if there is none.
 		for _, parent := range commit.Parents {
 			if value, err := h.valueAt(parent, file, key); err != nil || same(value, override) {
 				from = parent

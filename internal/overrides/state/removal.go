@@ -29,8 +29,8 @@ const (
 	ByNull
 )
 
-// FormFor returns how key can be hidden from the chart's templates. It tries leaving the key out of user, the merged value
-// files, and then setting the key to null. effective adds the chart's defaults to the values that it is given.
+// FormFor returns the way to hide key from the chart's templates: leave it out, or set it to null.
+// The user map holds the merged value files. The effective function adds the chart's defaults to such a map.
 func FormFor(key values.Path, user map[string]any, effective func(map[string]any) (map[string]any, error)) Form {
 	seen := func(user map[string]any) any {
 		coalesced, err := effective(user)
@@ -144,8 +144,8 @@ func Computed(file []byte) ([]byte, error) {
 	return Choices{}.ManagedBody(body)
 }
 
-// editedTo edits the YAML in text so that it holds the values want, and keeps all other lines. It first restores all
-// computed values, and then deletes the keys in removed. name is the file name for errors.
+// editedTo edits a YAML text in place so that it holds the wanted values. The name is the file name for errors.
+// It first restores all computed values, and then deletes the removed keys.
 func editedTo(name string, text []byte, computed, want map[string]any, removed []values.Leaf) ([]byte, error) {
 	text, err := values.Revise(name, text, computed)
 	if err != nil {

@@ -40,9 +40,10 @@ func useSetting(e operator.Enforced) string {
 	return "set " + e.Setting + " instead, or use the console"
 }
 
-// NewlyReverted returns a finding for each override and each removal that apl-operator would revert, and that the app did
-// not have in before. The findings are errors, unless .apl.yaml sets another severity, as a platform without the operator
-// may. Of a and before, it needs only the value files. These may be nil, except for a.Custom.
+// NewlyReverted returns a finding for each new override or removal that apl-operator would revert.
+// The findings are errors by default. A platform without the operator can change that in .apl.yaml.
+//
+// It reads only the value files of the two apps. Of these files, only a.Custom is required.
 func (a App) NewlyReverted(before App, settings *config.Config, detector *secret.Detector) (findings []finding.Finding) {
 	severity := finding.Error
 	for _, rule := range settings.Rules {

@@ -179,11 +179,11 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 	return o
 }
 
-// withoutHistory returns the state Unknown, for an override whose git history is missing. It sets a severity, which leads to
-// a finding, only for a list or a multi-line text that replaces a managed value. No other override could get a warning if
-// the history were known.
+// withoutHistory returns the state Unknown, for an override whose git history is missing.
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
+	// A severity leads to a finding. That is useful only where the history could reveal a warning:
+	// for a list or a multi-line text that replaces a managed value.
 	if IsMergeable(leaf.Value) && !merge.IsAbsent(tree.At(j.Managed.Values, leaf.Path)) {
 		o.Severity = finding.Info
 	}
@@ -248,8 +248,8 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	return o
 }
 
-// stale returns the state Stale for an override that hides the change from before to after. who is the author of the change
-// in the message, such as "the platform".
+// stale returns the state Stale, for an override that hides a change of the value underneath it.
+// The message names who made the change, such as "the platform".
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}

@@ -27,9 +27,8 @@ func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
 	}
 }
 
-// among renders release with the supplied values, and returns the candidates that reach a Secret. If the render fails, it
-// returns all candidates, and known is false. If the cluster's APIs are unknown, among renders again with the APIs that
-// the chart asks for, so that a Secret which depends on such an API counts too.
+// among returns the candidates that the chart writes to a Secret when it is rendered with the supplied values.
+// If the render fails, it returns all candidates, and known is false.
 func among(ctx context.Context, release helmtemplate.Input, supplied map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true
@@ -44,6 +43,7 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 	if len(release.UnknownAPIs()) == 0 || len(release.Chart.FilesWith("Secret")) == 0 {
 		return secrets, true
 	}
+	// A Secret may depend on an API that the cluster is not known to have. Render again with those APIs.
 	isFound := func(v marker.Value) bool {
 		return slices.ContainsFunc(secrets, func(other marker.Value) bool { return other.IsKey == v.IsKey && slices.Equal(other.Path, v.Path) })
 	}
@@ -64,11 +64,12 @@ func secretsOf(ctx context.Context, release helmtemplate.Input, candidates []mar
 	return search.Secrets(ctx, candidates), nil
 }
 
-// overridden returns the candidates that are secrets. The candidates come from below, a lower layer of values, and are
-// replaced in user, the values with the user's overrides. An override can switch a Secret on or off, so overridden traces
-// twice: with below alone, and with user after the candidates have been put back into it.
+// overridden returns the candidates that are secrets, even if the user has overridden them. The candidates come from
+// the lower layer of values (below). The user map holds the values with the overrides applied.
 func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value) []marker.Value {
 	found := t(below, candidates)
+
+	// An override can switch a Secret on. So put the candidates back into the user's values, and trace those too.
 	var lastKey values.Path // The items of a list share their key.
 	for _, v := range candidates {
 		key := itempath.Key(itempath.Of(v.Path))
@@ -89,9 +90,10 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 	return slices.Concat(found, t(user, inUser))
 }
 
-// In returns the parts of value, the value of key, that a message must not quote. These are the parts that reach a Secret.
-// If t is nil, there is no chart to render, and In returns the parts that look generated. The value need not be in effect:
-// it may be an earlier value, or be hidden by an override. Both managed and custom may be nil.
+// In returns the secret parts of the given value, which a message must not quote. A part is secret if the chart writes it
+// to a Secret. A nil Tracer has no chart, so it returns the parts that look generated.
+//
+// The value may be an old or overridden value of key. Both managed and custom may be nil.
 func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) mask.Contents {
 	alone := tree.Nested(key, value)
 	if t == nil {

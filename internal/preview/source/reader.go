@@ -107,13 +107,13 @@ func (r *Reader) follow(url, revision string) string {
 	return fmt.Sprintf("f%x", digest)[:len(nextCommit)]
 }
 
-// noteElsewhere adds the path name to r.Elsewhere, unless url is known to be this repo. The path "." exists in every repo,
-// so it is added only if this repo is itself a chart, or resembles the repo at url.
+// noteElsewhere records in r.Elsewhere that a path was read from another repo. It does nothing if url is known to be this repo.
 func (r *Reader) noteElsewhere(url, name string) {
 	if url == Here || r.side.repo.own.is(url) {
 		return
 	}
 	_, isChart := r.side.Tree.files[chartFile]
+	// The path "." exists in every repo. It counts only if this repo is a chart, or resembles the other repo.
 	if name != "." || isChart || r.side.resembles(url) {
 		r.Elsewhere = append(r.Elsewhere, Place{url, name})
 	}

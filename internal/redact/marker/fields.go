@@ -28,8 +28,8 @@ func (f Fields) Add(other Fields) {
 	}
 }
 
-// Conceal takes the value that object id has at path, and returns it with a mask in place of each field of f. If path is
-// at or below such a field, the whole value is masked.
+// Conceal masks the fields of f inside a value. The value is the part of the object id at the given path.
+// If the path is at or below one of the fields, the whole value is masked.
 func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 	if value == nil {
 		return nil
@@ -124,6 +124,7 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 	}
 	for position, original := range originals {
 		i := slices.IndexFunc(changed, func(o manifest.Object) bool { return o.ID == original.ID })
+		// A marker can rename an object. It is then recognized by its position and kind.
 		hasCounterpart := len(changed) == len(originals) && changed[position].ID.Kind == original.ID.Kind
 		if i < 0 && hasCounterpart {
 			i = position // a marker has renamed it

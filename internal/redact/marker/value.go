@@ -82,9 +82,8 @@ func (v Value) canSwitch() bool {
 	return v.IsKey || isPlainWord
 }
 
-// markers returns the test values (markers) to render in place of the value, best first. Most entries are pairs of two
-// markers that are made in the same way, such as 1001 and 1002 for 1000. The last resorts, v.Accepted and the empty
-// string, are entries with a single marker.
+// markers returns test values to render in place of the value, best first. Most entries are pairs, such as 1001 and 1002
+// for 1000. The last resorts have one marker each: v.Accepted and the empty string.
 func (v Value) markers() [][]any {
 	var out [][]any
 	switch content := v.Content.(type) {
@@ -116,15 +115,15 @@ const (
 	digits  = "123456789"
 )
 
-// shift replaces each character of text with the character that comes by places later in its alphabet, and wraps around at
-// the end: "ab-19" shifted by 1 is "bc-21". Length, lines, punctuation, template actions and escapes stay. So the result
-// passes most checks of a format, and yet differs in whichever part a template picks.
-func shift(text string, by int, alphabets ...string) string {
-	rings := strings.Fields(strings.Join(alphabets, " "))
+// shift moves each character of the text forward in its alphabet: "ab-19" with a distance of 1 becomes "bc-21". It wraps
+// around at the end of an alphabet. Length, lines, punctuation, template actions and escapes stay, so most format checks
+// still pass. The whole text is shifted because a template may use only a part of it.
+func shift(text string, distance int, alphabets ...string) string {
+	rings := strings.Fields(strings.Join(alphabets, " ")) // Spaces split an alphabet into rings that wrap on their own.
 	next := func(r rune) rune {
 		for _, ring := range rings {
 			if i := strings.IndexRune(ring, r); i >= 0 {
-				return rune(ring[(i+by)%len(ring)])
+				return rune(ring[(i+distance)%len(ring)])
 			}
 		}
 		return r
@@ -146,10 +145,8 @@ type marked struct {
 	marker any
 }
 
-// put returns a copy of supplied in which each marker replaces the value at the marker's path. It calls itself for each
-// level: supplied and effective are the subtrees that the first depth steps of every marker's path lead to. If supplied
-// lacks a list, put copies the list from effective (the values with the chart's defaults), because Helm replaces a list
-// whole.
+// put writes markers into a copy of the supplied values, each at its path. The effective values are the supplied ones with
+// the chart's defaults. put calls itself for each level of the tree, and depth counts the levels above.
 func put(supplied, effective any, depth int, markers []marked) any {
 	if i := slices.IndexFunc(markers, func(m marked) bool { return len(m.Path) == depth }); i >= 0 {
 		return markers[i].marker
@@ -187,6 +184,7 @@ func putInList(supplied, effective any, depth int, markers []marked) []any {
 		index := m.Path[depth].Index
 		inner[index] = append(inner[index], m)
 		if index >= len(list) {
+			// Helm replaces a list whole, so start from the list that includes the defaults.
 			list, _ = effective.([]any)
 		}
 	}

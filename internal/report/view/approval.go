@@ -13,10 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// Approval returns a migration plan as a report for approvers: a preface for the owners of apps, then the steps and how to
-// undo them. The plan must be made with ListOverrides. The parameter made is a sentence that says when the plan was made,
-// dry is true for a dry run, and err is the run's error.
-func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *report.Report {
+// Approval returns a migration plan as a report for approvers. It has a preface for the owners of apps, then the steps and
+// how to undo them. The plan must be made with ListOverrides. dateLine is a sentence that says when the plan was made.
+func Approval(plan *migrate.Plan, cluster, dateLine string, isDryRun bool, runErr error) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan, Move{})
 	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan))
@@ -27,8 +26,9 @@ func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *re
 	names := map[string][]string{} // the names of the apps in each state
 	order := []string{blocked, changing, notChecked, moves, inGit, skipped}
 	sorted := slices.SortedStableFunc(slices.Values(plan.Apps), func(a, b migrate.App) int {
-		overrides := min(len(b.Custom), 1) - min(len(a.Custom), 1) // Apps with overrides come first.
-		return cmp.Or(overrides, slices.Index(order, appState(a))-slices.Index(order, appState(b)))
+		byOverrides := min(len(b.Custom), 1) - min(len(a.Custom), 1) // Apps with overrides come first.
+		byState := slices.Index(order, appState(a)) - slices.Index(order, appState(b))
+		return cmp.Or(byOverrides, byState)
 	})
 	for _, a := range sorted {
 		apps.Groups = append(apps.Groups, appCard(a))
@@ -41,8 +41,8 @@ func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *re
 			r.Preface.Row(state, phrase.List(names[state], 10))
 		}
 	}
-	ask := request(plan, len(names[moves]), len(names[changing])+len(names[notChecked]), dry, err)
-	r.Preface.Lines = []string{made, ask}
+	ask := request(plan, len(names[moves]), len(names[changing])+len(names[notChecked]), isDryRun, runErr)
+	r.Preface.Lines = []string{dateLine, ask}
 	r.Preface.Groups = report.NonEmpty(apps)
 	r.Add(warnings)
 	r.Add(v.parts(plan)...)
@@ -73,14 +73,14 @@ func appState(a migrate.App) string {
 	return notChecked
 }
 
-// request returns the paragraph that tells the owners of apps what happens, and what is asked of them. Among the apps that
-// move, same counts the apps that are proven to stay the same, and other counts the rest.
-func request(plan *migrate.Plan, same, other int, dry bool, err error) string {
+// request returns the paragraph that tells the owners of apps what happens, and what is asked of them. The two counts
+// are of the moving apps: those proven to stay the same, and those that may change.
+func request(plan *migrate.Plan, provenSame, mayChange int, dry bool, err error) string {
 	state, answer := "; they take effect once the platform team pushes them", "if anything is wrong"
 	switch {
-	case same+other == 0 && plan.Summary.Blocked == 0:
+	case provenSame+mayChange == 0 && plan.Summary.Blocked == 0:
 		return "No app moves in this plan. Nothing is asked of you."
-	case same+other == 0:
+	case provenSame+mayChange == 0:
 		return "No app can move yet. If yours is blocked, read why below, and solve it with the platform team."
 	case err != nil:
 		state = ", but the run stopped with an error"
@@ -92,12 +92,12 @@ func request(plan *migrate.Plan, same, other int, dry bool, err error) string {
 		state = "; they have been pushed"
 	}
 	effect := "A comparison found no change for these apps."
-	if other > 0 {
-		effect = finding.Count(other, "app") + ", marked below, may run differently afterwards."
+	if mayChange > 0 {
+		effect = finding.Count(mayChange, "app") + ", marked below, may run differently afterwards."
 	}
 	return fmt.Sprintf("This plan moves the settings of %s from the cluster to files in git%s. %s Find your app below, "+
 		"check its overrides (its own settings, which win over the platform's), and tell the platform team %s.",
-		finding.Count(same+other, "app"), state, effect, answer)
+		finding.Count(provenSame+mayChange, "app"), state, effect, answer)
 }
 
 // approvalSteps lists the steps of docs/guide/move.md, or of artifacts.md if the plan includes artifacts.

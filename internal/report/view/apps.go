@@ -24,7 +24,9 @@ func (v View) Apps(list *applist.List, width int) *report.Report {
 	}
 	overridden, urgent := 0, 0
 	for _, a := range list.Items {
-		overridden += min(len(a.Overrides), 1)
+		if len(a.Overrides) > 0 {
+			overridden++
+		}
 		urgent += a.NeedAttention
 	}
 	verdict := fmt.Sprintf("%s, %d with overrides.", finding.Count(len(list.Items), "app"), overridden)
@@ -76,7 +78,8 @@ func narrowApps(table report.Group, apps []applist.App, width int) {
 		known = append(known, a.ID())
 	}
 	for i, id := range known {
-		if slices.Equal(appname.Matches(id.Release, known), []app.ID{id}) {
+		isUnique := slices.Equal(appname.Matches(id.Release, known), []app.ID{id})
+		if isUnique {
 			table.Rows[i][appColumn] = id.Release
 		}
 	}

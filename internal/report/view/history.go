@@ -51,13 +51,15 @@ func (v View) Recent(recent *history.Recent) *report.Report {
 	return r
 }
 
-// historyEntry returns the group for one commit: its reasons, its changes and how to undo it. Unless listsAll is true, it
-// shortens long lists and a long undo command, and leaves out the managed values of a commit that adds the app.
+// historyEntry returns the group for one commit: its reasons, its changes and how to undo it. Long entries are shortened
+// unless listsAll is true.
 func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	g := report.Group{Title: commitTitle(e.Commit), Lines: v.reasons(e)}
 	changes := e.Changes
 	if e.Event == history.Added && !listsAll {
-		changes = slices.DeleteFunc(slices.Clone(changes), func(c history.Change) bool { return cmp.Or(c.After, c.Before).Layer == origin.Managed })
+		// A new app adds all its managed values, which would bury the other changes.
+		isManaged := func(c history.Change) bool { return cmp.Or(c.After, c.Before).Layer == origin.Managed }
+		changes = slices.DeleteFunc(slices.Clone(changes), isManaged)
 	}
 	if !listsAll {
 		changes = changes[:min(len(changes), maxRows)]
@@ -80,11 +82,11 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	return g
 }
 
-// changeLines returns the lines that show change c of commit e. A change usually takes one line. If the value is a list
-// that is too long for a line, each changed item gets its own line.
+// changeLines returns the lines that show one change of a commit. That is usually one line. A long list gets a line for
+// each changed item.
 func (v View) changeLines(e history.Entry, c history.Change, listsAll bool) (lines []string) {
 	parts := []history.Change{c}
-	if len(c.Items) > 0 && slices.ContainsFunc([]*history.Value{c.Before, c.After}, isLongList) {
+	if len(c.Items) > 0 && (isLongList(c.Before) || isLongList(c.After)) {
 		parts = nil
 		for _, item := range c.Items {
 			parts = append(parts, history.Change{Path: item.Path, Before: item.Before, After: item.After})
@@ -170,8 +172,8 @@ func (v View) valueOrUnset(value *history.Value) string {
 	return v.value(value.Value)
 }
 
-// changeNote returns the note that follows a change: the layer of the value, and whether the change was superseded. If the
-// commit does not make clear which console user made the change, the note names that user too.
+// changeNote returns the note after a change, such as "custom, by alice, superseded". It starts with the value's layer. It
+// names the console user only if the commit leaves that unclear.
 func changeNote(e history.Entry, c history.Change) string {
 	notes := []string{string(cmp.Or(c.After, c.Before).Layer)}
 	if c.Before != nil && c.After != nil && c.Before.Layer != c.After.Layer {

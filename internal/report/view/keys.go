@@ -45,12 +45,14 @@ func (v View) Keys(list *editor.KeyList) *report.Report {
 // description.
 func (v View) key(key editor.Key) report.Group {
 	facts := []string{key.Type}
-	for i, value := range []*any{key.Default, key.Managed, key.Custom} {
+	byLayer := []*any{key.Default, key.Managed, key.Custom} // in the order of origin.Layers
+	for i, value := range byLayer {
 		if value == nil {
 			continue
 		}
 		shown := v.value(*value)
-		if keys, _ := (*value).(map[string]any); len(keys) > 0 && !v.Wide {
+		keys, _ := (*value).(map[string]any)
+		if len(keys) > 0 && !v.Wide {
 			shown = "{" + finding.Count(len(keys), "key") + "}"
 		}
 		facts = append(facts, origin.Layers()[i]+" "+shown)

@@ -67,8 +67,8 @@ func (v View) MigrateAfter(plan *migrate.Plan, move Move) *report.Report {
 	return r
 }
 
-// afterSync returns a copy of plan that is updated for a run that has waited successfully for the sync. In the copy, the
-// root app is live and has adopted the Applications, and the moved apps have no app-syncing findings.
+// afterSync returns a copy of the plan as it stands after a successful sync. The root app is then live and has adopted the
+// Applications. The moved apps are no longer syncing.
 func afterSync(plan *migrate.Plan) *migrate.Plan {
 	synced := *plan
 	synced.RootApp.Note = "It has adopted the Applications."
@@ -100,12 +100,12 @@ func (v View) planHead(plan *migrate.Plan, move Move) (*report.Report, report.Gr
 	for _, a := range plan.Apps {
 		for _, f := range withApp(Name(a), a.Findings) {
 			if f.Rule == "introduced-keys" {
-				f.Message += ": " + v.list(report.Distinct(a.Introduced, func(i migrate.Introduced) string {
-					return i.Path + "=" + i.Value
-				}))
+				keys := report.Distinct(a.Introduced, func(i migrate.Introduced) string { return i.Path + "=" + i.Value })
+				f.Message += ": " + v.list(keys)
 			}
 			isNoteOfBlocked := a.Action == migrate.Blocked && f.Severity == finding.Info
-			if a.Action != migrate.Skipped && (v.Wide || !isNoteOfBlocked) {
+			isHidden := isNoteOfBlocked && !v.Wide
+			if a.Action != migrate.Skipped && !isHidden {
 				findings = append(findings, f)
 			}
 		}
@@ -198,7 +198,7 @@ func planCounts(plan *migrate.Plan, isSynced bool) string {
 
 // changeCauses names what makes the moving apps differ from the live ones.
 func changeCauses(plan *migrate.Plan) string {
-	moving := slices.DeleteFunc(slices.Clone(plan.Apps), func(a migrate.App) bool { return a.Action != migrate.Migrate })
+	moving := filter(plan.Apps, func(a migrate.App) bool { return a.Action == migrate.Migrate })
 	switch {
 	case !slices.ContainsFunc(moving, restoresOverrides):
 		return "Accepted keys"

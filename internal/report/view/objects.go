@@ -76,11 +76,14 @@ const maxFieldValue = 120
 // FieldOrigin reports the keys that set a field.
 func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	subject := o.Field + " of " + o.Object
-	set := slices.DeleteFunc(slices.Clone(o.Keys), func(k overrides.FieldKey) bool { return !k.Set })
+	set := filter(o.Keys, func(k overrides.FieldKey) bool { return k.Set })
+	unset := filter(o.Keys, func(k overrides.FieldKey) bool { return !k.Set })
 	names := func(keys []overrides.FieldKey) string {
 		return v.list(report.Distinct(keys, func(k overrides.FieldKey) string { return k.Key }))
 	}
-	r := &report.Report{Doubtful: o.Incomplete, Summary: "It is " + v.pick(phrase.Cut(phrase.JSON(o.Value), maxFieldValue), phrase.JSON(o.Value)) + ", in the app " + o.App + "."}
+	value := phrase.JSON(o.Value)
+	summary := "It is " + v.pick(phrase.Cut(value, maxFieldValue), value) + ", in the app " + o.App + "."
+	r := &report.Report{Doubtful: o.Incomplete, Summary: summary}
 	switch {
 	case len(set) > 0:
 		r.Verdict = subject + " comes from " + names(set) + "."
@@ -96,7 +99,7 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	if o.Incomplete {
 		r.Summary += " The search stopped at a limit, so name a smaller field."
 	}
-	shown := slices.Concat(set, slices.DeleteFunc(slices.Clone(o.Keys), func(k overrides.FieldKey) bool { return k.Set }))
+	shown := slices.Concat(set, unset)
 	if more := len(shown) - maxRows; more > 0 && !v.Wide {
 		shown = shown[:maxRows]
 		r.Outcome = "-o wide lists " + finding.Count(more, "more key") + "."
@@ -115,7 +118,8 @@ func (v View) fieldKey(key overrides.FieldKey, field string) report.Group {
 		g.Title = key.Key + " is empty, and would set it"
 	}
 	lastSegment := field[strings.LastIndexAny(field, ".]")+1:]
-	if len(key.Fields) > 1 || !strings.HasSuffix(key.Fields[0], lastSegment) {
+	setsOtherFields := len(key.Fields) > 1 || !strings.HasSuffix(key.Fields[0], lastSegment)
+	if setsOtherFields {
 		g.Line("It sets %s.", v.list(key.Fields))
 	}
 	if key.Origin != nil {

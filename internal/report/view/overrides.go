@@ -19,9 +19,10 @@ func (v View) Overrides(list *overrides.OverrideList) *report.Report {
 	if len(list.Items) == 0 && len(list.Findings) == 0 {
 		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
 	}
-	urgent := slices.DeleteFunc(slices.Clone(list.Items), func(o overrides.ListedOverride) bool { return !o.NeedsAttention })
-	notes := slices.DeleteFunc(slices.Clone(list.Items), func(o overrides.ListedOverride) bool { return o.NeedsAttention || o.Next == "" })
-	verdict := phrase.Join(" ", tally(list.Items, "override", func(o overrides.ListedOverride) string { return string(o.State) }), attention(len(urgent)))
+	urgent := filter(list.Items, func(o overrides.ListedOverride) bool { return o.NeedsAttention })
+	notes := filter(list.Items, func(o overrides.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
+	byState := tally(list.Items, "override", func(o overrides.ListedOverride) string { return string(o.State) })
+	verdict := phrase.Join(" ", byState, attention(len(urgent)))
 	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
 }
 
@@ -80,4 +81,9 @@ func (v View) answers(title string, items []overrides.ListedOverride) report.Gro
 		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}
 	return g
+}
+
+// filter returns a copy of the list with only the items for which keep returns true.
+func filter[T any](list []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !keep(item) })
 }

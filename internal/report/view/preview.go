@@ -53,11 +53,15 @@ func mayFail(f finding.Finding) bool {
 // count what is unknown or assumed, and the warnings.
 func previewVerdict(p *result.Report) string {
 	apps := slices.DeleteFunc(slices.Clone(p.Apps), result.App.IsFile)
+	wordFor := map[result.Result]string{
+		result.Failed:      "failed to render",
+		result.NotCompared: "not compared",
+		result.Same:        "with the same objects",
+	}
 	var parts []string
 	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared, result.Same} {
-		word := map[result.Result]string{result.Failed: "failed to render", result.NotCompared: "not compared", result.Same: "with the same objects"}[outcome]
 		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome })); n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(word, string(outcome))))
+			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(wordFor[outcome], string(outcome))))
 		}
 	}
 	if p.Unchanged > 0 {
@@ -199,7 +203,9 @@ func (v View) objectsByDetail(risks []risk) string {
 func shortImages(change string) string {
 	before, after, _ := strings.Cut(change, " → ")
 	name, _, _ := strings.Cut(before, "@")
-	if colon := strings.LastIndex(name, ":"); colon > strings.LastIndex(name, "/") {
+	colon := strings.LastIndex(name, ":")
+	hasTag := colon > strings.LastIndex(name, "/") // A colon before a slash belongs to a registry's port.
+	if hasTag {
 		if tag := strings.TrimPrefix(after, name[:colon+1]); !strings.Contains(tag, "/") {
 			after = tag
 		}
@@ -230,9 +236,9 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES", Folded: true}
 	}
 	g.Header = []string{"App", "Reason"}
-	apps = slices.DeleteFunc(slices.Clone(apps), func(a result.App) bool {
+	apps = filter(apps, func(a result.App) bool {
 		isInChangedFiles := a.IsFile() && !untouched // changedFiles lists this entry.
-		return a.Reason == "" || a.Untouched != untouched || isInChangedFiles
+		return a.Reason != "" && a.Untouched == untouched && !isInChangedFiles
 	})
 	// Reasons that differ only in their subject, such as a chart's name, share an entry.
 	cause := func(a result.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
@@ -249,7 +255,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 // changedFiles lists, by reason, the changed files whose effect is unknown.
 func (v View) changedFiles(apps []result.App) report.Group {
 	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths, Header: []string{"Path", "Reason"}}
-	files := slices.DeleteFunc(slices.Clone(apps), func(a result.App) bool { return !a.IsFile() || a.Untouched })
+	files := filter(apps, func(a result.App) bool { return a.IsFile() && !a.Untouched })
 	for _, same := range report.GroupBy(files, func(a result.App) string { return a.Reason }) {
 		v.addReason(&g, report.Distinct(same, func(a result.App) string { return a.Name }), same[0].Reason)
 	}

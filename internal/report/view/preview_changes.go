@@ -57,33 +57,32 @@ func (v View) changeSets(apps []result.App) (sets []changeSet) {
 			all = append(all, c)
 		}
 	}
-	owners := map[string][]int{}
+	owners := map[string][]int{} // the indexes of the apps that have each change
 	for _, c := range all {
 		owners[c.key] = slices.Compact(append(owners[c.key], c.app))
 	}
-	names := map[string]string{}
+	ownersText := map[string]string{} // the same as text, to group by
 	for key, indexes := range owners {
-		names[key] = fmt.Sprint(indexes)
+		ownersText[key] = fmt.Sprint(indexes)
 	}
-	for _, same := range report.GroupBy(all, func(c change) string { return names[c.key] }) {
+	for _, same := range report.GroupBy(all, func(c change) string { return ownersText[c.key] }) {
 		sets = append(sets, changeSet{apps: owners[same[0].key], changes: same})
 	}
 	slices.SortStableFunc(sets, func(a, b changeSet) int { return len(b.apps) - len(a.apps) })
 	return sets
 }
 
-// changes returns a group for each set of changes that the same apps share. An app can appear in several groups, and
-// anchors maps the index of each app to the anchor of its last group. A group with a diff lists the changed files that
-// all its apps read. An app's last group also lists the other changed files that the app reads.
+// changes returns the report's groups of changes. Changes that the same apps share form one group, so an app can appear in
+// several groups. anchors maps each app's index to the anchor of its last group.
 func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int]string) {
 	sets := v.changeSets(apps)
 	anchorOf := func(set int) string { return fmt.Sprint("change-", set+1) }
 	anchors = map[int]string{}
-	groupsOf := map[int]int{}
+	groupCount := map[int]int{}
 	for n, set := range sets {
 		for _, i := range set.apps {
 			anchors[i] = anchorOf(n)
-			groupsOf[i]++
+			groupCount[i]++
 		}
 	}
 	for n, set := range sets {
@@ -95,7 +94,7 @@ func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int
 		var files []result.ChangedFile
 		for _, i := range set.apps {
 			members = append(members, apps[i])
-			if anchors[i] == g.Anchor {
+			if anchors[i] == g.Anchor { // An app's last group lists its remaining changed files.
 				files = append(files, unexplainedFiles(apps[i])...)
 			}
 		}
@@ -103,7 +102,7 @@ func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int
 			files = append(sharedFiles(members), files...)
 		}
 		g.Lines = append(g.Lines, v.fileLines(files)...)
-		if v.Page && len(members) == 1 && groupsOf[set.apps[0]] > 1 { // A reader can open this group alone.
+		if v.Page && len(members) == 1 && groupCount[set.apps[0]] > 1 { // A reader can open this group alone.
 			g.Line("It has more changes above, which other apps share.")
 		}
 		v.nameGroup(&g, members)
@@ -191,19 +190,17 @@ func asAdded(manifest []string) (lines []string) {
 	return lines
 }
 
-// first returns the first most lines, and a line that counts the rest. It returns all lines if only one would be cut,
-// with -o wide, and for a page, which later cuts only what does not fit.
-func (v View) first(lines []string, most int) []string {
-	if more := len(lines) - most; more > 1 && !v.ShowsWholeChanges() {
-		return append(lines[:most:most], fmt.Sprintf("  … and %d more lines (-o wide)", more))
+// first shortens a list of lines to the limit, and adds a line that counts the rest. It never cuts just one line. It cuts
+// nothing with -o wide, or for a page, which is shortened later.
+func (v View) first(lines []string, limit int) []string {
+	if more := len(lines) - limit; more > 1 && !v.ShowsWholeChanges() {
+		return append(lines[:limit:limit], fmt.Sprintf("  … and %d more lines (-o wide)", more))
 	}
 	return lines
 }
 
 // changesOf lists the changes of an app in this order: the Application and its values, added and removed objects,
-// fields, and CRDs. listed has the names of the Applications in the report. If the app renders one of these
-// Applications, that Application's changed fields are left out, except for fields in ignoreDifferences, because it has
-// its own entry.
+// fields, and CRDs. listed holds the names of all Applications in the report.
 func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == result.Added || a.Result == result.Removed:
@@ -233,6 +230,7 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
 			crds = append(crds, v.definitionChange(a, o))
 		default:
+			// An Application that this app renders may have its own entry, which shows its changes.
 			isListedItself := o.Kind == "Application" && listed[o.Name] && o.Name != a.Application
 			for _, f := range v.shownFields(o) {
 				if isListedItself && !f.Ignored {
@@ -321,10 +319,11 @@ func declaredKind(a result.App) string {
 	return "Application"
 }
 
-// fieldLines returns the lines that show a changed field. It uses diff, which is all or part of f.Diff, if the field
-// has Lines or the view shows whole changes. Otherwise, or if diff is empty, it shows the old and the new value.
+// fieldLines returns the lines that show a changed field: either the given diff, or the old and the new value. The given
+// diff is all or part of f.Diff.
 func (v View) fieldLines(f result.Field, diff []string) (lines []string) {
-	if len(diff) > 0 && (f.Lines != nil || v.ShowsWholeChanges()) {
+	isLongValue := f.Lines != nil
+	if len(diff) > 0 && (isLongValue || v.ShowsWholeChanges()) {
 		for _, line := range diff {
 			if !v.ShowsWholeChanges() {
 				line = phrase.Cut(line, maxLineLength)

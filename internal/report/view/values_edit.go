@@ -61,19 +61,19 @@ type sortedFindings struct {
 	chartSources []string
 }
 
-// editFindings sorts the findings of an edit and of its effect into errors, warnings, notes and chart sources. Without
-// Wide, it leaves out two routine notes: that a value has no schema, and that a chart with a fixed version comes from
-// the cache.
+// editFindings sorts the findings of an edit and of its effect into errors, warnings, notes and chart sources. Routine
+// notes are kept only with Wide.
 func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found sortedFindings) {
 	for _, f := range allFindings(edits, effect) {
 		isSchemaNote := f.Rule == check.RuleSchemaMissing && f.Severity == finding.Info
-		explainsVerdict := f.Rule == dryrun.RuleRefused // It is only a note if the object was invalid before, but the sync still fails.
+		// A refusal is a mere note if the object was invalid before. The sync still fails, so it counts as a warning.
+		isRefusal := f.Rule == dryrun.RuleRefused
 		switch {
 		case isSchemaNote && !v.Wide:
 			continue
 		case isAboutChartSource(f):
 			found.chartSources = append(found.chartSources, v.chartSource(f.Message))
-		case f.Severity == finding.Info && !explainsVerdict:
+		case f.Severity == finding.Info && !isRefusal:
 			found.notes = append(found.notes, f)
 		case f.Severity == finding.Info, f.Severity == finding.Warning:
 			found.warnings = append(found.warnings, f)
@@ -160,8 +160,8 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 		if objects == nil {
 			continue
 		}
-		hasUntoldGap := len(objects.Unchecked) > 0 && !isPreviewed // A preview counts the unchecked objects itself.
-		if v.Wide || hasUntoldGap {
+		mustReportUnchecked := len(objects.Unchecked) > 0 && !isPreviewed // A preview counts the unchecked objects itself.
+		if v.Wide || mustReportUnchecked {
 			lines = append(lines, objectCounts(objects))
 		}
 	}

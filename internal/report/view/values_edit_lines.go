@@ -124,7 +124,11 @@ func (d *fileDiff) leafAt(line origin.Line) *origin.Leaf {
 		return nil
 	}
 	for i, leaf := range d.leaves {
-		if isInLines(leaf, line, line) && leaf.Shown[len(leaf.Shown)-1].Key == key {
+		if !isInLines(leaf, line, line) {
+			continue
+		}
+		lastStep := leaf.Shown[len(leaf.Shown)-1]
+		if lastStep.Key == key {
 			return &d.leaves[i]
 		}
 	}
@@ -145,8 +149,8 @@ func isOfCustomFile(leaf origin.Leaf) bool {
 	return leaf.Origin.Layer == origin.Custom && leaf.Origin.Path == "" && leaf.Origin.Line > 0
 }
 
-// addValue adds block, the lines that set leaf, to the diff. If the value overrides a list or a text, and the
-// differences between the two are shorter than block, it adds only the differences.
+// addValue adds the lines that set a value to the diff. An override is often a copy of a long list or text with a small
+// edit. Then only the differences are added, if that is shorter.
 func (d *fileDiff) addValue(block []origin.Line, leaf origin.Leaf) {
 	d.isShown[leaf.Path] = true
 	differences := differencesOfCopy(leaf)
@@ -169,8 +173,8 @@ func (d *fileDiff) itemsIn(block []origin.Line) (items []origin.Leaf) {
 	return items
 }
 
-// addItems adds one line for each edited list item to the diff. These lines replace block, the changed lines of the
-// file, which can hold a copy of the whole list.
+// addItems adds one line for each edited list item to the diff. It leaves out the block's own lines, which can be a copy
+// of the whole list.
 func (d *fileDiff) addItems(block []origin.Line, items []origin.Leaf) {
 	note := ""
 	if _, _, isList := cutKey(block[0].Text); isList && countItems(block) > len(items) {
@@ -182,8 +186,7 @@ func (d *fileDiff) addItems(block []origin.Line, items []origin.Leaf) {
 	}
 }
 
-// addKey adds block to the diff, with the key in its first line replaced by path. A note that is not empty follows that
-// line.
+// addKey adds a block to the diff under the given path: "c: 1" becomes "a.b.c: 1". The note, if any, follows the first line.
 func (d *fileDiff) addKey(block []origin.Line, path, note string) {
 	head := block[0]
 	_, value, _ := cutKey(head.Text)
@@ -237,8 +240,8 @@ func (d *fileDiff) otherValues() (lines []string) {
 	return lines
 }
 
-// differencesOfCopy returns diff lines between a leaf's value and the value that the leaf overrides, if both are lists
-// or both are strings. It returns nil for other values.
+// differencesOfCopy returns a diff between an override and the value that it replaces. Both must be lists, or both strings.
+// Otherwise it returns nil.
 func differencesOfCopy(leaf origin.Leaf) (lines []string) {
 	if len(leaf.Overrides) == 0 {
 		return nil
@@ -248,7 +251,9 @@ func differencesOfCopy(leaf origin.Leaf) (lines []string) {
 		return nil
 	}
 	if _, isText := original.(string); isText {
-		for _, line := range hunks.Changed(hunks.Of(original, leaf.Value, func(string) bool { return false })) {
+		noContext := func(string) bool { return false }
+		diff := hunks.Of(original, leaf.Value, noContext)
+		for _, line := range hunks.Changed(diff) {
 			lines = append(lines, line[:1]+"   "+line[1:])
 		}
 		return lines

@@ -116,13 +116,12 @@ func fateOf(o result.Object) string {
 	return strings.Join(fates, ", ")
 }
 
-// withoutObjectRisks returns a copy of apps without the risks that an edit's list of objects already shows: restarts,
-// prunes and changed images. With Wide, it keeps the image risks, so that they get a table. An object that preview.hide
-// hides is not in that list, so it keeps all its risks.
+// withoutObjectRisks returns a copy of apps without the risks that the list of objects already shows. These are
+// restarts, prunes and changed images.
 func (v View) withoutObjectRisks(apps []result.App) []result.App {
 	isListed := func(r assess.Risk) bool {
 		isFate := r.Kind == assess.Restart || r.Kind == assess.Prune
-		return isFate || (r.Kind == assess.Image && !v.Wide)
+		return isFate || (r.Kind == assess.Image && !v.Wide) // With Wide, the images get a table.
 	}
 	apps = slices.Clone(apps)
 	for i, a := range apps {
@@ -132,7 +131,7 @@ func (v View) withoutObjectRisks(apps []result.App) []result.App {
 		}
 		apps[i].Objects = slices.Clone(a.Objects)
 		for j, o := range a.Objects {
-			if isShown[o.ID] {
+			if isShown[o.ID] { // An object that preview.hide hides keeps all its risks.
 				apps[i].Objects[j].Risks = slices.DeleteFunc(slices.Clone(o.Risks), isListed)
 			}
 		}

@@ -19,9 +19,10 @@ func hunksOf(lines []origin.Line) (all []hunk) {
 	for _, line := range lines {
 		number := line.Number
 		if line.Gone {
-			number += growth
+			number += growth // Convert to a position in the new file.
 		}
-		if all == nil || number != end {
+		continuesHunk := all != nil && number == end
+		if !continuesHunk {
 			all = append(all, hunk{})
 		}
 		last := &all[len(all)-1]
@@ -47,7 +48,8 @@ func cutKey(line string) (key, value string, isKey bool) {
 	if match == nil {
 		return "", "", false
 	}
-	return match[1] + match[2] + match[3], match[4], true
+	key = match[1] + match[2] + match[3] // Only one is set: the key is double-quoted, single-quoted or plain.
+	return key, match[4], true
 }
 
 func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
@@ -63,12 +65,13 @@ func firstBlock(lines []origin.Line) []origin.Line {
 		return lines[:1]
 	}
 	end := 1
-	for i, line := range lines[1:] {
+	for i := 1; i < len(lines); i++ {
+		line := lines[i]
 		isItemOfKey := isKey && startsItem(line.Text) && indentOf(line.Text) == indentOf(head)
 		switch {
 		case line.Text == "", line.Text == redact.Mask: // This line is in the block only if a later line is.
 		case isItemOfKey, indentOf(line.Text) > indentOf(head):
-			end = i + 2
+			end = i + 1
 		default:
 			return lines[:end]
 		}

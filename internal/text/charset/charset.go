@@ -22,12 +22,12 @@ func IsUTF16(text []byte) bool {
 	hasMark := mark == "\xff\xfe" || mark == "\xfe\xff"
 	evenAreZero := text[0] == 0 && text[2] == 0
 	oddAreZero := text[1] == 0 && text[3] == 0
-	return hasMark || evenAreZero != oddAreZero
+	zerosAlternate := evenAreZero != oddAreZero // as in ASCII text that is encoded as UTF-16
+	return hasMark || zerosAlternate
 }
 
-// Pasted checks an unquoted YAML scalar for signs of pasting from a web page: a Markdown code fence, or a Unicode
-// character that looks like a quote, a dash or a space. It returns an error message, or "" if it finds nothing. Such
-// characters are normal in prose, so it checks only the scalar's ends and the position after a colon or a leading dash.
+// Pasted checks an unquoted YAML scalar for signs of pasting from a web page, such as a code fence or a typographic
+// quote. It returns an error message, or "" if it finds nothing.
 func Pasted(scalar string) string {
 	if strings.HasPrefix(scalar, "```") {
 		return "a Markdown code fence was pasted along; remove it"
@@ -37,6 +37,7 @@ func Pasted(scalar string) string {
 		if what == "" {
 			continue
 		}
+		// Such characters are normal in prose. They only count where they could stand for YAML syntax.
 		isLast := i+len(string(r)) == len(scalar)
 		startsText := i == 0 && !isLast
 		followsPunctuation := strings.HasSuffix(scalar[:i], ":") || scalar[:i] == "-"
