@@ -12,7 +12,7 @@ import (
 // withTarget adds the flags of this run, such as --context and --repo, to the commands that the advice suggests.
 // A copied command then acts on the same cluster and repo as this run.
 func (a advisor) withTarget(advice string) string {
-	// Point the git command in assess.PulledCommit at this run's repo.
+	// assess.PulledCommit is a shell snippet, "$(git pull ...)". Point its git commands at this run's repo.
 	pullInRepo := strings.ReplaceAll(assess.PulledCommit, "git ", a.repo.git(""))
 	advice = strings.ReplaceAll(advice, assess.PulledCommit, pullInRepo)
 	// Go from right to left, so that an insertion does not move the remaining commands.

@@ -30,7 +30,8 @@ type advisor struct {
 	environments, charts, cluster []string
 }
 
-// advisor returns the advisor of this run. What .apl.yaml sets is left out, since the next command reads that file too.
+// advisor collects the flags that the user typed, so that suggested commands can repeat them. Settings from .apl.yaml
+// are left out, because the next command reads that file too.
 func (c *command) advisor() advisor {
 	a := advisor{root: c.cmd.Root(), repo: c.repo}
 	if ctx := c.cmd.Context(); ctx != nil {
@@ -60,7 +61,8 @@ func spell(flag *pflag.Flag) (words []string) {
 		return []string{"--" + flag.Name}
 	}
 	if flag.Name == "server" {
-		value = strings.Replace(redact.URL(value), redact.Mask+"@", "", 1)
+		masked := redact.URL(value)
+		value = strings.Replace(masked, redact.Mask+"@", "", 1) // Drop the mask too, so that the URL still works.
 	}
 	values := []string{value}
 	if dirs, isList := flag.Value.(*dirList); isList && len(*dirs) > 0 {

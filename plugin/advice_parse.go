@@ -51,8 +51,8 @@ func findSuggestions(root *cobra.Command, advice string) (all []suggestion) {
 			return all
 		}
 		found := readSuggestion(root, advice, at+start, at+end)
-		isOurName := found.cmd == root // as in "a newer kubectl apl may have written the file"
-		if !isOurName {
+		onlyNamesPlugin := found.cmd == root // as in "a newer kubectl apl may have written the file"
+		if !onlyNamesPlugin {
 			all = append(all, found)
 		}
 		at = found.end
@@ -78,6 +78,7 @@ func readSuggestion(root *cobra.Command, advice string, start, end int) suggesti
 	count := len(words)
 	if advice[start:end] == "kubectl apl" {
 		s.cmd, count = pluginCommand(root, words)
+		// A last flag without its value means that the sentence only mentions the flag.
 		s.isMention = count > 0 && takesValue(s.cmd, words[count-1])
 	} else {
 		firstProse := slices.IndexFunc(words, proseWord.MatchString)

@@ -61,7 +61,8 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	err = plan.Carry(ctx, func(done *bootstrap.Object) { o.logStep(done.Kind+" "+done.Name, string(done.Action), "done") })
-	result := o.clusterOutcome(ctx, err, true, "Applied "+finding.Count(plan.Pending(), "object")+".")
+	const mayHaveWritten = true // Carry can fail after it has applied some objects.
+	result := o.clusterOutcome(ctx, err, mayHaveWritten, "Applied "+finding.Count(plan.Pending(), "object")+".")
 	switch {
 	case errors.Is(err, bootstrap.ErrRefused):
 		result = refused()
@@ -70,7 +71,8 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 	}
 	result.next = cmp.Or(result.next, statusCommand)
 	o.findingsToStderr(plan.Findings)
-	objects := customData{plan, func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) }}
+	printObjects := func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) }
+	objects := customData{plan, printObjects}
 	return o.finish(o.view().Bootstrap(plan), objects, errors.Is(err, bootstrap.ErrRefused), result)
 }
 

@@ -136,6 +136,7 @@ func (o *chartOptions) candidates(context.Context) (ids []app.ID, final bool) {
 	_ = o.applyInputs() // completion has nowhere to report errors
 	if fleet, err := readFleet(o.inputs); err == nil {
 		for _, e := range fleet.Existing() {
+			// An app.ID prints as NAMESPACE/RELEASE, which gives APP/ENV here.
 			ids = append(ids, app.ID{Namespace: e.App, Release: e.Name})
 		}
 	}

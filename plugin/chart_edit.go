@@ -21,14 +21,24 @@ import (
 
 type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
+// syncBranchName returns the default branch for chart sync. The name is a hash of the edits, so a rerun reuses the branch.
+func syncBranchName(plan *environments.Plan) string {
+	digest := sha256.New()
+	for _, c := range plan.Changes {
+		digest.Write(slices.Concat(c.Before, c.After))
+	}
+	return fmt.Sprintf("chart-sync-%.4x", digest.Sum(nil))
+}
+
 // edit plans a change to the environments and commits it. With --check, it exits with code 1 instead of writing.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
 		return err
 	}
-	if !check && !o.repo.noCommit && o.branch == "" {
-		fleet = o.resume(fleet, makePlan)
+	commitsToCurrentBranch := !check && !o.repo.noCommit && o.branch == ""
+	if commitsToCurrentBranch {
+		fleet = o.resume(fleet, makePlan) // Pick up the files that a killed run wrote but did not commit.
 	}
 	plan, err := makePlan(fleet)
 	if err != nil {
@@ -115,12 +125,8 @@ func (o *chartOptions) newSync() *cobra.Command {
 		return o.edit(ctx, check, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			live, _ := o.readCluster(ctx)
 			plan, err := fleet.Sync(prune, live)
-			if err == nil && o.branch == "" && !o.repo.noCommit { // name the branch after the edits, so a rerun reuses it
-				digest := sha256.New()
-				for _, c := range plan.Changes {
-					digest.Write(slices.Concat(c.Before, c.After))
-				}
-				o.branch = fmt.Sprintf("chart-sync-%.4x", digest.Sum(nil))
+			if err == nil && o.branch == "" && !o.repo.noCommit {
+				o.branch = syncBranchName(plan)
 			}
 			return plan, err
 		})

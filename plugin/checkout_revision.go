@@ -77,7 +77,7 @@ func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.St
 // Callers use c.at, which caches the result.
 func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.Store) string {
 	problem, commit := c.compare(ctx, revision)
-	if commit != "" {
+	if commit != "" { // The clone has the revision, but another commit is checked out.
 		clone := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(c.root), "/")}
 		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: commit})
 		if err == nil {
@@ -97,7 +97,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, commit string) {
 	name := argo.ShortRevision(revision)
 	subject := "the checkout " + c.dir
-	if c.root == "" {
+	if c.root == "" { // The folder is not a git clone.
 		return c.comparePackage(name), ""
 	}
 	head, err := c.git.Line(ctx, "rev-parse", "--verify", "HEAD")
@@ -118,7 +118,8 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, 
 	return fmt.Sprintf("%s is at %s, not at %s", subject, at, name), commit
 }
 
-// resolve returns the commit of a revision, or "". It prefers a remote branch to a local one, to match Argo CD.
+// resolve returns the commit of a revision, or "". HEAD counts as a branch.
+// It prefers a remote branch to a local one, to match Argo CD.
 func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
 	name := argo.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
@@ -132,7 +133,8 @@ func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit st
 		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" {
 			isTag := strings.HasPrefix(ref, "refs/tags/")
 			isVerbatim := ref == name // a commit ID, a full ref or HEAD
-			return commit, ref == "HEAD" || (!isTag && !isVerbatim)
+			isBranchName := !isTag && !isVerbatim
+			return commit, isBranchName || ref == "HEAD"
 		}
 	}
 	return "", false
@@ -148,7 +150,7 @@ func (c *chartCheckout) changes(ctx context.Context) string {
 		return ""
 	}
 	for i := range files {
-		files[i] = files[i][len("XY "):]
+		files[i] = files[i][len("XY "):] // Drop git's two status letters.
 	}
 	return fmt.Sprintf("the checkout %s has uncommitted changes in %s", c.dir, phrase.List(files, 2))
 }

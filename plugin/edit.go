@@ -48,14 +48,14 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 	f.StringVar(&o.path, "path", "", "edit only `PATH`: a.b, env[name=A], a[\"b.c\"]")
 	f.complete("path", o.completePaths(itempath.String, "", intoLists))
 	o.addEditFlags(f, "push the commit")
-	delete(f.Lookup("dry-run").Annotations, rare)
+	delete(f.Lookup("dry-run").Annotations, rare) // For edit, --dry-run is not a rarely used flag.
 	f.Lookup("yes").Usage = "do not ask before a push, or a loss of data"
 	return o.cmd
 }
 
 func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	o.name = args[0]
-	o.identity = fmt.Sprint("edit", args, o.path)
+	o.identity = fmt.Sprint("edit", args, o.path) // lets a rerun recognize its own unfinished edit
 	o.key, err = itempath.Parse(o.path)
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
@@ -194,8 +194,8 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 	}
 }
 
-// isUnfinished reports whether --push has an earlier edit of the app to finish. Such an edit is committed, but not yet
-// pushed or waited for. The editor already shows it, so saving the text unchanged finishes it instead of cancelling.
+// isUnfinished reports whether --push should finish an earlier edit of the app. That edit was committed, but its push or
+// wait did not complete. The editor already shows the edit, so the user finishes it by saving the text unchanged.
 func (o *editOptions) isUnfinished(ctx context.Context) bool {
 	if !o.push {
 		return false
@@ -208,7 +208,7 @@ const linesStartBelow = "\nLine numbers count from the next line."
 // checkDraft validates and previews the saved text.
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
-	o.clone = nil // The branch may have moved while the editor was open.
+	o.clone = nil // Drop the cached clone: the branch may have moved while the editor was open.
 	repo, err := o.repoToRender(o.tree)
 	if err != nil {
 		return nil, err

@@ -22,6 +22,7 @@ func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	if name.Kind == "" || editsValue || isApp {
 		return false, nil
 	}
+	// In docs/wki, the supposed kind "docs" is the namespace of an app. So the user has probably mistyped an app.
 	beginsWithNamespace := slices.ContainsFunc(repo.Apps(), func(id app.ID) bool { return id.Namespace == name.Kind })
 	isMistypedApp := beginsWithNamespace && !name.HasBuiltInKind()
 	return !isMistypedApp, nil
@@ -31,7 +32,7 @@ func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 func (o *editOptions) readObject(ctx context.Context) (*overrides.Draft, error) {
 	o.streams.busy(ctx, "finding the object")
 	namespace := o.connection.namedNamespace()
-	o.releaseNamespace()
+	o.releaseNamespace() // Clear -n: it names the object's namespace, and --wait must not look for Argo CD there.
 	repo, err := o.readRepo(ctx)
 	if err != nil {
 		return nil, err

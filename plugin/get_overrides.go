@@ -40,6 +40,14 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 	if err != nil {
 		return nil, err
 	}
+	o.noteOverridesInApps(list, apps)
+	list.Findings = apps.Findings()
+	return list, nil
+}
+
+// noteOverridesInApps counts in each app the overrides that need attention. An app that has no finding yet also gets
+// its first finding from the list.
+func (o *getOptions) noteOverridesInApps(list *overrides.OverrideList, apps *applist.List) {
 	for _, item := range list.Items {
 		if item.NeedsAttention {
 			apps.Find(item.App).NeedAttention++
@@ -47,13 +55,12 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 	}
 	for _, f := range list.Findings {
 		a := apps.Find(f.App)
+		// Without --overrides, only a finding in the app's overrides file is shown.
 		isRelevant := o.overrides || f.File == a.Files.Overrides
 		if len(a.Findings) == 0 && isRelevant {
 			a.Findings = append(a.Findings, f)
 		}
 	}
-	list.Findings = apps.Findings()
-	return list, nil
 }
 
 // printOverrides prints the list of --overrides. The template can be nil.

@@ -66,7 +66,8 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 // withPushAndWait adds the results of --push and --wait to the outcome of a commit. It stores the given error in the
 // outcome. After a failed push or wait, that error also tells the user how to continue.
 func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) outcome {
-	if w.Status != workflow.Refused && w.Status != workflow.Held {
+	isStopped := w.Status == workflow.Refused || w.Status == workflow.Held // by errors in the plan, or by blocked apps
+	if !isStopped {
 		out = c.withPush(out, w.Branch, w.Pushed)
 	}
 	if w.Synced > 0 {
@@ -88,7 +89,7 @@ func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) ou
 			next = "see what to do with " + statusCommand
 		}
 		out.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
-		out.partial = true
+		out.partial = true // The commit exists, so scripts get the result despite the error.
 	}
 	return out
 }
@@ -102,7 +103,7 @@ func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.
 		return out
 	case c.dry():
 		out.text += fmt.Sprintf(" It would be pushed to %s", branch.Upstream)
-	case pushed.Already:
+	case pushed.Already: // The remote had the commit before this push.
 		out.text = fmt.Sprintf("%s Nothing to push: %s has it", out.text, branch.Upstream)
 		earlierCommits = 0
 	case pushed.Onto != "":
@@ -114,12 +115,13 @@ func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.
 		out.text += fmt.Sprintf(" Pushed %.10s to %s", pushed.Commit, branch.Upstream)
 	}
 	if !c.dry() {
-		out.next, out.undo = statusCommand, ""
+		out.next = statusCommand
+		out.undo = "" // The advice to revert the commit holds only before the push.
 	}
 	if earlierCommits > 0 {
 		out.text += ", with " + finding.Count(earlierCommits, "earlier commit") + " of this branch"
 	}
 	out.text += "."
-	out.idle = false
+	out.idle = false // A push counts as work, even without a new commit.
 	return out
 }

@@ -82,8 +82,9 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	if plan.Action == handoff.Patch && !o.dry() { // log the undo command before anything changes
 		o.logStep("patching "+plan.Object.Name+"; to undo", plan.Inverse.Command)
 	}
-	err = plan.Carry(ctx, o.dryRun)
-	result := o.clusterOutcome(ctx, err, true, "Handed off.")
+	err = plan.Carry(ctx, o.dryRun) // applies the patch
+	const mayHaveWritten = true
+	result := o.clusterOutcome(ctx, err, mayHaveWritten, "Handed off.")
 	switch {
 	case errors.Is(err, handoff.ErrRefused):
 		result = refused()
@@ -97,7 +98,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 // saveUndo saves an undo patch that is too long or too secret to print, as a private file in the backup folder. A dry
 // run only records the folder in the plan.
 func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
-	data := plan.Hidden()
+	data := plan.Hidden() // the undo patch, or nil if there is none to save
 	if data == nil {
 		return nil
 	}
@@ -106,7 +107,7 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 		return errors.New("no folder to save the undo patch in; set XDG_STATE_HOME or HOME")
 	}
 	if o.dry() {
-		plan.Kept(folder, "")
+		plan.Kept(folder, "") // Without a saved file, the plan gets no undo command.
 		return nil
 	}
 	name := backup.Name("handoff-"+plan.Object.Name, o.env.Now(), data)
@@ -121,6 +122,6 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	if err := backup.Create(file, data); err != nil {
 		return fmt.Errorf("save the undo patch: %w", err)
 	}
-	plan.Kept(file, phrase.ShellQuote(file))
+	plan.Kept(file, phrase.ShellQuote(file)) // The undo command of the plan now reads this file.
 	return nil
 }

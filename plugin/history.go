@@ -128,7 +128,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 		if err != nil {
 			return history.Request{}, err
 		}
-		for _, id := range former {
+		for _, id := range former { // repo.Apps derives the apps from the file names, so this adds the app.
 			repo.Files = append(repo.Files, layout.ManagedFile(id))
 		}
 	}

@@ -172,8 +172,8 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if o.artifacts {
 		return o.handOver(ctx, apps)
 	}
-	typed, _ := ctx.Value(commandLine{}).([]string)
-	if err := cmp.Or(o.complete(apps), o.checkAcceptIntroduced(typed, apps)); err != nil {
+	rawArgs, _ := ctx.Value(commandLine{}).([]string) // the command line before its flags were parsed
+	if err := cmp.Or(o.complete(apps), o.checkAcceptIntroduced(rawArgs, apps)); err != nil {
 		return err
 	}
 	if o.backupPlace() == "" {
@@ -191,7 +191,8 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	plan := result.Plan
 	ending := o.describe(result, err)
 	r := o.view().MigrateAfter(plan, view.Move{IsSynced: result.Synced > 0, RestartsArgoCD: result.RestartsArgoCD})
-	if o.options.ListOverrides {
+	printsApprovalPage := o.options.ListOverrides // set for -o html and -o markdown
+	if printsApprovalPage {
 		made := "Made on " + o.env.Now().Format("2 January 2006, 15:04 UTC-07:00")
 		if len(o.filenames) > 0 {
 			made += ", from saved files of unknown age, not from the live cluster"
@@ -268,25 +269,27 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 	if hasUnpushedArtifacts {
 		ending.next = o.holdStep()
 	}
-	if result.OffersFix && plan.Artifacts == nil {
+	rootAppCanStall := result.OffersFix // --fix-root-app would prevent that
+	if rootAppCanStall && plan.Artifacts == nil {
 		ending.next = cmp.Or(o.stepWithFix(result.Written), ending.next)
 	}
 	if reasonsForGitBinary := plan.Git; len(reasonsForGitBinary) > 0 {
 		ending.text += " Note: " + strings.TrimSuffix(phrase.List(reasonsForGitBinary, 1), ".") + "."
 	}
 	wouldMoveApps := result.Status == workflow.Planned && plan.Summary.Migrate > 0
-	if wouldMoveApps && o.backupPlace() != "" && !o.options.ListOverrides {
+	printsApprovalPage := o.options.ListOverrides // set for -o html and -o markdown
+	if wouldMoveApps && o.backupPlace() != "" && !printsApprovalPage {
 		ending.text += " The backup would go to " + o.backupPlace() + "."
 	}
 	switch {
 	case result.RootAppFix == "": // there is no fix to mention
 	case o.dry():
 		ending.text += " " + result.RootAppFix
-	case plan.Held():
+	case plan.Held(): // A failed check or a blocked app has kept the plan from being written.
 		ending.text = result.RootAppFix + " No app was moved."
 	default:
 		ending.text = phrase.Join(" ", result.RootAppFix, ending.text)
-		ending.idle = false
+		ending.idle = false // The fix counts as work, even if no app was moved.
 	}
 	return ending
 }
@@ -302,16 +305,16 @@ func (o *migrateOptions) stepWithFix(written workflow.Written) string {
 	}
 	advice := "run the same command with " + strings.Join(missingFlags, " ")
 	switch {
-	case written.Status == workflow.Planned:
+	case written.Status == workflow.Planned: // a dry run
 		advice += " in place of --dry-run"
-	case written.Status == workflow.Committed && len(o.filenames) == 0:
+	case written.Status == workflow.Committed && len(o.filenames) == 0: // committed from the live cluster, without -f
 		dropCommit := o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit))
 		return "a plain push can stall the root app, so run " + dropCommit + ", and then " + advice
 	default:
 		return ""
 	}
 	if len(o.filenames) > 0 {
-		advice += ", and without -f"
+		advice += ", and without -f" // --fix-root-app cannot be used with -f.
 	}
 	return advice
 }

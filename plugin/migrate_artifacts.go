@@ -19,7 +19,8 @@ import (
 // adoptTime is the default of --timeout. By default, Argo CD polls for commits every three minutes.
 const adoptTime = 10 * time.Minute
 
-// holdStep returns the instruction that the user must follow before pushing artifacts.
+// holdStep returns the advice to run migrate --artifacts --hold before the push. That command stops the auto-sync of
+// the -artifacts Applications.
 func (c *command) holdStep() string {
 	text := "before you push, pause apl-operator and run: kubectl apl migrate --artifacts --hold"
 	for _, name := range []string{"releases", "helmfile"} {

@@ -54,7 +54,7 @@ func (c *command) finish(r *report.Report, data any, hasFindings bool, ending ou
 		r.Next = nil
 	case ending.next != "":
 		r.Next = append([]string{ending.next}, r.Next...)
-	case hasFindings && ending.idle:
+	case hasFindings && ending.idle: // There was nothing to do, but the findings need a fix.
 		r.Outcome = "Nothing to write."
 		r.Next = []string{runAgain}
 	}
@@ -66,7 +66,7 @@ func (c *command) finish(r *report.Report, data any, hasFindings bool, ending ou
 	case c.humanReadable():
 		mayPage := ending.err == nil
 		err = c.print(r, mayPage)
-	case ending.err == nil || ending.partial:
+	case ending.err == nil || ending.partial: // Scripts need the data if a failed run may have written something.
 		err = c.printData(data)
 		if ending.err == nil {
 			c.printStderr(&report.Report{Outcome: ending.text})
@@ -79,7 +79,8 @@ func (c *command) finish(r *report.Report, data any, hasFindings bool, ending ou
 	return err
 }
 
-// printData prints a result to standard output, in a machine-readable format.
+// printData prints a result to standard output, in a machine-readable format. The commands that the result suggests get
+// the flags of this run first, unless the result is a bare printFunc.
 func (c *command) printData(data any) error {
 	switch data := data.(type) {
 	case printFunc:

@@ -86,10 +86,12 @@ func (o *reconcileOptions) complete(ctx context.Context) (err error) {
 	err = cmp.Or(o.excludes("check", "no-commit"), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("restore", "filename", "wait", "keep-going", "skip-artifacts"),
 		o.excludes("artifacts", "skip-artifacts"), o.excludes("push", "check", "no-commit", "allow-detached"), o.checkWait())
-	if !o.platform.given() && err == nil { // Only the first error is reported.
-		names := helmfileOnly()
-		if i := slices.IndexFunc(names, o.has); i >= 0 {
-			err = fmt.Errorf("--%s needs --helmfile, or --releases and --managed: spec.source says which apps and charts there are", names[i])
+	hasHelmfileInput := o.platform.given() // any of --helmfile, --releases and --managed
+	if !hasHelmfileInput && err == nil {   // Only the first error is reported.
+		needHelmfile := helmfileOnly()
+		if i := slices.IndexFunc(needHelmfile, o.has); i >= 0 {
+			err = fmt.Errorf("--%s needs --helmfile, or --releases and --managed: spec.source says which apps and charts there are",
+				needHelmfile[i])
 		}
 	}
 	if o.platform.helmfile == "" {

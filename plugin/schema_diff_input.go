@@ -149,9 +149,11 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 	if err != nil {
 		return nil, err
 	}
+	// Check the rendered objects as the API server would, with the CRDs of the cluster and of the repo.
 	definitions := &blame.Repo{Files: repo, Cluster: facts.Cluster{KubeVersion: known.KubeVersion}}
-	server := known.Server(&apicheck.Server{}, true)
+	const isForThisCluster = true // so a kind that the cluster does not serve is refused
+	server := known.Server(&apicheck.Server{}, isForThisCluster)
 	checker := definitions.Checker(server)
-	in.Gate = gate.Gate(checker)
+	in.Gate = gate.Gate(checker) // a type conversion: a Gate holds the settings of a Checker
 	return drift.Compare(ctx, in)
 }

@@ -103,17 +103,18 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 }
 
 // submit sends the values to the cluster and reports the result. With --wait, it first waits until the values are
-// committed or refused. Without --repo, the base of the submission is the custom file that --current last printed.
+// committed or refused.
 func (o *submitOptions) submit(ctx context.Context) error {
 	client, err := o.connection.client()
 	if err != nil {
 		return err
 	}
-	lastRead, err := o.lastRead(ctx, client)
+	lastRead, err := o.lastRead(ctx, client) // a record of the custom file that --current last printed
 	if err != nil {
 		return err
 	}
 	o.request.DryRun = o.dry()
+	// The base identifies the version of the custom file that the user started from. With --repo, it is already set.
 	o.request.Base = cmp.Or(o.request.Base, lastRead.digest())
 	receipt, err := collect.Submit(ctx, client, o.request)
 	if err != nil {

@@ -44,11 +44,11 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	}
 	silenceHelm()
 	quiet := o.withoutWarnings()
-	quiet.loaded, err = o.charts.withOffer()
+	quiet.loaded, err = o.charts.withOffer() // a source of charts that offers to fetch a missing one
 	if err != nil {
 		return nil, err
 	}
-	quiet.loaded.offered = true // Do not offer to fetch a missing chart: an unknown name is usually a typo.
+	quiet.loaded.offered = true // Skip that offer, as if it had been made: an unknown name is usually a typo.
 	repo, err := quiet.repoToRender(tree)
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 		return nil, err
 	}
 	foundWorkload := !slices.Equal(apps, names)
-	if foundWorkload { // -n meant the namespace of the workload, not that of Argo CD.
+	if foundWorkload { // Clear -n: it meant the namespace of the workload, not that of Argo CD.
 		o.releaseNamespace()
 	}
 	return apps, nil

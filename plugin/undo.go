@@ -99,6 +99,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	}
 	gitRepo, _ := o.openHistory(tree.Dir) // history.Open has already reported an unreadable repository.
 	request := history.UndoRequest{Commit: o.commit, Log: gitRepo.FileLog()}
+	// The mark is the text that identifies an undo, such as "Undo 1a2b3c4d5e". A failed undo can then be finished.
 	request.HasFailed = func(mark string) bool { return overrides.HasFailed(gitRepo, mark) }
 	for _, id := range repo.Apps() {
 		application, _ := applist.Application(repo, id) // The edit reports a broken file.
@@ -127,7 +128,8 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 // and the command to retry with.
 func (o *undoOptions) describe(undo *history.Undo) {
 	commandFor := func(commit string) string { return history.UndoCommand(commit, undo.Apps()) + o.writeFlags() }
-	o.identity = history.UndoMark(undo.Commit.ID)
+	undoMark := history.UndoMark(undo.Commit.ID) // such as "Undo 1a2b3c4d5e"
+	o.identity = undoMark                        // lets a later run recognize that it repeats this undo
 	o.retry = commandFor(undo.Commit.ID)
 	if undo.DoneBy != "" {
 		// An earlier run has committed this undo. This run only finishes it, for example by pushing.
@@ -142,11 +144,11 @@ func (o *undoOptions) describe(undo *history.Undo) {
 		}
 		return
 	}
-	// The commit message must name the undone commit, which o.identity does. With -m, it goes into an extra last line.
+	// The commit message must name the undone commit, so that the undo can be found later.
 	if o.message == "" {
-		o.message = o.identity
+		o.message = undoMark
 	} else {
-		o.mark = o.identity
+		o.mark = undoMark // After the text of -m, it becomes an extra last line.
 	}
 	o.preface = fmt.Sprintf("This takes back %.10s by %s: %s", undo.Commit.ID, undo.Commit.Author, undo.Commit.Subject)
 	if undo.BringsBack != "" {
@@ -174,7 +176,8 @@ func (o *undoOptions) writeFlags() (flags string) {
 // confirm asks before an undo that may surprise the user. There are two cases: the last change was itself an undo and
 // --commit did not name it, or later changes of the same keys would be lost.
 func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
-	isUnnamedUndo := undo.BringsBack != "" && o.commit == ""
+	takesBackAnUndo := undo.BringsBack != "" // BringsBack is the commit that the earlier undo took back.
+	isUnnamedUndo := takesBackAnUndo && o.commit == ""
 	mayAsk := o.apply && !o.yes && o.streams.interactive()
 	if isUnnamedUndo && mayAsk {
 		question := "The last change was an undo. Bring back the change of " + undo.BringsBack + "? [y/N]"

@@ -149,19 +149,20 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	return o.finish(r, data, r.Failed, outcome{})
 }
 
-// checkPlatform runs the checks on the values repo t. paths, --staged and --changed-since limit which files are
-// checked.
+// checkPlatform runs the checks on the values repo. The given paths, --staged and --changed-since limit which files
+// are checked.
 func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *repotree.Tree, paths []string) (_ *check.Result, err error) {
 	in.Files, err = t.Files(ctx)
 	if err != nil {
 		return nil, err
 	}
-	in.Server = o.known.Server(&apicheck.Server{}, true)
+	const isForThisCluster = true // so a kind that the cluster does not serve is refused
+	in.Server = o.known.Server(&apicheck.Server{}, isForThisCluster)
 	in.Select, err = o.selection(ctx, t, paths)
 	if err != nil {
 		return nil, err
 	}
-	in.History = o.fileLog(o.configDir()) // With --staged, the tree is a copy.
+	in.History = o.fileLog(o.configDir()) // Not t.Dir: with --staged, t is a temporary copy without the git history.
 	return check.Run(ctx, in, o.options)
 }
 

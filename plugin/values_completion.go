@@ -32,7 +32,7 @@ func listsOnly(path merge.Path) merge.Path {
 // helmName formats path for --set. It uses Helm's syntax, unless path selects a list item by a field, as in
 // env[name=A], which Helm's syntax cannot express.
 func helmName(path merge.Path) string {
-	plain, err := itempath.Resolve(nil, path)
+	plain, err := itempath.Resolve(nil, path) // Without values to search, this fails for a selector such as [name=A].
 	if err != nil {
 		return itempath.String(path)
 	}
@@ -59,11 +59,12 @@ func (o *valuesOptions) completePaths(format func(merge.Path) string, suffix str
 		takesValue := suffix != ""
 		var offered []merge.Path
 		for _, path := range paths {
-			offered = append(offered, cut(path))
-			key := keysOnly(path)
-			leadsIntoList := len(cut(path)) > len(key)
+			cutPath := cut(path)
+			offered = append(offered, cutPath)
+			beforeFirstItem := keysOnly(path) // a.env for a.env[0].name
+			leadsIntoList := len(cutPath) > len(beforeFirstItem)
 			if leadsIntoList && takesValue { // A list can be set whole too.
-				offered = append(offered, key)
+				offered = append(offered, beforeFirstItem)
 			}
 		}
 		return pathSteps(offered, word, format, suffix), directive
@@ -91,7 +92,7 @@ func pathSteps(paths []merge.Path, word string, format func(merge.Path) string, 
 			if i == len(path)-1 {
 				text += suffix
 			} else if next := format(path[:i+2]); strings.HasPrefix(next, text+".") {
-				text += "."
+				text += "." // A key follows. A list item, as in env[0], would get no dot.
 			}
 			if len(text) > len(word) && strings.HasPrefix(text, word) {
 				out = append(out, text)

@@ -8,7 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// head returns the clone if this run is going to commit to it, and otherwise nil.
+// head returns the git repository that this run is going to commit to, and opens it on first use. It returns nil if
+// the run makes no commit.
 func (o *valuesOptions) head() *gitrepo.Repo {
 	if o.clone == nil && o.apply && !o.repo.noCommit {
 		o.clone, _ = o.openRepo() // The write reports the error.

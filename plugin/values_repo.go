@@ -40,13 +40,14 @@ func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) 
 		// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 		ChartOptional: addsNoValues && !hasChartFlag,
 		// An edit parses the file several times. Each parse can need 60 times the file's size in memory.
+		// So make the garbage collector run more often.
 		BeforeLargeEdit: func() { tuneGC(o.env, 20, 360) },
 	}
 	if o.skipCharts {
 		return repo, nil
 	}
 	if o.loaded == nil {
-		o.loaded, err = o.charts.withOffer()
+		o.loaded, err = o.charts.withOffer() // a source of charts that offers to fetch a missing one
 		if err != nil {
 			return overrides.Repo{}, err
 		}

@@ -19,10 +19,11 @@ import (
 // editRequest returns a request with the options that all edits share, such as the reason and whether to write. The
 // caller adds the changes themselves.
 func (o *valuesOptions) editRequest() overrides.EditRequest {
+	// Manifests adds the diff of each changed object, which -o wide shows.
 	request := overrides.EditRequest{Write: o.write(), Reason: o.message, Manifests: o.view().Wide}
 	request.Helm = o.helm
-	request.Mark = o.mark
-	request.Command = o.identity
+	request.Mark = o.mark        // an extra last line for the commit message
+	request.Command = o.identity // lets a later run recognize that it repeats this edit
 	request.AllowImmutable = o.allowImmutable
 	request.Write.DryRun = !o.apply
 	return request
@@ -36,9 +37,9 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 	o.adviseOnFlags(edits)
 	r := o.editReport(edits)
 	changesFiles := edits.Changed() != nil
-	hasWork := changesFiles || o.isFinishing
+	hasWork := changesFiles || o.isFinishing // An edit that an earlier run has committed may still need its push.
 	switch {
-	case edits.MissesFields() && len(edits.Apps) == 0:
+	case edits.MissesFields() && len(edits.Apps) == 0: // None of the requested fields can be set.
 		return o.finish(r, editData(edits), true, outcome{text: "Nothing was written."})
 	case edits.Refused():
 		return o.finish(r, editData(edits), true, o.refusal(edits))
@@ -64,7 +65,8 @@ func (o *valuesOptions) editReport(edits *overrides.Edits) *report.Report {
 // onlyShown returns the outcome of an edit that would change files, but was only previewed: with --dry-run, or without
 // --write.
 func (o *valuesOptions) onlyShown() outcome {
-	wouldWrite := o.asksToPush || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")
+	isEditCommand := o.asksToPush // kubectl apl edit writes without --write.
+	wouldWrite := isEditCommand || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")
 	switch {
 	case !o.dry():
 		return outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"}
@@ -74,8 +76,8 @@ func (o *valuesOptions) onlyShown() outcome {
 	return outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"}
 }
 
-// editData returns what -o json prints. An edit of the values of one app prints only the result of that app. Any other
-// edit prints all results.
+// editData returns what -o json prints. If the user has edited the keys of one app, that is the result of this app alone.
+// For several apps, or an edit that names Kubernetes objects, it is the whole set of results.
 func editData(edits *overrides.Edits) any {
 	if single := edits.Single(); single != nil && edits.Objects == nil {
 		return single
@@ -83,19 +85,24 @@ func editData(edits *overrides.Edits) any {
 	return edits
 }
 
-// unchanged returns the outcome of an edit that leaves the files as they are.
-func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
+// warnOfUncommittedEdits warns about each file of the edit that has uncommitted changes, if this run was meant to commit.
+func (o *valuesOptions) warnOfUncommittedEdits(edits *overrides.Edits) {
 	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
 		for _, a := range edits.Apps {
 			o.deps().WarnIfUncommitted(repo, a.Change.File)
 		}
 	}
-	sets := edits.Apps[0].Sets
+}
+
+// unchanged returns the outcome of an edit that leaves the files as they are. It warns if they are not committed.
+func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
+	o.warnOfUncommittedEdits(edits)
+	sets := edits.Apps[0].Sets // false if the edit only removes keys
 	several := len(edits.Apps) > 1
 	switch {
-	case o.finished.text != "":
+	case o.finished.text != "": // The command has prepared its own text, as undo does.
 		return o.finished
-	case edits.Objects != nil, o.isFinishing:
+	case edits.Objects != nil, o.isFinishing: // The edit names Kubernetes objects, or an earlier run has committed it.
 		return outcome{text: "Nothing to do."}
 	case sets && several:
 		return outcome{text: "Nothing to do: the apps already have these values."}

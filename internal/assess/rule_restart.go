@@ -23,6 +23,7 @@ func mayRestart(c change) bool {
 	if !canRestart(c) || !c.answer.Refused() {
 		return false
 	}
+	// An invalid field is reason enough: what the user will correct it to is not known.
 	return changesPods(c) || len(c.answer.Invalid) > 0
 }
 

@@ -114,11 +114,14 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 				reader.reportChart(err)
 			}
 		}
+		// The builder, which collects the chart's schema, skips each $ref to an external schema.
 		if len(b.skipped) > 0 {
 			reader.report(finding.Warning, check.RuleSchemaUnchecked, "keys that only an external $ref declares were not searched", "see the chart's documentation")
 		}
 		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
-		all := layers{values.Plain(b.defaults), cmp.Or(a.Managed, &values.Document{}).Values, cmp.Or(a.Custom, &values.Document{}).Values}
+		noFile := &values.Document{}
+		managed, custom := cmp.Or(a.Managed, noFile), cmp.Or(a.Custom, noFile)
+		all := layers{values.Plain(b.defaults), managed.Values, custom.Values}
 		var release blame.App
 		if c != nil {
 			release = blame.NewApp(a, c, query.Cluster)
@@ -148,17 +151,20 @@ func (l layers) masker(detector *secret.Detector) *mask.Masker {
 
 // maskers returns a function that gives the masker for a value. release.Chart may be nil.
 //
-// A generated value is secret if it ends up in a Secret, and only a render shows that. The function renders the app only
-// when it first meets a value that may be such a secret.
+// Some values are secret only because they end up in a Secret, which takes a slow render to find out. So the app is
+// rendered only when the function first meets such a value. All calls share one masker, which learns from these renders.
 func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, release helmtemplate.Input) func(values.Path, any) *mask.Masker {
-	scanned := sync.OnceValue(func() *mask.Masker { return l.masker(b.detector) })
+	allValues := []values.Path{nil} // The empty path is the root.
+	sharedMasker := sync.OnceValue(func() *mask.Masker { return l.masker(b.detector) })
+	// A candidate is a text that looks generated, such as a random password.
 	candidates := sync.OnceValue(func() redact.Index { return redact.NewIndex(secretvalues.Candidates(a, b.coalesced)) })
 	maskRenderedSecrets := sync.OnceFunc(func() {
-		found, _ := secretvalues.Find(ctx, a, release, []values.Path{nil})
-		scanned().AddTexts(secretvalues.Texts(found))
+		found, _ := secretvalues.Find(ctx, a, release, allValues)
+		sharedMasker().AddTexts(secretvalues.Texts(found))
 	})
-	maskSecretWords := sync.OnceFunc(func() { scanned().AddTexts(secrets.Words(ctx, a, release, []values.Path{nil})) })
+	maskSecretWords := sync.OnceFunc(func() { sharedMasker().AddTexts(secrets.Words(ctx, a, release, allValues)) })
 	return func(path values.Path, value any) *mask.Masker {
+		// A plain word can end up in a Secret too.
 		if secrets.MayHaveWords(a, path) {
 			maskSecretWords()
 		}
@@ -166,7 +172,7 @@ func (l layers) maskers(ctx context.Context, b *builder, a inventory.App, releas
 		if release.Chart != nil && (candidates().In(value) || slices.ContainsFunc(path, isCandidate)) {
 			maskRenderedSecrets()
 		}
-		return scanned()
+		return sharedMasker()
 	}
 }
 
@@ -183,7 +189,8 @@ type searcher struct {
 // schema. contents has the map's entries, once for each layer.
 func (s *searcher) walk(mapPath values.Path, n node, contents layers) {
 	properties := propertiesOf(n)
-	names := slices.Concat(values.Keys(properties, contents[0]), values.Keys(contents[1], contents[2]))
+	defaults, managed, custom := contents[0], contents[1], contents[2]
+	names := slices.Concat(values.Keys(properties, defaults), values.Keys(managed, custom))
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		path := mapPath.Key(name)
@@ -266,10 +273,15 @@ func (s *searcher) searchValue(path values.Path, parent layers) match {
 		if !matches(leaf) {
 			continue
 		}
-		if isWholeValue := len(leaf.At) == len(path); isWholeValue {
+		leafDepth := len(leaf.At)
+		if leafDepth == len(path) { // The leaf is the value itself, not a field inside it.
 			return inValue
 		}
-		key := Key{App: s.app, Path: itempath.String(leaf.Path), Type: cmp.Or(typeOf(leaf.Value), "any"), match: min(s.match(leaf.Path, ""), inValue)}
+		where := s.match(leaf.Path, "")
+		if where == noMatch { // The path alone lacks a word, so the value has it.
+			where = inValue
+		}
+		key := Key{App: s.app, Path: itempath.String(leaf.Path), Type: cmp.Or(typeOf(leaf.Value), "any"), match: where}
 		key.setLayerValue(layer, leaf.Value)
 		s.found = append(s.found, key)
 	}
@@ -279,6 +291,7 @@ func (s *searcher) searchValue(path values.Path, parent layers) match {
 // add completes a matching key and appends it to s.found. It fills in the path, the type and the masked value in each layer.
 // n is the key's schema. parent has the map that contains the key, once for each layer.
 func (s *searcher) add(path values.Path, n node, parent layers, key Key) {
+	// The keys in a path can be secret too.
 	shown := s.maskerFor(path, nil).Path(path)
 	key.App = s.app
 	key.Path = shown.String()

@@ -120,6 +120,7 @@ func (s *settings) member(object *hujson.Object, depth int, key string, value hu
 			return &object.Members[i].Value
 		}
 	}
+	// AfterExtra is the text before the closing brace. Its comments stay above the new member.
 	comments := strings.TrimRight(string(object.AfterExtra), " \t\r\n")
 	name := hujson.Value{BeforeExtra: hujson.Extra(comments + s.newline + strings.Repeat(s.indent, depth)), Value: hujson.String(key)}
 	object.Members = append(object.Members, hujson.ObjectMember{Name: name, Value: hujson.Value{BeforeExtra: hujson.Extra(" "), Value: value}})
@@ -134,7 +135,9 @@ func textOf(v hujson.Value) string {
 
 // associate makes a schema apply to a file, in addition to the files that the user has given it.
 func (s *settings) associate(schema, file string) {
-	files := s.member(s.schemas, 2, schema, hujson.String(file))
+	const depth = 2 // The entries of yaml.schemas are indented twice.
+	files := s.member(s.schemas, depth, schema, hujson.String(file))
+	// An entry is either one file or a list of files.
 	list, isList := files.Value.(*hujson.Array)
 	if !isList {
 		list = &hujson.Array{Elements: []hujson.Value{{Value: files.Value}}}

@@ -43,7 +43,8 @@ func (f *Fleet) canaryPins(e *Environment, revision string) (pins []*block) {
 		pins = append(pins, e.declared)
 	}
 	// "chart sync" copies the pin of a whole app into the request. Such a copy is not a user's pin.
-	isCopy := e.declared != nil && e.declared.own[Revision] == "" && f.pinsDefaultTo(f.apps[e.App], revision)
+	inheritsFromApp := e.declared != nil && e.declared.own[Revision] == "" // Its block in cicd.yaml sets no revision.
+	isCopy := inheritsFromApp && f.pinsDefaultTo(f.apps[e.App], revision)
 	if f.pinsDefaultTo(e.request, revision) && !isCopy {
 		pins = append(pins, e.request)
 	}
@@ -60,9 +61,11 @@ func (p *Plan) finishCanary(e *Environment, pins []*block, u Upgrade) {
 		p.Findings = append(p.Findings, pins[0].child(Revision).finding(kept))
 		return
 	}
-	p.checkCanary(e, pins[len(pins)-1], u)
+	mostSpecificPin := pins[len(pins)-1] // The request's pin, if there is one.
+	p.checkCanary(e, mostSpecificPin, u)
 	for _, b := range pins {
-		p.setBlock(e.ID(), b, b.own.with(Revision, ""))
+		withoutRevision := b.own.with(Revision, "")
+		p.setBlock(e.ID(), b, withoutRevision)
 	}
 }
 
@@ -105,8 +108,8 @@ func (f *Fleet) unpinCommand(app string) string {
 	return ": kubectl apl chart set " + app + " --unset"
 }
 
-// checkCanary warns if an environment that was pinned to try u.To never ran that revision: its identity.yaml or its live
-// Application does not have it.
+// checkCanary warns if a canary never ran. A canary is an environment that was pinned to try the new revision, u.To. It has
+// not run if its identity.yaml or its live Application lacks that revision.
 func (p *Plan) checkCanary(e *Environment, pin *block, u Upgrade) {
 	a, isLive := argocd.Find(u.Live, e.Application())
 	f := finding.Finding{Rule: ruleUnproven, Severity: finding.Warning, App: e.ID(), Next: "push or merge its pin, and watch it run before you push this"}

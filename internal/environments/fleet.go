@@ -74,7 +74,8 @@ func (e *Environment) identityValue(key string) any {
 	return e.identity.file.doc.Values[key]
 }
 
-// editable returns the block in which users set the chart. It is nil for a Flight environment without a request.
+// editable returns the YAML block in which users set the environment's chart. For the Ground tier, it is in cicd.yaml. For
+// the Flight tier, it is in the request file, and is nil if there is no such file.
 func (e *Environment) editable() *block {
 	if e.Tier == ground {
 		return e.declared
@@ -139,7 +140,8 @@ func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 	for _, id := range slices.Sorted(maps.Keys(f.byID)) {
 		e := f.byID[id]
 		if other, taken := applications[e.Application()]; taken {
-			cmp.Or(e.declared, e.identity, e.request).fail(id+" and "+other+" would share one Application", "rename one of them")
+			reportAt := cmp.Or(e.declared, e.identity, e.request) // The first file that defines the environment.
+			reportAt.fail(id+" and "+other+" would share one Application", "rename one of them")
 		}
 		applications[e.Application()] = id
 		hasBrokenFile := slices.ContainsFunc(e.blocks(), func(b *block) bool { return b != nil && b.file.broken })
@@ -161,6 +163,7 @@ func (f *Fleet) sortFindings() {
 // identity.yaml does not have yet, resolve also sets e.Pending.
 func (f *Fleet) resolve(e *Environment) {
 	e.Cluster = cmp.Or(e.Cluster, f.cluster)
+	// A chart travels from cicd.yaml (e.declared) to the request file, and on to identity.yaml, which is what gets deployed.
 	e.Resolved = cmp.Or(e.identity, e.request, e.declared).Resolved
 	if e.identity == nil {
 		return
@@ -171,8 +174,9 @@ func (f *Fleet) resolve(e *Environment) {
 	asked := cmp.Or(e.request, e.identity)
 	requestIsDeployed := maps.Equal(asked.Chart, e.Chart)
 	if requestIsDeployed {
-		afterSync := e.wanted(asked.own, false)
-		if !maps.Equal(afterSync, asked.own) { // cicd.yaml is ahead of the request.
+		writtenFields := asked.own
+		afterSync := e.wanted(writtenFields, false)
+		if !maps.Equal(afterSync, writtenFields) { // cicd.yaml is ahead of the request.
 			asked = e.declared
 		}
 	}
@@ -181,21 +185,21 @@ func (f *Fleet) resolve(e *Environment) {
 	}
 }
 
-// wanted returns the chart fields that the request file should have, according to cicd.yaml. The first argument is the
-// fields that it has now. A field that only the request file has is kept, unless prune is true or the repo changes.
-func (e *Environment) wanted(have Reference, prune bool) Reference {
-	if e.declared == nil {
-		return have
+// wanted returns the chart fields that the request file should have, according to cicd.yaml. A field that only the request
+// file has is kept, unless prune is true or the repo changes.
+func (e *Environment) wanted(inRequest Reference, prune bool) Reference {
+	if e.declared == nil { // cicd.yaml does not declare the environment.
+		return inRequest
 	}
-	switch want := e.declared.Overrides(); {
+	switch inCICD := e.declared.Overrides(); {
 	case prune:
-		return want
-	case len(want) == 0:
-		return have
-	case want[RepoURL] == have[RepoURL]:
-		return want.over(have)
+		return inCICD
+	case len(inCICD) == 0:
+		return inRequest
+	case inCICD[RepoURL] == inRequest[RepoURL]:
+		return inCICD.over(inRequest)
 	default:
-		return want
+		return inCICD
 	}
 }
 

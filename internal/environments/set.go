@@ -65,7 +65,8 @@ func (f *Fleet) Sync(prune bool, live Cluster) (*Plan, error) {
 			case e.Tier != flight || e.declared == nil: // there is no cicd.yaml to sync from
 			case e.request != nil:
 				want := e.wanted(e.request.own, prune)
-				if !maps.Equal(want, e.declared.Overrides()) {
+				keepsOwnOverride := !maps.Equal(want, e.declared.Overrides()) // The request keeps a field that cicd.yaml lacks.
+				if keepsOwnOverride {
 					p.Kept = append(p.Kept, Edit{Of: e.ID(), File: e.request.file.doc.Name, Before: e.request.own.String(), After: want.String()})
 				}
 				p.setBlock(e.ID(), e.request, want)

@@ -139,7 +139,7 @@ func (f *Fleet) readIdentity(root node, folder tenantFolder) {
 	if e.identity != nil {
 		root.fail("the environment is also in "+e.identity.file.doc.Name, "check each cluster's tenants repo in a run of its own")
 	}
-	e.identity = &block{node: root}
+	e.identity = &block{node: root} // A placeholder, so that even a broken file is recorded.
 	e.tenantsRepo = folder.repo
 	if isBroken {
 		return
@@ -148,7 +148,7 @@ func (f *Fleet) readIdentity(root node, folder tenantFolder) {
 		root.fail("the folders "+e.ID()+" give an invalid Application or namespace name", "rename them, with "+nameForm)
 	}
 	content := maps.Clone(root.file.doc.Values)
-	delete(content, "path") // path and values are the generator's own parameters.
+	delete(content, "path") // The ApplicationSet's git generator uses path and values as its own parameters.
 	delete(content, "values")
 	if len(content) == 0 {
 		root.fail("the file is empty", "restore it from git; its controller writes appName and env")
@@ -170,7 +170,9 @@ var mentionsRequest = regexp.MustCompile(`(?m)^[^#\n]*` + requestKind)
 // readRequests reads the requests among the YAML documents of a file. Objects of other kinds are not checked.
 func (f *Fleet) readRequests(repo, name string) {
 	text, err := readFile(repo, name)
-	isSearchable := err == nil && !charset.IsUTF16(text) // Otherwise openDocument reports the file.
+	// A text search skips other documents without parsing them. An unreadable or UTF-16 file goes on to openDocument,
+	// which reports it.
+	isSearchable := err == nil && !charset.IsUTF16(text)
 	for i, d := range documents(text) {
 		if isSearchable && !mentionsRequest.Match(d.text) {
 			continue
@@ -181,8 +183,8 @@ func (f *Fleet) readRequests(repo, name string) {
 	}
 }
 
-// readRequest records one ApplicationEnvironment as the request of its Flight environment. An environment may have one
-// request for each cluster. The request for f.cluster wins.
+// readRequest records an ApplicationEnvironment, the object with which a user requests a Flight environment. An environment
+// may have one request for each cluster. The request for the cluster that the defaults file names wins.
 func (f *Fleet) readRequest(root node) {
 	for _, n := range []node{root, root.child("metadata")} {
 		n.refuse("this key is outside the spec block, and is not read", "write it in spec.chart", Fields()...)
@@ -193,13 +195,15 @@ func (f *Fleet) readRequest(root node) {
 	e := f.flight(spec, spec.key("appName").name(), spec.key("env").name())
 	cluster := spec.key("cluster").text()
 	request := readBlock(spec.chart(), levelEnvironment, f.defaults.Resolved)
+	// e.Cluster comes from a file that was read earlier: identity.yaml or another request.
 	bothNameCluster := cluster != "" && e.Cluster != ""
 	isForOtherCluster := bothNameCluster && cluster != e.Cluster
 	if isForOtherCluster {
 		e.isOnSeveralClusters = true
 	}
 	replacesEarlier := isForOtherCluster && cluster == f.cluster
-	isAmbiguous := !isForOtherCluster || f.cluster == "" // No cluster name decides between two requests.
+	// Two requests clash unless they are for different clusters and the defaults file chooses a cluster.
+	isAmbiguous := !isForOtherCluster || f.cluster == ""
 	switch {
 	case e.request == nil, replacesEarlier:
 		e.request = request

@@ -142,8 +142,8 @@ func (a App) withValues(parsed *values.Document) App {
 	return a.withLayer(a.Editable, a.editable().Text, parsed)
 }
 
-// withoutPositions returns the app without the lines and columns of its editable layer. They take up to 60 times the size of
-// the file, so an edit keeps them no longer than it needs them.
+// withoutPositions frees memory: it returns the app without the line and column numbers of the keys in its editable file.
+// Those numbers take up to 60 times the size of the file.
 func (a App) withoutPositions() App {
 	parsed := a.editable().Document
 	if parsed == nil {

@@ -60,6 +60,7 @@ func (a *arrival) prepare(ctx context.Context, client *cluster.Client, repo *git
 	}
 	a.changes = map[*EditResult]*livefields.Change{}
 	for _, edited := range a.apps {
+		// before.Tracked is the commit that the remote had before the push.
 		a.changes[edited] = edited.pushedChange(ctx, repo, before.Tracked)
 	}
 	return nil
@@ -174,6 +175,7 @@ func objectChange(ctx context.Context, before, after App) *livefields.Change {
 	}
 	_, earlier, _ := before.Release().TryApplied(ctx) // If the app did not render, all its objects count as new.
 	return &livefields.Change{
+		// Each side is compared with the other, so that unchanged documents are left out.
 		Before: assess.IndexObjects(earlier.Texts, later.Texts, false),
 		After:  assess.IndexObjects(later.Texts, earlier.Texts, false),
 		Random: randomFields,

@@ -122,6 +122,7 @@ func (e *Edits) resultOf(a App) *EditResult {
 // tried the same edits already, but a killed run can have left other edits in the files.
 func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	edited := edits.resultOf(a.App)
+	// LeftAlone lists the apps that were skipped, because their chart does not read an edited key.
 	if len(edits.LeftAlone) > 0 || !edited.isValid {
 		return fmt.Errorf("%s: the edit could not be checked, and nothing was written; run kubectl apl validate", a.Name)
 	}
@@ -176,15 +177,16 @@ func describeChange(apps []*appChange, edits *Edits, missed []MissedField) *Obje
 func (a *appChange) commands(edited *EditResult) []string {
 	var flags, followFlags, inEditor []string
 	for _, edit := range a.edits {
+		// Flag is the edit as a command-line flag, or "" if no flag can express it.
 		if edit.Flag() == "" {
 			inEditor = append(inEditor, a.command("edit", "--path "+phrase.ShellQuote(edited.hidden.path(edit.Path))))
 			continue
 		}
 		flags = append(flags, edit.Flag())
-		key := itempath.Key(edit.Path)
-		namesIndex := len(key) < len(edit.Path) && !itempath.HasSelector(edit.Path)
+		key := itempath.Key(edit.Path) // The path up to its first list item.
+		selectsItemByIndex := len(key) < len(edit.Path) && !itempath.HasSelector(edit.Path)
 		// Helm's --set with an index copies the whole list. The copy needs --follow to get the platform's later changes.
-		if edit.Operation == customedit.Set && namesIndex && edited.choices.Follows(key) {
+		if edit.Operation == customedit.Set && selectsItemByIndex && edited.choices.Follows(key) {
 			followFlags = append(followFlags, "--follow "+phrase.ShellQuote(edited.hidden.path(itempath.Of(key))))
 		}
 	}

@@ -138,13 +138,12 @@ func (a *appChange) describeMiss(miss keysearch.Miss) MissedField {
 	return missed
 }
 
-// describeSwitch explains a field that no key reaches because of a boolean value of the chart, miss.Switch. The returned
-// command flips that boolean. If the user should set other keys instead (miss.Instead), the command lists the keys next to
-// the boolean.
+// describeSwitch explains that a field cannot be set because of a boolean value of the chart, such as ingress.enabled.
+// miss.Switch is the key of that boolean. It also returns the command to try next.
 func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string) {
 	key := a.Detector.MaskPath(miss.Switch)
 	reason = fmt.Sprintf("no key reaches it while %s is %t", key, miss.IsOn)
-	if miss.Instead == nil {
+	if miss.Instead == nil { // No other keys can be set instead, so suggest flipping the boolean.
 		return reason, a.command("values", customedit.SetFlag(key.Name(), !miss.IsOn))
 	}
 	reason += "; set " + strings.Join(keyNames(a.Detector, miss.Instead), " or ") + " instead"

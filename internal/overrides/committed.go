@@ -13,17 +13,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// reader returns the function that reads the files of an app. A killed run can leave its changes in the work tree. So an
-// edit that will be committed starts from HEAD's text of the files that it writes. Override later accepts uncommitted
+// reader returns the function that reads the files of an app. For an edit that will be committed, the files to be written
+// are read from HEAD, because a killed run can have left its changes in the work tree. Override later accepts uncommitted
 // changes only if they are exactly this edit.
 func (r Repo) reader(id app.ID) func(file string) ([]byte, error) {
+	// HEAD's text of each such file that has uncommitted changes.
 	committed := r.committedFiles(id)
 	return func(file string) ([]byte, error) {
 		text, isReplaced := committed[file]
 		switch {
 		case !isReplaced:
 			return r.Tree.Read(file)
-		case text == nil:
+		case text == nil: // HEAD lacks the file.
 			return nil, fs.ErrNotExist
 		}
 		return text, nil

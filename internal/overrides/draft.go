@@ -96,6 +96,7 @@ func valueText(ctx context.Context, a App, path merge.Path) ([]byte, error) {
 	}
 	base, yours, platforms := layers.Effective, layers.Effective, layers.Effective
 	for _, c := range conflicts {
+		// The three versions of the value: the common ancestor, the user's, and the platform's current one.
 		base = tree.With(base, c.key, c.Base)
 		yours = tree.With(yours, c.key, c.Last)
 		platforms = tree.With(platforms, c.key, c.Managed)
@@ -185,8 +186,8 @@ func encodedLike(text, other []byte) []byte {
 	return text
 }
 
-// caughtUp returns an app's values with the platform's latest changes merged in. It merges only the followed keys that
-// overlap path. It also returns the conflicts with the user's edits at or below path.
+// caughtUp returns an app's values with the platform's latest changes merged in. Only a key that follows the platform and
+// overlaps the given path gets those changes. caughtUp also returns the merge conflicts at or below that path.
 func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
 	supplied, conflicts, err := followAt(ctx, a, path)
 	if err != nil {
@@ -196,6 +197,7 @@ func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.La
 	if err != nil {
 		return layers, nil, err
 	}
+	// Below is what the app would get without the user's overrides.
 	layers.Below, err = overDefaults(a.Chart, omitted.Computed(a.split().Managed))
 	return layers, conflicts, err
 }

@@ -71,14 +71,15 @@ func edit(ctx context.Context, before App, request EditRequest) (*EditResult, er
 	if hasMoreDocuments && request.Writes() && request.Helm.Is4() {
 		return nil, fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layer.File)
 	}
+	// hidden masks the secrets in all output about this edit.
 	hidden := hideBeforeEdit(ctx, before, request.Request)
-	inGit := generatedTexts(before)
-	before = before.withValues(nil) // A large file does not fit in memory twice, so validate parses it again.
+	generatedBefore := generatedTexts(before) // The values that look like generated secrets, before the edit.
+	before = before.withValues(nil)           // A large file does not fit in memory twice, so validate parses it again.
 	after, applied, err := apply(ctx, before, request.Request)
 	if err != nil {
 		return nil, err
 	}
-	hidden, newSecrets := hideAfterEdit(ctx, hidden, after, slices.Concat(applied.Paths, applied.Shown, request.Paths()), inGit)
+	hidden, newSecrets := hideAfterEdit(ctx, hidden, after, slices.Concat(applied.Paths, applied.Shown, request.Paths()), generatedBefore)
 	if workflow.HasSecret(before.Detector, request.Reason) || hidden.texts.In(request.Reason) {
 		return nil, errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
 	}
@@ -158,11 +159,12 @@ func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*ori
 	if err != nil {
 		return nil, err
 	}
-	e.after = e.after.withoutPositions() // A render copies the values twice.
+	e.after = e.after.withoutPositions() // Free memory first, because a render copies the values twice.
 	unread := keysOf(unreadKeys(ctx, e.after, undefined))
-	report.Unknown = slices.DeleteFunc(report.Unknown, func(key origin.Key) bool {
-		isUnread := slices.ContainsFunc(unread, func(other origin.Key) bool { return slices.Equal(key.At, other.At) })
-		return !isUnread
-	})
+	isRead := func(key origin.Key) bool {
+		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
+		return !slices.ContainsFunc(unread, hasSamePath)
+	}
+	report.Unknown = slices.DeleteFunc(report.Unknown, isRead)
 	return report, nil
 }

@@ -235,8 +235,8 @@ func (e *Edits) message(reason string) string {
 	return overrideMessage(e.Changed(), clauses, reason)
 }
 
-// preview computes e.Effect, the change of the rendered objects, and judges the edit by it, which can refuse the edit. It
-// skips that if the edit is refused already, or if no value file changes and no earlier commit is pushed with it.
+// preview computes how the edit changes the rendered objects, and stores that in e.Effect. It refuses the edit if that
+// change is not acceptable.
 func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) error {
 	base, err := e.previewBase(ctx, repo.Deps, request.Write)
 	if err != nil {
@@ -251,20 +251,21 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 	if err != nil {
 		return err
 	}
+	// OnlyImmutable means that changes of immutable fields are the only problem.
 	onlyImmutable := e.Effect.OnlyImmutable()
 	e.judge(ctx, hasEarlierCommits, request.AllowImmutable)
 	if e.Refused() {
 		e.NeedsNewObjects = onlyImmutable && !request.AllowImmutable
 		return ctx.Err()
 	}
-	if early := e.firstForUpgrade(); early != nil && e.Effect.LosesData() {
+	if forUpgrade := e.firstForUpgrade(); forUpgrade != nil && e.Effect.LosesData() {
 		return fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set, and --unset the old one after the upgrade",
-			early.App, early.before.Source.TargetRevision)
+			forUpgrade.App, forUpgrade.before.Source.TargetRevision)
 	}
 	return ctx.Err()
 }
 
-// firstForUpgrade returns the first edit that was checked against the chart that its app waits for, or nil.
+// firstForUpgrade returns the first edit that was checked against the chart version of a pending upgrade, or nil.
 func (e *Edits) firstForUpgrade() *EditResult {
 	for _, edited := range e.Apps {
 		if edited.isForUpgrade {

@@ -119,7 +119,8 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		Cluster: repo.Cluster, Helm: request.Helm, Schemas: repo.Schemas, Detector: e.Apps[0].before.Detector,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: repo.Deps.Worker, KeysChecked: true,
 		History: sync.OnceValue(repo.History),
-		// An Application that the chart of another app renders cannot read the edited files, so such charts are not searched.
+		// MayDeclare picks the charts that are searched for nested Applications. A nested Application of another app cannot
+		// read the edited files. So the other apps are searched only if the preview covers earlier commits too.
 		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.edits(a) },
 	})
 }

@@ -40,13 +40,13 @@ type intent struct {
 }
 
 // checkIntent returns findings where an edit probably does not do what its author meant, such as a null that removes
-// nothing. It skips a file above maxPreviewed.
+// nothing. It skips a file that is longer than maxPreviewed bytes.
 func checkIntent(ctx context.Context, before, after App, applied *customedit.Edit) []finding.Finding {
 	if len(applied.Text) > maxPreviewed {
 		return nil
 	}
 	i := &intent{app: after, before: before.Release(), after: after.Release(), written: leavesAt(after, applied.Set)}
-	parsed := &engine.Parsed{}
+	parsed := &engine.Parsed{} // Both sides share the parsed templates.
 	i.before.Engine.Parsed = parsed
 	i.after.Engine.Parsed = parsed
 	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, applied.Removed), i.newMaps(ctx))
@@ -78,6 +78,7 @@ func changedObjects(ctx context.Context, before, after blame.App) (old, now map[
 	if errBefore != nil || errAfter != nil { // The effect reports that.
 		return nil, nil
 	}
+	// Each call skips the documents that are the same in its second argument.
 	return assess.IndexObjects(earlier.Texts, later.Texts, false), assess.IndexObjects(later.Texts, earlier.Texts, false)
 }
 
@@ -152,6 +153,7 @@ func leavesGap(before, after any) bool {
 	text, _ := after.(string)
 	oldLines := merge.SplitLines(fmt.Sprint(before))
 	return slices.ContainsFunc(merge.SplitLines(text), func(line string) bool {
+		// A line such as "limit:" may have had a comma before. It was without a value then too.
 		isOld := slices.Contains(oldLines, line) || slices.Contains(oldLines, line+",")
 		return emptySetting.MatchString(line) && !isOld
 	})

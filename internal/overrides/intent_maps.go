@@ -39,6 +39,7 @@ func (i *intent) newMaps(ctx context.Context) []finding.Finding {
 func (i *intent) splitKeys(effective map[string]any, leaves []values.Leaf) (found []finding.Finding) {
 	for _, leaf := range leaves[:min(len(leaves), maxTried)] {
 		meant := withDots(effective, leaf.Path)
+		// A path of the same length has joined no keys, so nothing was split.
 		if meant == nil || len(meant) == len(leaf.Path) {
 			continue
 		}

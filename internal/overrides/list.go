@@ -203,6 +203,7 @@ func lastChange(ctx context.Context, loaded state.App, o state.Override, describ
 	}
 	for commit := past.Origin(ctx, o.Path, o.Value).Commit; commit != nil; commit = past.Earlier(ctx, commit, o.Path) {
 		last = describer.Describe(*commit, loaded.ID)
+		// A commit caused by the platform only merged its changes into the override, so look further back.
 		if last.Cause != history.Platform {
 			break
 		}

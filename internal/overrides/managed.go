@@ -116,8 +116,8 @@ type keyInConflict struct {
 	key values.Path
 }
 
-// followAt returns an app's user-supplied values with the platform's latest changes merged in. It merges only the followed keys
-// at, above or below the given path. A key with a conflict keeps its value.
+// followAt returns an app's user-supplied values with the platform's latest changes merged in. Only a followed key gets them,
+// which is an override that tracks the platform's value. The key must be at, above or below the given path.
 func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]any, conflicts []keyInConflict, err error) {
 	supplied = a.Supplied()
 	if a.platform == nil {
@@ -137,7 +137,7 @@ func followAt(ctx context.Context, a App, path merge.Path) (supplied map[string]
 			return nil, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
 		case len(merged.Conflicts) == 0:
 			supplied = tree.With(supplied, key, merged.Value)
-		case isAtOrBelow:
+		case isAtOrBelow: // A key with a conflict keeps its value.
 			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(tree.At(supplied, key))})
 		}
 	}
@@ -180,6 +180,7 @@ func removedLeaves(a App, hidden secret.Texts) (leaves []origin.Leaf) {
 	if managed == nil || len(omitted.In(managed.Text())) == 0 {
 		return nil
 	}
+	// These are the managed values as the platform computed them, with the removed keys.
 	computed := omitted.Computed(managed)
 	masker := mask.New(a.Detector, computed)
 	masker.AddTexts(slices.Concat(hidden, secretvalues.Texts(secretvalues.Suspects(computed))))
@@ -236,8 +237,7 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 }
 
 // awaitedVersion returns the platform version from the settings if the app's chart is still to be upgraded to that
-// version. Otherwise it returns "". A chart that has a version of its own, as the header of the managed file shows, never
-// waits.
+// version. Otherwise it returns "".
 func (r Repo) awaitedVersion(a App) string {
 	text, _ := r.Tree.Read(layout.SettingsFile) // The file is optional.
 	settings, _ := values.DecodeObject(layout.SettingsFile, text)
@@ -248,6 +248,8 @@ func (r Repo) awaitedVersion(a App) string {
 	}
 	text, _ = r.Tree.Read(layout.ManagedFile(a.ID)) // A missing file has no header.
 	_, computedFor, _ := valuefile.ReadManaged(text)
+	// The header names the platform version that the values were computed for. A chart at another revision is versioned
+	// apart from the platform, so it does not wait.
 	hasOwnVersion := computedFor.Version != "" && !argo.SameRevision(computedFor.Version, a.Source.TargetRevision)
 	if hasOwnVersion {
 		return ""
@@ -273,7 +275,7 @@ func (r Repo) withChartAt(ctx context.Context, a App, version string) (App, erro
 // chart may accept the edit.
 func (r Repo) warnIfWaiting(edit *EditResult, request EditRequest) {
 	isRefusedUnset := edit.Change.Refused && len(request.Unset) > 0
-	if !isRefusedUnset || edit.isForUpgrade {
+	if !isRefusedUnset || edit.isForUpgrade { // An edit for the upgrade was checked against the new chart already.
 		return
 	}
 	if awaited := r.awaitedVersion(edit.before); awaited != "" {

@@ -44,6 +44,7 @@ func (f *finder) appOf(ctx context.Context, name string) (string, error) {
 	if err == nil {
 		return target.app.Name, nil
 	}
+	// A pod's name has a generated suffix, which Stem cuts off. A name that resembles an app is rather a typo.
 	looksLikePod := typed.Stem() != typed.Name && appname.Similar(name, f.files.Apps()) == ""
 	meansObject := typed.HasBuiltInKind() || looksLikePod
 	if errors.Is(err, errNoObject) && !meansObject {
@@ -69,6 +70,7 @@ func CompleteObjects(ctx context.Context, repo Repo, namespace, typed string) (n
 		}
 	}
 	ids := slices.Concat(likely, others)
+	// Render two apps at a time, in order. An error means that the context has ended, so use what is rendered by then.
 	for pair := range slices.Chunk(ids, 2) {
 		if f.render(ctx, pair) != nil {
 			break

@@ -35,7 +35,8 @@ func replacesString(a App, assignment values.Assignment) bool {
 	if err != nil {
 		return false
 	}
-	return slices.ContainsFunc(values.Differences(effective, assigned.Values, 1), func(key values.Path) bool {
+	firstChangedKey := values.Differences(effective, assigned.Values, 1) // The list has at most one key.
+	return slices.ContainsFunc(firstChangedKey, func(key values.Path) bool {
 		old, _ := values.Lookup(effective, key)
 		text, _ := old.(string)
 		return text != ""

@@ -29,6 +29,7 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 		return nil, err
 	}
 	generated, _ := generatedSecrets(ctx, r.App, everyKey())
+	// First mask by position: the fields that get a secret or a random value.
 	fields := release.Fields(ctx, generated)
 	fields[o.ID] = append(fields[o.ID], manifest.SecretFields(o.Tree)...)
 	noise, err := random.Fields(ctx, r.output.Render, r.output.Output)
@@ -42,6 +43,7 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	if !isMap {
 		return nil, fmt.Errorf("a %s of %s depends on a secret or a random value as a whole; use kubectl apl values", o.ID.Kind, r.Name)
 	}
+	// Then mask by content: the texts of secrets in any other field.
 	masker := mask.New(r.Detector, o.Tree)
 	masker.AddTexts(slices.Concat(secretvalues.Texts(generated), r.Detector.Texts(release.Supplied)))
 	r.maskedObjects[o.ID], _ = masker.Tree(nil, concealed).(map[string]any)
@@ -70,6 +72,7 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 // export returns an object as kubectl apl render prints it, and reports whether that command has it.
 func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Document, bool) {
 	files := map[string][]byte{r.editable().File: r.editable().Text}
+	// The preview compares two sides. Only one render is needed here, so both sides get the same file.
 	sides, err := source.OpenEdit(ctx, r.repo.previewOptions(), files, files)
 	if err != nil {
 		return export.Document{}, false

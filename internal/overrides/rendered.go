@@ -57,6 +57,7 @@ func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
 
 // renderWith renders the app with other user-supplied values.
 func (r *renderedApp) renderWith(ctx context.Context, supplied map[string]any) (_ []manifest.Text, err error) {
+	// Reuse the last render if the values are the same.
 	if r.lastOutput == nil || !values.Equal(supplied, r.lastValues) {
 		r.lastValues = supplied
 		r.lastOutput, err = r.input.Render(ctx, r.typedForHelm(supplied))
@@ -138,6 +139,7 @@ func (r *renderedApp) searcher() (keysearch.Release, error) {
 
 // subchartKeys returns the keys of a chart's subcharts, at any depth.
 func subchartKeys(loaded *chart.Chart, effective map[string]any) []values.Path {
+	// The parts of a chart are its subcharts.
 	if len(loaded.Whole().Parts) == 0 {
 		return nil
 	}

@@ -91,7 +91,8 @@ func (r Repo) App(ctx context.Context, name string) (App, error) {
 	return a, err
 }
 
-// appToEdit is like App, but drops what an edit does not need.
+// appToEdit reads an app as App does. To save memory, it drops the line and column numbers of the file to edit.
+// If that file is large, it also calls the hook r.BeforeLargeEdit.
 func (r Repo) appToEdit(ctx context.Context, name string) (App, error) {
 	a, err := r.App(ctx, name)
 	if err != nil {

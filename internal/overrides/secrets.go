@@ -86,8 +86,10 @@ func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hide
 	return hidden
 }
 
-// hideAfterEdit extends the hider with the edited values that end up in a Secret. It also returns the keys of new secrets that
-// the detector misses. The caller must warn about these keys, because nothing else keeps their values out of git.
+// hideAfterEdit looks for secrets among the edited values, and returns two things.
+// The hider also masks the edited values that end up in a Secret.
+// newSecrets has the keys of the secrets that are not in git yet and that the detector misses. The caller must warn about
+// them, because nothing else keeps their values out of git.
 func hideAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)

@@ -69,8 +69,7 @@ func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, 
 	return targets, nil, err
 }
 
-// wantedBy returns each target as it should be after the given change. It is an error if the change does not apply to a target.
-// But a workload is only skipped if the user named just its app. If all are skipped, the error gives the last reason.
+// wantedBy returns each target as it should be after the given change. It returns an error if the change applies to no target.
 func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, err error) {
 	whyNone := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
 	for _, t := range targets {
@@ -78,7 +77,7 @@ func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, 
 		switch {
 		case err == nil:
 			wanted = append(wanted, changed)
-		case t.isOfApp:
+		case t.isOfApp: // The user has named only the app, so skip this workload and keep the reason.
 			whyNone = err
 		default:
 			return nil, err
@@ -158,7 +157,8 @@ func secretAmong(detector *secret.Detector, variables map[string]string) string 
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		hits := detector.Scan(map[string]any{"env": []any{map[string]any{"name": name, "value": variables[name]}}})
 		if slices.ContainsFunc(hits, func(hit secret.Hit) bool { return hit.Finding().Severity == finding.Error }) {
-			return detector.MaskPath(values.Path{}.Key(name))[0].Key
+			masked := detector.MaskPath(values.Path{}.Key(name)) // The name itself may hold a secret.
+			return masked[0].Key
 		}
 	}
 	return ""

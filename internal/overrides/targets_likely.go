@@ -47,9 +47,10 @@ func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) 
 // namedLike returns the apps that are likely to have an object with the given name.
 // For example, the release "loki" is likely to have "loki-gateway".
 func (f *finder) namedLike(name string) []app.ID {
-	beginsName := func(prefix string) bool { return strings.HasPrefix(name+"-", prefix+"-") }
-	hasOtherPrefixes := func(id app.ID) bool { return !slices.ContainsFunc(f.namePrefixes(id), beginsName) }
-	named := slices.DeleteFunc(f.deployed(), hasOtherPrefixes)
+	// The dashes make "loki" match "loki" and "loki-gateway", but not "lokistack".
+	isPrefixOfName := func(prefix string) bool { return strings.HasPrefix(name+"-", prefix+"-") }
+	isUnlikely := func(id app.ID) bool { return !slices.ContainsFunc(f.namePrefixes(id), isPrefixOfName) }
+	named := slices.DeleteFunc(f.deployed(), isUnlikely)
 	if len(named) == 0 || f.namespace != "" {
 		return named
 	}

@@ -49,23 +49,25 @@ func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding)
 	return report, nil
 }
 
-// traceLarge does the work of traceAt when the editable layer is large. It traces only the part of the layer that can affect
-// keys. The report lists no removable keys, because finding them needs the whole layer.
+// traceLarge is traceAt for a large file of overrides. To save memory, it traces a pruned copy of the file, with only the
+// values that can affect the given keys.
 func traceLarge(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	needed := keys
 	if a.Chart != nil {
-		needed = slices.Concat(keys, a.Chart.Switches())
+		needed = slices.Concat(keys, a.Chart.Switches()) // Switches turn subcharts on and off.
 	}
 	part := prunedTo(a, needed)
-	defer func() { *part.editable().Document = values.Document{} }() // The report would keep the copy's positions in memory.
-	// The whole layer is scanned, because a key that the part lacks can mark its sibling as secret.
+	// The report points to the pruned document. Empty it in place at the end, to free its large table of line numbers.
+	defer func() { *part.editable().Document = values.Document{} }()
+	// Look for secrets in the unpruned values, because a pruned key can mark its sibling as secret.
 	scanned := mask.Find(a.Detector, a.Supplied())
-	report, err := trace(part, hidden.with(a.Detector.Texts(a.editable().Values)), unknown)
+	secretTexts := a.Detector.Texts(a.editable().Values)
+	report, err := trace(part, hidden.with(secretTexts), unknown)
 	if err != nil {
 		return nil, err
 	}
 	report.Below(keys...)
-	report.Removable = nil
+	report.Removable = nil // Only the whole file can show that a key is removable.
 	for i, leaf := range report.Values {
 		if scanned.Hides(leaf.Shown, nil) {
 			report.Values[i].Value = redact.Mask

@@ -72,8 +72,8 @@ func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
 	return note
 }
 
-// Unfinished returns the apps that an earlier run of command has edited, if that run failed after its commit and the edited
-// files are unchanged in HEAD. Otherwise it returns nil. command is EditRequest.Command.
+// Unfinished returns the apps that an earlier run of the given command edited and committed before it failed.
+// It returns nil if the edited files have changed in HEAD since. The command is EditRequest.Command.
 func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
 	if repo == nil {
 		return nil
@@ -83,7 +83,7 @@ func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
 		if err != nil || digest(text) != want {
 			return nil
 		}
-		if id, isChoices := platform.OverridesOf(file); isChoices {
+		if id, isOverridesFile := platform.OverridesOf(file); isOverridesFile {
 			apps = append(apps, id)
 		}
 	}

@@ -58,8 +58,7 @@ func (u *unmasker) replace(at merge.Path) {
 	}
 }
 
-// fields is u.value for a map: it puts the real values back in place of the masks.
-// An entry with a masked key always keeps its real value. An attempt to change or delete it is recorded in u.replaced.
+// fields puts the real values back in place of the masks in a map. See unmasker.value for the parameters.
 func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) (map[string]any, error) {
 	out := map[string]any{}
 	for key, value := range rendered {
@@ -71,10 +70,11 @@ func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) 
 		path := slices.Concat(at, merge.Path{{Key: key}})
 		value, isSaved := saved[key]
 		_, isRendered := rendered[key]
+		isMaskedKey := strings.Contains(key, redact.Mask) && !isRendered
 		switch {
-		case strings.Contains(key, redact.Mask) && !isRendered:
+		case isMaskedKey: // The loop above has kept the real entry.
 			if !isSaved || !values.Equal(value, draft[key]) {
-				u.replace(path)
+				u.replace(path) // records that the user tried to delete or change it
 			}
 		case isSaved:
 			plain, err := u.value(path, value, merge.FieldOf(draft, key), merge.FieldOf(rendered, key))
@@ -87,11 +87,11 @@ func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) 
 	return out, nil
 }
 
-// items is u.value for a list: it puts the real values back in place of the masks.
+// items puts the real values back in place of the masks in a list. See unmasker.value for the parameters.
 // A renamed item counts as a new item, so its masks have no real values.
 func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, error) {
 	savedSteps, draftSteps := merge.Steps(saved), merge.Steps(draft)
-	pairs := merge.Pair(draft, saved)
+	pairs := merge.Pair(draft, saved) // for each saved item, its index in the draft
 	out := make([]any, len(saved))
 	for i, partner := range pairs {
 		var draftItem, renderedItem any = merge.Absent{}, merge.Absent{}
@@ -105,14 +105,19 @@ func (u *unmasker) items(at merge.Path, saved, draft, rendered []any) ([]any, er
 			return nil, err
 		}
 	}
+	u.recordDeletedMasks(at, draft, rendered, draftSteps, pairs)
+	return out, nil
+}
+
+// recordDeletedMasks records it in u.replaced if the user has deleted a masked list item that has no name. Such items look
+// alike, so it is not known which one was meant. keptIndexes lists the items of the draft that the user has kept.
+func (u *unmasker) recordDeletedMasks(at merge.Path, draft, rendered []any, draftSteps []merge.Step, keptIndexes merge.Pairs) {
 	for i, item := range draft {
 		_, isMap := item.(map[string]any)
 		hasName := isMap && !draftSteps[i].IsIndex && !keysearch.HasMask(itempath.String(draftSteps[i:i+1]))
 		isMasked := keysearch.HasMask(item) && !keysearch.HasMask(rendered[i])
-		// Masked items without a name look alike, so it is not known which of them the user has deleted.
-		if isMasked && !hasName && !slices.Contains(pairs, i) {
+		if isMasked && !hasName && !slices.Contains(keptIndexes, i) {
 			u.replace(slices.Concat(at, merge.Path{{Index: i, IsIndex: true}}))
 		}
 	}
-	return out, nil
 }

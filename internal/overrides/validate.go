@@ -18,20 +18,20 @@ type findingKey struct{ rule, path, message string }
 
 func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.Message} }
 
-// validate checks the values before and after the edit, and stores the warnings and errors that the edit adds in
-// e.Change.Findings. An error among them marks the edit as refused.
+// validate checks the edited values, and stores the new warnings and errors in e.Change.Findings. A new error refuses
+// the edit.
 func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	e.after = e.after.withValues(nil) // The checks parse the text again, and a large file does not fit in memory twice.
-	before, earlier := checkText(ctx, e.before)
-	e.before = before.withoutPositions()
-	known := map[findingKey]bool{}
-	for _, f := range earlier {
-		known[keyOf(f)] = true
+	before, oldFindings := checkText(ctx, e.before)
+	e.before = before.withoutPositions() // frees the line numbers, which take much memory
+	isOld := map[findingKey]bool{}
+	for _, f := range oldFindings {
+		isOld[keyOf(f)] = true
 	}
 	after, found := checkText(ctx, e.after)
 	e.after = after
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
-		return known[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
+		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
 	})
 	isParsed := after.editable().Document != nil
 	if isParsed {
@@ -39,7 +39,7 @@ func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	}
 	e.Change.Refused = finding.HasError(found)
 	e.Change.Findings = withoutNotes(found)
-	e.checkFindings = len(e.Change.Findings)
+	e.checkFindings = len(e.Change.Findings) // add inserts the findings about objects here.
 	e.isValid = isParsed && !e.Change.Refused
 }
 
@@ -50,8 +50,10 @@ func withoutNotes(found []finding.Finding) []finding.Finding {
 // countsAgain reports whether a finding that the file already had before the edit must be reported again.
 func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.Path) bool {
 	switch {
+	case f.Rule == check.RuleSchemaUnusable: // The new values could not be checked either.
+		return true
 	case f.Rule != check.RuleSecret:
-		return f.Rule == check.RuleSchemaUnusable // The new values could not be checked either.
+		return false
 	case strings.HasPrefix(f.Message, secret.RuleUnscanned): // The new values could not be scanned either.
 		return true
 	}

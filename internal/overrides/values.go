@@ -122,7 +122,8 @@ func ValuePaths(ctx context.Context, repo Repo, name string) ([]merge.Path, erro
 	hidden := hider{detector: a.Detector}
 	var paths []merge.Path
 	for _, leaf := range itempath.Leaves(effective, nil) {
-		if hidden.path(leaf.Path) == itempath.String(leaf.Path) {
+		needsNoMask := hidden.path(leaf.Path) == itempath.String(leaf.Path)
+		if needsNoMask {
 			paths = append(paths, leaf.Path)
 		}
 	}

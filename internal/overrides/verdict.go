@@ -27,9 +27,10 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 			e.judgeObjects(ctx, edited, allowImmutable)
 		}
 	}
-	// A failure in e.Effect may come from an earlier commit. Then only judgeObjects can tell whether the edit is the cause.
-	isEffectOfEdit := !hasEarlierCommits && e.firstForUpgrade() == nil
-	if isEffectOfEdit && !e.Refused() {
+	// e.Effect is the preview of the change. A failure in it may come from an earlier commit, or from the chart that a
+	// pending upgrade will replace. In those cases, only judgeObjects can tell whether the edit is the cause.
+	previewShowsOnlyEdit := !hasEarlierCommits && e.firstForUpgrade() == nil
+	if previewShowsOnlyEdit && !e.Refused() {
 		e.refuseFailures(allowImmutable)
 	}
 	if e.Refused() {
@@ -39,6 +40,11 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 	if e.Effect.Uncertain() {
 		return
 	}
+	e.warnOfIdleKeys(ctx, hasEarlierCommits)
+}
+
+// warnOfIdleKeys warns of the edited keys that affect no object, in each app whose edit has passed the checks.
+func (e *Edits) warnOfIdleKeys(ctx context.Context, hasEarlierCommits bool) {
 	for _, edited := range e.Apps {
 		entry := e.entryOf(edited)
 		changesObjects := entry != nil && len(entry.Objects) > 0
@@ -48,29 +54,30 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 	}
 }
 
-// judgeObjects records what the edit does to the objects of an app. Usually e.Effect already has the answer.
-// The app is rendered again only if e.Effect may not cover it, or to find the key behind a problem.
+// judgeObjects records what the edit does to the objects of an app. It takes the answer from e.Effect, the preview of
+// the whole edit, where it can. Otherwise it renders the app again.
 func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmutable bool) {
 	entry := e.entryOf(edited)
 	mayBeLeftOut := entry == nil && e.Effect.Uncertain()
-	isTroubled := entry != nil && hasProblem(*entry)
+	needsKeyOfProblem := entry != nil && hasProblem(*entry) // The preview does not say which key causes a problem.
+	usesUpcomingChart := edited.isForUpgrade                // The edit was checked against the chart of a pending upgrade.
 	switch {
-	case edited.isForUpgrade, mayBeLeftOut, isTroubled:
+	case usesUpcomingChart, mayBeLeftOut, needsKeyOfProblem:
 		edited.findProblems(ctx, allowImmutable)
 	case entry != nil:
 		edited.Change.Objects = entry.Judged.Report()
 	}
 }
 
-// warnOfIdle warns of each written key that reaches no object, which it finds by trial renders. If the edit writes a
-// single key and changesObjects is true, that key must have reached an object, so no trial is needed.
+// warnOfIdle warns of each edited key that has no effect on any object. It finds such keys by trial renders.
+// changesObjects says whether the edit as a whole is known to change an object.
 func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	var keys []values.Path
 	knownKeys := slices.DeleteFunc(slices.Clone(e.written), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
 	for _, leaf := range leavesAt(e.after, knownKeys) {
 		keys = append(keys, leaf.Path)
 	}
-	isKnownToReach := len(keys) == 1 && changesObjects
+	isKnownToReach := len(keys) == 1 && changesObjects // The only key must be what changes the objects.
 	if len(keys) == 0 || isKnownToReach {
 		return
 	}
@@ -106,36 +113,44 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 		server = recreatingServer{server}
 	}
 	checker := gate.Gate(newChecker(e.after, server))
-	found, objects := e.after.Checks.Edit(ctx, checker, e.after.Chart, e.after.split(), e.before.split().Custom)
+	newValues := e.after.split()
+	oldOverrides := e.before.split().Custom
+	found, objects := e.after.Checks.Edit(ctx, checker, e.after.Chart, newValues, oldOverrides)
 	e.Change.Objects = objects.Report()
 	e.add(withoutNotes(found))
 }
 
-// add inserts findings about the objects after the findings of the checks. If found has an error, add refuses the edit,
-// and drops the later findings, which only describe the edit.
+// add records findings about the app's objects. An error among them refuses the edit.
 func (e *EditResult) add(found []finding.Finding) {
-	e.hidden.findings(found)
+	e.hidden.findings(found) // masks the secrets in them
+	// The list starts with the results of checks, and e.checkFindings counts those. The rest only describes the edit.
 	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindings, found...)
 	e.checkFindings += len(found)
 	if finding.HasError(found) {
-		e.Change.Findings = e.Change.Findings[:e.checkFindings]
+		e.Change.Findings = e.Change.Findings[:e.checkFindings] // A refused edit needs no description.
 		e.Change.Refused = true
 		e.Changes = false
 		e.NewSecrets = nil
 	}
 }
 
-// refuseFailures refuses the edit for failures that only the effect shows, such as an object that another app applies too.
-// If the failing app was not edited, the failure is blamed on the first edited app that is valid.
+// refuseFailures refuses the edit for failures that only the preview of all apps (e.Effect) shows. An example is an
+// object that two apps apply.
 func (e *Edits) refuseFailures(allowImmutable bool) {
-	valid := slices.DeleteFunc(slices.Clone(e.Apps), func(edited *EditResult) bool { return !edited.isValid })
+	var valid []*EditResult
+	for _, edited := range e.Apps {
+		if edited.isValid {
+			valid = append(valid, edited)
+		}
+	}
 	if len(valid) == 0 {
 		return
 	}
 	for i, entry := range e.Effect.Apps {
-		blamed := valid[0]
+		blamed := valid[0] // It takes the blame for an app that was not edited.
 		for _, edited := range valid {
-			if e.entryOf(edited) == &e.Effect.Apps[i] {
+			isSameApp := e.entryOf(edited) == &e.Effect.Apps[i]
+			if isSameApp {
 				blamed = edited
 			}
 		}

@@ -27,7 +27,8 @@ func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Objec
 
 // maskedField returns the path of a masked field that the user wants to replace, or nil. Secrets and random values are masked.
 func (w wantedObject) maskedField(ctx context.Context) (merge.Path, error) {
-	if w.want.Shown != nil { // The editor has shown the masks.
+	editorShowedMasks := w.want.Shown != nil
+	if editorShowedMasks { // The field was already recorded when the saved text was unmasked.
 		return w.replaced, nil
 	}
 	for _, field := range w.want.Fields() {

@@ -51,7 +51,7 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 // the value, the file and, if the history is known, the last commit.
 func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
-	listed := *d.all
+	listed := *d.all // Copy the report of all values, and narrow the copy to this key.
 	listed.Removable, listed.Unknown, listed.Removed = nil, nil, nil
 	listed.Below(d.placeOf(source.Key))
 	if len(listed.Values) == 0 {
@@ -100,8 +100,8 @@ func (d keyDescriber) valueInField(source keysearch.Source, value any) any {
 	shownField := tree.At(d.masked, at)
 	fieldHasMask := !values.Equal(tree.At(d.Object.Tree, at), shownField)
 	spellings := secret.Texts(mask.Spellings(value))
-	isStillShown := len(spellings) == 0 || spellings.In(shownField)
-	if fieldHasMask && !isStillShown {
+	valueIsMaskedInField := len(spellings) > 0 && !spellings.In(shownField)
+	if fieldHasMask && valueIsMaskedInField {
 		return redact.Mask
 	}
 	return value
@@ -111,11 +111,11 @@ func (d keyDescriber) valueInField(source keysearch.Source, value any) any {
 func (d keyDescriber) commandFor(source keysearch.Source) string {
 	shown := itempath.Mask(source.Key, d.app.Detector.MaskPath)
 	name := itempath.String(shown)
-	if plain, err := itempath.Resolve(nil, shown); err == nil {
+	if plain, err := itempath.Resolve(nil, shown); err == nil { // The path has no selector such as [name=A].
 		name = plain.Name()
 	}
 	var flag string
-	switch source.Takes.(type) {
+	switch source.Takes.(type) { // Takes is an example of a value that the key accepts.
 	case nil: // The key takes a string of several lines, which is best changed in an editor.
 		return d.app.command("edit", "--path "+phrase.ShellQuote(d.hidden.path(source.Key)))
 	case map[string]any:

@@ -38,6 +38,7 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 		clone = repo
 		return request.begin(repo)
 	})
+	// begin has left a note that marks this command as failed. Keep it only if a later run has a commit to finish.
 	lacksCommit := written.Files > 0 && written.Commit == ""
 	leavesNothingToFinish := err == nil || lacksCommit
 	if leavesNothingToFinish && HasFailed(clone, request.Command) {

@@ -69,13 +69,14 @@ func (c *description) tryKeys(ctx context.Context) {
 	})
 }
 
-// describe completes the entry, after tryKeys. The assumptions are about the APIs of the app's cluster.
+// describe fills in the app's entry in the report. Call it after tryKeys. The assumptions are about the APIs of the app's
+// cluster, and synced says what a sync would do to the app's objects.
 func (c *description) describe(ctx context.Context, assumptions []result.Assumption, synced assess.Assessment) {
 	keyFindings := c.Findings // The report lists them after the findings about objects.
 	c.Findings = nil
 	c.Assumptions = assumptions
 	c.Random = c.RandomFields
-	c.Judged = synced.Counts(true)
+	c.Judged = synced.Counts(true) // counts only the added and changed objects
 	c.FailsInBase = c.Before.Failed != nil
 	c.describeObjects(synced)
 	c.describeReplacements(synced)
@@ -146,7 +147,7 @@ func (c *description) setResult() {
 		if len(c.Objects) > 0 || !values.Equal(graph.Policy(before), graph.Policy(after)) {
 			c.Result = result.Changed
 		}
-		if c.Pair.Recreated {
+		if c.Pair.Recreated { // The Application is deleted, and a new one of the same name inherits its objects.
 			c.Result = result.Added
 		}
 	}
@@ -183,15 +184,19 @@ func (c *description) explain(ctx context.Context) {
 
 // onlyDocumentationChanges reports whether the inputs of the app differ in nothing but files such as a chart's README.
 func (c *description) onlyDocumentationChanges() bool {
-	a, b := c.Pair.Before, c.Pair.After
+	before, after := c.Pair.Before, c.Pair.After
 	sameOptions := func(x, y *graph.Input) bool { return x.Options == y.Options }
 	if !c.Pair.SameSpec() || c.Pair.Recreated {
 		return false
 	}
-	if !slices.EqualFunc(a.Inputs, b.Inputs, sameOptions) || b.MayBeReached() {
+	if !slices.EqualFunc(before.Inputs, after.Inputs, sameOptions) {
 		return false
 	}
-	for _, reader := range slices.Concat(a.Readers(), b.Readers()) {
+	if after.MayBeReached() { // The change may affect the app through files that were not read.
+		return false
+	}
+	// No file that either side has read may have changed.
+	for _, reader := range slices.Concat(before.Readers(), after.Readers()) {
 		for _, name := range reader.Paths {
 			isWrittenByOperator := c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil
 			if isWrittenByOperator || c.apps.Changes.Touch(name) {

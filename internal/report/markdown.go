@@ -55,8 +55,7 @@ func MarkdownWithin(r *Report, limit int) (text string) {
 	return text
 }
 
-// report renders r with the cuts of m, in about room UTF-16 units. The closing steps are always included, and the preface
-// may use only three quarters of the room.
+// report returns r as Markdown of about room UTF-16 units. The closing steps are always included.
 func (m *markdown) report(r *Report, room int) string {
 	mark, steps := "✅", ""
 	if r.Failed {
@@ -68,17 +67,8 @@ func (m *markdown) report(r *Report, room int) string {
 		steps += "\n**" + step.Label + ":** " + prose(step.Text) + "\n"
 	}
 	m.room = room - len(steps)
-	if preface := r.Preface; preface.Title != "" {
-		m.room -= room / 4 // reserved for what follows the preface
-		m.write("## " + prose(preface.Title) + "\n")
-		preface.Title = ""
-		m.groups(r, []Group{preface})
-		if m.omitted > 0 {
-			m.out.WriteString("\n… the rest does not fit: `-o html` shows every app.\n")
-		}
-		m.room = max(m.room, 0) + room/4 // The reserved quarter is available again.
-		m.omitted = 0
-		m.write("\n## For the platform team\n\n")
+	if r.Preface.Title != "" {
+		m.writePreface(r, room/4)
 	}
 	m.write(phrase.Join("\n\n", "### "+mark+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
 	m.groups(r, r.Groups)
@@ -86,6 +76,21 @@ func (m *markdown) report(r *Report, room int) string {
 		fmt.Fprintf(&m.out, "\n… and %d more lines: `-o wide` shows everything.\n", more)
 	}
 	return m.out.String() + steps
+}
+
+// writePreface writes the report's preface, and the heading of the main part. It leaves the reserved room for that part.
+func (m *markdown) writePreface(r *Report, reserved int) {
+	m.room -= reserved
+	preface := r.Preface
+	m.write("## " + prose(preface.Title) + "\n")
+	preface.Title = "" // m.groups would write it again.
+	m.groups(r, []Group{preface})
+	if m.omitted > 0 {
+		m.out.WriteString("\n… the rest does not fit: `-o html` shows every app.\n")
+	}
+	m.room = max(m.room, 0) + reserved
+	m.omitted = 0
+	m.write("\n## For the platform team\n\n")
 }
 
 // write adds text if it fits. Once a text is omitted, all later ones are too.
@@ -131,24 +136,25 @@ func (m *markdown) fold(title string, isOpen bool, content func()) {
 
 // content writes a group without its title. Long diffs and listings are shortened to the limits in m.cuts.
 func (m *markdown) content(r *Report, g Group) {
+	maxDiffLines, maxListingLines := m.diff, m.listing
 	lines := g.Lines
 	if g.Folded {
-		lines = m.first(lines, m.diff)
+		lines = m.first(lines, maxDiffLines)
 	}
 	for _, line := range lines {
 		m.write("\n" + prose(line) + "\n")
 	}
 	diff, listings := g.Diff, g.Listings
-	if m.listing == 0 { // Only the listings' titles are kept, and they take less room as lines of the diff.
+	if maxListingLines == 0 { // Only the listings' titles are kept, and they take less room as lines of the diff.
 		for _, l := range listings {
 			diff = append(slices.Clip(diff), l.Title)
 			m.shortened += len(l.Lines)
 		}
 		listings = nil
 	}
-	m.codeBlock(diff, m.diff)
+	m.codeBlock(diff, maxDiffLines)
 	for _, l := range listings {
-		m.fold(l.Title, false, func() { m.codeBlock(l.Lines, m.listing) })
+		m.fold(l.Title, false, func() { m.codeBlock(l.Lines, maxListingLines) })
 	}
 	m.table(g)
 	for _, c := range causes(g.Findings, maxPlaces) {
@@ -180,7 +186,7 @@ func (m *markdown) codeBlock(lines []string, most int) {
 	if len(lines) == 0 || !m.write("\n"+fence+"diff\n") {
 		return
 	}
-	m.room -= len(fence) + 1
+	m.room -= len(fence) + 1 // reserved for the closing fence, which is always written
 	for _, line := range lines {
 		m.write(phrase.Cut(oneLine(line), maxDiffLine) + "\n")
 	}

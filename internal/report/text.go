@@ -61,7 +61,8 @@ func (t *Text) Render(r *Report) string {
 // Continue returns more rows of a table, aligned with those of earlier calls. Only the first call prints the header.
 func (t *Text) Continue(table Group) string {
 	t.out.Reset()
-	if t.grid.widest != nil {
+	hasPrintedRows := t.grid.widest != nil // The column widths are kept from earlier calls.
+	if hasPrintedRows {
 		table.Header = nil
 	}
 	t.table("", table)
@@ -146,7 +147,8 @@ func (t *Text) findings(r *Report, g Group) {
 		if i > 0 && c.repeatsFixes(all[i-1]) {
 			c.Fixes = []string{"as above"}
 		}
-		isBriefWarning := c.Severity == "warning" && g.Brief && t.Width > 0
+		isTerminal := t.Width > 0
+		isBriefWarning := c.Severity == "warning" && g.Brief && isTerminal
 		brief := !t.Wide && (c.Severity == "note" || isBriefWarning)
 		if heading != "" && (brief || c.Apps == "") {
 			t.gap() // otherwise the entry would seem to belong to the app above
@@ -154,7 +156,8 @@ func (t *Text) findings(r *Report, g Group) {
 		if brief {
 			t.brief(c)
 			for _, fix := range c.Fixes {
-				if !g.Brief || strings.Contains(fix, "kubectl ") {
+				hasCommand := strings.Contains(fix, "kubectl ")
+				if hasCommand || !g.Brief { // A brief group shows only the fixes that can be run.
 					t.advice(r, "    next: ", fix)
 				}
 			}
@@ -183,8 +186,9 @@ func (t *Text) brief(c cause) {
 	// The severity and the rule share the line with the text.
 	room := t.Width - width("  "+c.Severity+":  []"+c.Rule)
 	if t.Width > 0 && width(text) > room {
+		isAtOneLine := len(c.Places) == 1 && c.Places[0].finding.Line > 0
 		switch {
-		case len(c.Places) == 1 && c.Places[0].finding.Line > 0:
+		case isAtOneLine:
 			text = phrase.Join(": ", c.Places[0].finding.Path, c.meaning()) + suffix
 		case c.Apps != "":
 			text = c.meaning() + suffix
@@ -225,7 +229,8 @@ func (t *Text) cause(r *Report, c cause) {
 	t.headline(c, c.Message)
 	for _, p := range c.Places {
 		t.hanging(4, 6, phrase.Join(": ", p.Where, p.What), false)
-		if r.Excerpt != nil && p.finding.Line > 0 && len(c.Places)+c.More <= Few {
+		hasFewPlaces := len(c.Places)+c.More <= Few // c.More counts the places that are not listed.
+		if r.Excerpt != nil && p.finding.Line > 0 && hasFewPlaces {
 			if line, ok := r.Excerpt(p.finding); ok && strings.TrimSpace(line) != "" {
 				t.excerpt(p.finding, line)
 			}

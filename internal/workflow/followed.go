@@ -80,8 +80,8 @@ type followGuard struct {
 	plan     *git.Plan
 }
 
-// check does the work of guardFollowed for one app. It looks at the followed keys that unpushed commits change.
-// It refuses the plan if such a key conflicts with the managed value, unless the plan resolves the conflict.
+// check refuses the plan if an unpushed commit would undo the platform's change to a followed key of one app.
+// It compares three versions of the app's overrides: as pushed, as committed, and as the plan would leave them.
 func (g followGuard) check(ctx context.Context, id app.ID) {
 	head := readFile(g.repo.HeadFile)
 	committed, errCommitted := readOverrides(g.repo, head, id, g.helm)
@@ -105,7 +105,7 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	g.plan.Inputs = append(g.plan.Inputs, layout.ManagedFile(id))
 
 	detector := secret.New()
-	planned.Past = committed.Past
+	planned.Past = committed.Past // Judge both versions by the same git history.
 	staysInConflict := map[string]bool{}
 	for _, o := range planned.Overrides(ctx, detector) {
 		staysInConflict[o.Path.String()] = o.State == state.Conflict

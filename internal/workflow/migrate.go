@@ -59,11 +59,12 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 	switch {
 	case err != nil:
 		return MigrateResult{}, fmt.Errorf("%w; nothing was written", err)
-	case chosen == nil:
+	case chosen == nil: // There is no remedy to apply.
 		result, err := m.finish(ctx, plan, "")
 		result.OffersFix = m.isRemedyOffered
 		return result, err
 	case request.DryRun:
+		// A real run would prevent the stall, so the warning does not apply.
 		plan.Preflight = slices.DeleteFunc(plan.Preflight, isStallWarning)
 		result, err := m.finish(ctx, plan, "A real run would first "+chosen.action()+".")
 		result.RestartsArgoCD = chosen.restartsArgoCD()
@@ -82,7 +83,7 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 		return MigrateResult{}, fmt.Errorf("plan again after the root app's fix: %w; no app was moved", err)
 	}
 	if chosen.restartsArgoCD() {
-		excuseOwnSync(plan)
+		excuseOwnSync(plan) // The remedy has started a sync of Argo CD's own app, which needs no warning.
 	}
 	result, err := m.finish(ctx, plan, done)
 	result.RestartsArgoCD = chosen.restartsArgoCD()
@@ -120,6 +121,7 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 		return nil, nil, err
 	}
 	if request.Unattended {
+		// Config.Secrets holds the exceptions from the secret check. They cover only values that a person has seen in git.
 		withoutExceptions := *m.input.Config
 		withoutExceptions.Secrets = nil
 		m.input.Config = &withoutExceptions
@@ -151,7 +153,8 @@ func (m *migration) withSameHelmfile(deps Deps) Deps {
 	return deps
 }
 
-// finish writes the plan, unless it is refused or held.
+// finish writes the plan and returns the result. It writes nothing if the preflight has failed (Refused), or if a blocked
+// app or part stops the plan (Held). rootAppFix is a sentence about the remedy, for the report.
 func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix string) (MigrateResult, error) {
 	result := MigrateResult{Plan: plan, RootAppFix: rootAppFix}
 	var err error

@@ -52,8 +52,10 @@ func (r *remedy) action() string {
 
 func isStallWarning(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls }
 
-// chooseRemedy returns the remedy for a stalling root app, or nil if this run applies none. The user chooses the remedy
-// with --fix-root-app, or by agreeing when asked. If only a later run can apply it, chooseRemedy sets m.isRemedyOffered.
+// chooseRemedy decides whether this run changes argocd-cm to keep the root app from stalling. It returns that change, or
+// nil. The user asks for it with --fix-root-app, or agrees to a prompt.
+//
+// If only a later run can make the change, chooseRemedy sets m.isRemedyOffered.
 func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*remedy, error) {
 	warningIndex := slices.IndexFunc(plan.Preflight, isStallWarning)
 	if warningIndex < 0 {
@@ -67,7 +69,7 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 	case err != nil: // The warning keeps its command to run by hand.
 		m.isRemedyOffered = errors.Is(err, errNeedsCluster) && m.write.DryRun
 		return nil, ctx.Err()
-	case fix.Wanted && !plan.Held():
+	case fix.Wanted && !plan.Held(): // A held plan must not be written.
 		return r, nil
 	case !m.write.Push && !m.write.DryRun && !plan.Held(): // This run's unpushed commit will block the remedy.
 		m.isRemedyOffered = true
@@ -87,8 +89,8 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 	return r, nil
 }
 
-// planRemedy works out how to get remedyOption into argocd-cm: by a raw value in git if an app owns the compare
-// options, and otherwise by a patch. It writes nothing. An error says why this run cannot apply the remedy.
+// planRemedy plans how to add remedyOption to Argo CD's compare options in argocd-cm. If an Application manages these
+// options, the change goes through git. Otherwise it is a patch. An error says why this run cannot make the change.
 func (m *migration) planRemedy(ctx context.Context) (*remedy, error) {
 	current, err := m.readArgoSettings(ctx)
 	if err != nil {
@@ -110,13 +112,13 @@ func (m *migration) planRemedy(ctx context.Context) (*remedy, error) {
 	return r, nil
 }
 
-// readArgoSettings returns the data of argocd-cm. A recording has only the compare options, which is enough to offer the
-// remedy in a plan that is not pushed.
+// readArgoSettings returns the data of argocd-cm, from the cluster or from a recording of it.
 func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, error) {
 	if m.client == nil {
 		if m.input.Cluster == nil || m.write.Push {
 			return nil, errNeedsCluster
 		}
+		// A recording has only the compare options. They are enough for a plan that is not pushed.
 		return map[string]string{compareoptions.Key: m.input.Cluster.ArgoCD.CompareOptions}, nil
 	}
 	configMap, err := m.client.ConfigMap(ctx, m.Namespace, compareoptions.ConfigMap)
@@ -126,12 +128,12 @@ func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, er
 	return configMap.Data, nil
 }
 
-// checkRawValueArrives checks that the remedy can go through git. A value under _rawValues in argoSettingsFile must be
-// able to reach argocd-cm. owner is the Application that manages argocd-cm.
+// checkRawValueArrives checks that a setting pushed to git will reach argocd-cm. The setting goes under _rawValues in
+// argoSettingsFile, and apl-operator passes it on. owner is the Application that manages argocd-cm.
 func (m *migration) checkRawValueArrives(ctx context.Context, owner *argocd.Application) error {
 	const byHand = "; leave out the flag, and run the command that the plan gives for " + preflight.RuleRootStalls
 	switch {
-	case owner.HasSources():
+	case owner.HasSources(): // Only a migrated Application has spec.sources.
 		return errors.New("argocd/argocd has already moved" + byHand)
 	case kube.NestedMap(owner.Object(), "spec", "source", "helm")["valuesObject"] != nil:
 		return errors.New("argocd/argocd has a valuesObject, which hides the values of apl-operator" + byHand)

@@ -32,7 +32,8 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 	if r.write.NoCommit {
 		read = r.repo.ReadFile
 	}
-	a, err := readOverrides(r.repo, read.after(changes), id, major)
+	readWithChanges := read.after(changes)
+	a, err := readOverrides(r.repo, readWithChanges, id, major)
 	if err != nil { // The plan reports a file that cannot be read.
 		return nil
 	}
@@ -70,7 +71,7 @@ func keepsOldSetting(ctx context.Context, a state.App, o state.Override) bool {
 	if o.State != state.Stale {
 		return false
 	}
-	old := a.Past.Origin(ctx, o.Path, o.Value).Managed
+	old := a.Past.Origin(ctx, o.Path, o.Value).Managed // the platform's value when the user made the override
 	managed := tree.At(a.Managed.Values, o.Path)
 	isCopy := !merge.IsAbsent(old) && values.Equal(old, o.Value)
 	isDroppedByPlatform := merge.IsAbsent(managed)
@@ -88,13 +89,13 @@ func wordsOf(value any) []string {
 	return word.FindAllString(text, -1)
 }
 
-// canFollow reports whether --follow can merge all changes of the platform into a stale override. It reports false if
-// the changes conflict with the user's edit, because --follow would then keep the user's edit.
+// canFollow reports whether --follow can bring a stale override up to date. The user's edit must apply to the new
+// managed value without a conflict. In a conflict, --follow keeps the user's side.
 func canFollow(ctx context.Context, a state.App, o state.Override) bool {
 	managed := tree.At(a.Managed.Values, o.Path)
 	if o.State != state.Stale || !state.IsMergeable(o.Value) || !state.IsMergeable(managed) {
 		return false
 	}
-	_, fits := a.Replay(ctx, o.Path, managed)
-	return fits
+	_, appliesCleanly := a.Replay(ctx, o.Path, managed)
+	return appliesCleanly
 }

@@ -69,6 +69,7 @@ func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
 	source := live.ChartSource(c.before.source)
 	otherRevision := !argo.SameRevision(source.Revision, c.after.source.TargetRevision)
 	needsOldCheckout := otherRevision && r.inCheckout != nil && r.store.Local(source)
+	// r.inCheckout tells whether the local checkout can supply a revision.
 	if needsOldCheckout && !r.inCheckout(ctx, source.Revision) {
 		return nil // The local checkout would supply the new chart, whose failures would then seem old.
 	}
@@ -76,8 +77,7 @@ func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
 	return old
 }
 
-// prepare sets up the chart cache and the checkers of r. It first locates the chart of source, and returns an error if
-// the chart is not available. A run without any chart to check therefore makes no further requests to the cluster.
+// prepare sets up the chart cache and the checkers of r. It returns an error if the given chart is not available.
 func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error) {
 	if r.store == nil {
 		r.store, err = r.Charts()
@@ -85,8 +85,9 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 			return err
 		}
 	}
-	fetching, stop := r.within(ctx, fetchBudget, &r.fetching)
-	_, err = r.store.Locate(fetching, source)
+	// Look for the chart first: without one, there is no reason to query the cluster.
+	fetchCtx, stop := r.within(ctx, fetchBudget, &r.fetching)
+	_, err = r.store.Locate(fetchCtx, source)
 	stop()
 	if err != nil {
 		return err
@@ -97,7 +98,9 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
 	definitions := &blame.Repo{Files: r.inventory(ctx), Cluster: r.known}
-	if r.submitted { // An update of the platform can change the CRDs of other apps too, and should not wait for all charts.
+	// Read CRDs from the charts of other apps only for a user's change. A platform update can change those CRDs too, and
+	// should not wait for all charts.
+	if r.submitted {
 		definitions.Charts = r
 	}
 	r.checker = definitions.Checker(r.known.Server(&apicheck.Server{}, true))
@@ -111,7 +114,7 @@ func (r *reviewer) readFacts(ctx context.Context) (err error) {
 	recorded := r.recorded
 	if recorded == nil { // Use the recording that .apl.yaml names.
 		recorded, err = recording.ReadNamed(r.config.Recording, r.base().existing)
-		if err != nil { // The platform's updates must go on.
+		if err != nil { // Only warn: a bad recording must not block the platform's updates.
 			r.Warn("apps are checked without the recording: %v", err)
 		}
 	}

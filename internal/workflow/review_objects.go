@@ -86,11 +86,12 @@ func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Ch
 	failsSync := func(f finding.Finding) bool {
 		return f.Severity == finding.Warning && (f.Rule == ruleRender || f.Rule == blame.RuleChart)
 	}
-	if len(omitted.In(c.after.managed.Text())) == 0 || !slices.ContainsFunc(found, failsSync) {
+	removedKeys := omitted.In(c.after.managed.Text())
+	if len(removedKeys) == 0 || !slices.ContainsFunc(found, failsSync) {
 		return
 	}
 	restored := c.after
-	restored.managed = &values.Document{Values: omitted.Computed(c.after.managed)}
+	restored.managed = &values.Document{Values: omitted.Computed(c.after.managed)} // with the removed keys
 	result, err := r.checker.Check(ctx, r.state(c, restored, loaded))
 	if err != nil || len(result.Refusals()) > 0 {
 		return
@@ -119,7 +120,8 @@ func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 		switch {
 		case !p.New: // The app had this problem before the change.
 		case !p.Custom && !p.Refuses(): // The custom values are not the cause, and the sync still works.
-		case p.Type == dryrun.Immutable && c.stuck: // The change may go back to what the cluster has.
+		case p.Type == dryrun.Immutable && c.stuck:
+			// HEAD does not sync, so the cluster has older objects. The change may restore their value of the field.
 			doubtful = append(doubtful, p)
 		default:
 			certain = append(certain, p)
@@ -131,7 +133,7 @@ func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 		f := &found[i]
 		switch {
 		case f.Rule != blame.RuleChart: // Only findings that blame the chart are adjusted.
-		case r.submitted:
+		case r.submitted: // The change comes from the user, not from the platform.
 			f.Rule = blame.RuleRefused
 			f.Severity = finding.Error
 			f.File = c.after.custom.Name
@@ -148,10 +150,11 @@ func (r *reviewer) problems(c change, result blame.Result) []finding.Finding {
 	return found
 }
 
-// gaps returns notes about what the dry run did not check: the objects that it skipped, and the updates of objects if
-// the old chart is not available.
+// gaps returns notes about what the dry run did not check. It may have skipped some objects. Without the old chart, it
+// also cannot check the updates of existing objects.
 func gaps(c change, result blame.Result, old *chart.Chart) (notes []finding.Finding) {
 	reasons := slices.Sorted(maps.Keys(result.Unchecked))
+	// A skipped CRD needs no note.
 	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == assess.IsDefinition })
 	if len(reasons) > 0 {
 		note := unchecked(strings.Join(reasons, ", "))
@@ -183,7 +186,7 @@ func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after b
 		}
 	}
 	withoutCustom := after
-	withoutCustom.Values = after.Below
+	withoutCustom.Values = after.Below // the values underneath the custom file
 	// The change is to blame if the user has submitted it, or if the custom values cause the failure.
 	if r.submitted || failingKey != nil || renders(withoutCustom) {
 		f.Severity = finding.Error
@@ -192,12 +195,12 @@ func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after b
 	return f
 }
 
-// configured returns the findings with the severities that the rules in .apl.yaml set, and drops the findings whose
-// rule is off. A rule that sets the severity to error is ignored, so .apl.yaml can let a change through but can never
-// block a change.
+// configured applies the rules of .apl.yaml to the findings. A rule can change a finding's severity, or turn it off.
+// The errors that remain are reworded for the user (see explain).
 func (r *reviewer) configured(c change, found []finding.Finding) (out []finding.Finding) {
 	for _, f := range found {
 		for _, rule := range r.config.Rules {
+			// .apl.yaml may let a change through, but must never block one.
 			if rule.Rule == f.Rule && rule.Severity != finding.Error {
 				f.Severity = rule.Severity
 			}

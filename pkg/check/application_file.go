@@ -31,8 +31,9 @@ func (r *run) checkApplications(ctx context.Context) error {
 		if isAppSelected || isFileSelected {
 			list = append(list, a)
 		}
-		isPartOfUnit := u != nil && u.application == a
-		if isFileSelected && !isPartOfUnit {
+		// The file of an app counts as checked with that app. Any other file is recorded on its own.
+		isFileOfApp := u != nil && u.application == a
+		if isFileSelected && !isFileOfApp {
 			r.checked = append(r.checked, finding.Unit{App: name(id), File: a.path})
 		}
 	}
@@ -43,9 +44,9 @@ func (r *run) checkApplications(ctx context.Context) error {
 func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	id := r.appOf(a)
 	switch {
-	case a.app == nil:
+	case a.app == nil: // The file has no readable Application.
 		return []finding.Finding{a.unusable(name(id))}
-	case !a.bound:
+	case !a.bound: // The Application is not that of a platform app.
 		return nil
 	}
 	s := a.subject()
@@ -109,7 +110,7 @@ func (a *applicationFile) unusable(appName string) finding.Finding {
 	case errors.Is(a.err, errEmpty):
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
 		f.Next = "add the Application, or remove the file: git rm " + phrase.ShellQuote(a.path)
-	case a.object != nil:
+	case a.object != nil: // The YAML parses, but is not a valid Application.
 		p := a.whyInvalid(appName)
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next
 		f.Line, f.Column = a.position(p.at)
@@ -154,7 +155,7 @@ func (a *applicationFile) textFindings() []finding.Finding {
 			out = append(out, f)
 		}
 	}
-	if len(a.more) > 0 {
+	if len(a.more) > 0 { // a.more holds the starting line of each document after the first.
 		add(finding.Error, a.more[0], 1, "extra YAML document: validate, reconcile and remove expect one Application", "use one file per object")
 	}
 	if i := bytes.Index(a.text, []byte(argo.SkipMarker)); i >= 0 {
@@ -164,7 +165,8 @@ func (a *applicationFile) textFindings() []finding.Finding {
 	if a.doc != nil {
 		for _, w := range a.doc.Warnings {
 			if w.Line > 0 {
-				add(finding.Warning, w.Line+a.above, w.Column, "duplicate key: the last one wins", "remove one of them")
+				lineInFile := w.Line + a.above // w.Line counts from the start of the document.
+				add(finding.Warning, lineInFile, w.Column, "duplicate key: the last one wins", "remove one of them")
 			}
 		}
 	}

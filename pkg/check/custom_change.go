@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Edit returns sorted findings for what an edit of an app's custom values breaks. It renders the app before and after.
-// The app a is the edited one, and must have an Application and custom values. before is the old custom values, or nil.
+// Edit renders an app with its old and its edited custom values, and returns sorted findings for what the edit breaks.
+// The given app holds the edited values, and must have an Application. The before argument holds the old values, or is nil.
 func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a apps.App, before *values.Document) ([]finding.Finding, gate.Counts) {
 	source, err := a.Application.ChartSource()
 	if err != nil || !renderable(source, loaded) {
@@ -23,7 +23,7 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 	check := c.newCheck(a.ID, a.Application)
 	cluster := facts.Cluster{KubeVersion: g.KubeVersion, APIVersions: facts.Behind(g.Server).APIVersions}
 	edited := blame.NewApp(a, loaded, cluster)
-	a.Custom = before
+	a.Custom = before // a is a copy, so the caller keeps the edited values.
 	old := blame.NewApp(a, loaded, cluster)
 	result, err := blame.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {

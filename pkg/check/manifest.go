@@ -67,8 +67,8 @@ type manifestReader struct {
 
 // readFile reads the manifest at m.path, and records its objects and findings in m.
 func (m *manifestReader) readFile(ctx context.Context) {
-	name, folder := argocd.FolderAppOf(m.path)
-	m.applied = name != ""
+	syncingApp, folder := argocd.FolderAppOf(m.path)
+	m.applied = syncingApp != ""
 	m.folder, _ = layout.DecodeName(folder)
 	var err error
 	m.text, err = m.in.Read(m.path)
@@ -77,10 +77,10 @@ func (m *manifestReader) readFile(ctx context.Context) {
 		m.fault(RuleManifest, finding.Error, position{}, "cannot read the file: "+err.Error(), "make it a regular UTF-8 file")
 	case path.Ext(m.path) == ".jsonnet":
 		m.jsonnet()
-	case m.parameters(): // The file has no objects.
-	case m.skipped():
-		m.documents(ctx) // Argo CD does not apply the file, but it may have secrets.
-	case !m.applied:
+	case m.parameters(): // An .argocd-source*.yaml file has no objects.
+	case m.skipped(): // The file has Argo CD's skip marker, but may still have secrets.
+		m.documents(ctx)
+	case !m.applied: // No Application syncs this folder.
 		m.warnUnapplied()
 		m.documents(ctx)
 	case m.json(): // The file is not a .json file, or its JSON is valid.
@@ -172,11 +172,13 @@ func (m *manifestReader) document(ctx context.Context, d stream.Document) {
 	}
 	l.warn()
 	m.checkSeparators(d)
-	_ = d.Objects(tree, func(item stream.Item) error { // the callbacks never fail
+	checkObject := func(item stream.Item) error {
 		l.object(ctx, item)
 		return nil
-	}, func(bad *values.Error) error {
+	}
+	reportBadItem := func(bad *values.Error) error {
 		m.fault(RuleManifest, finding.Error, position{bad.Line, bad.Column}, bad.Message, "make each list item an object")
 		return nil
-	})
+	}
+	_ = d.Objects(tree, checkObject, reportBadItem) // the callbacks never fail
 }

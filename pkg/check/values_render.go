@@ -88,7 +88,7 @@ func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a b
 		f.File, f.Path = at.File, at.Path
 		f.Line, f.Column = at.Line, at.Column
 	}
-	c.refuse(key)
+	c.refuse(key) // Prevent a second finding about this key.
 	c.add(ruleRender, finding.Error, f)
 }
 
@@ -104,7 +104,7 @@ func (c *valueCheck) objects(source argocd.Source, result blame.Result, problems
 		c.add(f.Rule, f.Severity, f)
 	}
 	for _, p := range problems {
-		c.refuse(p.Key)
+		c.refuse(p.Key) // Prevent a second finding about this key.
 	}
 }
 

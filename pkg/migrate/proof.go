@@ -219,16 +219,16 @@ func (p *planner) needsProof(d *decision) bool {
 	return !d.blocked() || rendersConflict
 }
 
-// proofByValues builds the Proof without rendering, from the keys that only the managed values set (d.Introduced).
+// proofByValues tells whether migrating changes the app, by comparing values instead of rendered manifests.
 func (d *decision) proofByValues() *Proof {
 	switch {
 	case d.options.Verify == VerifyNone:
 		return &Proof{Result: Unproven, Reason: "skipped (--verify=none)"}
 	case len(d.restored) > 0:
 		return &Proof{Result: Differs, Reason: "the restored overrides change the values", Differences: slices.Concat(d.restored, d.introducedDifferences())}
-	case len(d.Introduced) == 0:
+	case len(d.Introduced) == 0: // The managed values add no key to the live values.
 		return &Proof{Result: Equal, Reason: "managed and custom values merge to exactly the live values"}
-	case d.allPinned():
+	case d.allPinned(): // --exact has cancelled the effect of each added key.
 		return &Proof{Result: Equal, Reason: "templates of chart " + d.loaded.Name() + " get the same values"}
 	}
 	return &Proof{Result: Differs, Reason: "the accepted keys change the values", Differences: d.introducedDifferences()}

@@ -90,9 +90,10 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	return choices, f.replace(file, f.customText, text)
 }
 
-// losesDefault reports whether a chart update takes away the default that the user's null removes. In the old chart
-// (before), the null at key deleted a default. The new chart (after) has no such default, so its templates get the null.
+// losesDefault reports whether a chart update makes the user's null at key obsolete. The null deleted a default of the
+// old chart. The new chart has no such default, so Helm passes the null on to the templates.
 func (f *follower) losesDefault(key values.Path, userValues map[string]any, before, after *chart.Chart) bool {
+	// FormFor tells how to remove a key: by a null, or by leaving it out of the managed file.
 	neededNull := before != nil && state.FormFor(key, userValues, before.Effective) == state.ByNull
 	if !neededNull || state.FormFor(key, userValues, after.Effective) != state.ByOmission {
 		return false

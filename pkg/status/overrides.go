@@ -38,7 +38,7 @@ func isConflict(f finding.Finding) bool { return f.Rule == state.RuleConflict }
 func (r *reporter) conflict(id app.ID, repoFindings []finding.Finding) reason {
 	for _, f := range slices.Concat(r.in.Controller.ConflictsOf(id.String()), repoFindings) {
 		if isConflict(f) {
-			return reason{codeOverrideConflict, phrase.Join(": ", f.Path, f.Message), f.Next, true}
+			return reason{code: codeOverrideConflict, why: phrase.Join(": ", f.Path, f.Message), next: f.Next, waits: true}
 		}
 	}
 	return reason{}

@@ -121,7 +121,8 @@ func (s *Reader) read() (Document, error) {
 func (s *Reader) skip() error {
 	for s.over {
 		part, err := s.lines.ReadSlice('\n')
-		isMarker := !s.cut && indicator(part)
+		startsLine := !s.cut // s.cut means that the previous read ended in the middle of a line.
+		isMarker := startsLine && indicator(part)
 		s.cut = errors.Is(err, bufio.ErrBufferFull)
 		if len(part) > 0 && !s.cut {
 			s.line++
@@ -129,7 +130,7 @@ func (s *Reader) skip() error {
 		switch {
 		case isMarker:
 			s.over = false
-			if part[0] == '-' {
+			if part[0] == '-' { // "---" belongs to the next document, so keep the line for the next read.
 				s.rest = spaced(bytes.Clone(part))
 			}
 		case s.cut: // The line goes on.
@@ -181,7 +182,7 @@ func (s *Reader) readLine() error {
 		if len(s.buf)+len(part) > s.limit {
 			s.bad = s.problem(s.start, fmt.Sprintf("the document is larger than %d MiB", s.limit>>20))
 			s.over, s.buf = true, nil
-			if !s.cut {
+			if !s.cut { // The line is complete. Otherwise, skip counts it.
 				s.line++
 			}
 			return nil
@@ -216,7 +217,7 @@ func (s *Reader) jsonEnd(from int) (Document, bool) {
 		return Document{}, false
 	}
 	d := Document{Text: s.buf[begin:end], Line: s.start + bytes.Count(s.buf[:begin], []byte("\n")), JSON: true}
-	// Do not scan the rest: one line can hold thousands of objects.
+	// Keep the rest for the next call, without scanning it: one line can hold thousands of objects.
 	s.rest = bytes.TrimLeft(s.buf[end:], " \t\r\n")
 	return d, true
 }

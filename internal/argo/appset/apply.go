@@ -106,7 +106,9 @@ func (p *Plan) orphaned(ctx context.Context) (string, error) {
 func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) error {
 	const refresh = "argocd.argoproj.io/application-set-refresh"
 	set := p.in.Manifest
-	if set == nil { // use another field manager, or this apply would remove the fields of an earlier one
+	if set == nil {
+		// There is no manifest, so apply only the annotation. That takes a field manager of its own, because a
+		// server-side apply removes the fields that its manager has set before and now leaves out.
 		options.Manager += "-refresh"
 		metadata := object{"name": p.New, "namespace": p.in.Namespace, "uid": kube.NestedString(p.new, "metadata", "uid")}
 		set = object{"apiVersion": apiVersion, "kind": kind, "metadata": metadata}
@@ -123,10 +125,11 @@ func (p *Plan) adopted(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	lost := maps.Clone(p.uids)
+	lost := maps.Clone(p.uids) // The UID of each Application by its name. Those that still exist are removed below.
 	var waiting []string
 	for _, a := range live {
-		if a.UID() == p.uids[a.Name()] && !a.Deleting() {
+		isOriginal := a.UID() == p.uids[a.Name()] // A recreated Application has another UID.
+		if isOriginal && !a.Deleting() {
 			delete(lost, a.Name())
 			if owner, _ := a.Owner(); owner != p.New {
 				waiting = append(waiting, a.Name())

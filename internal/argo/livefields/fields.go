@@ -41,8 +41,9 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 	// A sync would change no edited field. But a field that the edit has removed may still be in the live object.
 	_, driftFromBefore, err := c.drift(before)
 	for _, edit := range edits {
-		field := beforeIndex(edit.Path)
+		field := beforeIndex(edit.Path) // For an edit inside a list, this is the whole list.
 		isRemoved := merge.IsAbsent(merge.At(after, field))
+		// If the live value differs from the earlier manifest too, it is not a leftover of that manifest.
 		hasNewValue := slices.ContainsFunc(driftFromBefore, func(d merge.Change) bool { return overlap(d.Path, field) })
 		if !isRemoved || tree.IsEmpty(merge.At(now, field)) || hasNewValue {
 			continue
@@ -90,6 +91,7 @@ func concerns(drift, edit merge.Change) bool {
 	}
 	// Only the live object has the field, so it may be a default. It counts only if the edit has removed it.
 	isEditInList := len(beforeIndex(edit.Path)) < len(edit.Path)
+	// Removing a list item moves the next one to its index. So a difference below that index belongs to another item.
 	isInOtherItem := isEditInList && len(drift.Path) > len(edit.Path)
 	return tree.IsEmpty(edit.After) && !isInOtherItem
 }
@@ -102,6 +104,7 @@ func overlap(a, b merge.Path) bool {
 	return itempath.String(a[:shared]) == itempath.String(b[:shared])
 }
 
+// beforeIndex cuts a path at its first list index: spec.args[0] becomes spec.args.
 func beforeIndex(path merge.Path) merge.Path {
 	if i := slices.IndexFunc(path, func(s merge.Step) bool { return s.IsIndex }); i >= 0 {
 		return path[:i]

@@ -62,6 +62,7 @@ type helmSource struct {
 func (h *helmSource) render(ctx context.Context, options Options) ([]chart.Document, error) {
 	documents, err := h.template(ctx, options)
 	if err != nil {
+		// The chart may have failed only because placeholders stand in for its encrypted value files.
 		return nil, h.loading.doubtStandIns(ctx, h.files, err)
 	}
 	return documents, nil
@@ -79,8 +80,7 @@ func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Doc
 }
 
 // loadHelm reads the files of a chart and its value files. It reads the value files in other repos even if the chart is
-// missing. It also searches the texts for telltale words, to record in s.Declares how likely the source is to declare
-// Applications.
+// missing. It also records in s.Declares how likely the source is to declare Applications.
 func (s *loading) loadHelm(ctx context.Context) {
 	if s.options.Helm == nil {
 		s.options.Helm = &helmOptions{}
@@ -96,22 +96,29 @@ func (s *loading) loadHelm(ctx context.Context) {
 	s.parameterFiles = s.readParameterFiles(ctx)
 	s.fail(s.checkHelmOptions())
 
+	found := s.searchHelmWords(options)
+	if s.checkout.Files != nil {
+		files := s.checkout.Chart()
+		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
+			found = found.with(s.loader.chartWords(files))
+		}
+		loadOnce := sync.OnceValues(func() (*Release, error) { return s.newRelease(files) })
+		s.renderer = &helmSource{files, loadOnce, s}
+	}
+	s.Declares = found.likelihood()
+}
+
+// searchHelmWords searches the values of a Helm source for signs of an Application, such as "kind: Application".
+func (s *loading) searchHelmWords(options *helmOptions) words {
 	found := wordsOf(fmt.Appendf(nil, "%s %s %v", options.Values, options.ValuesObject, options.Parameters))
-	found.declaration = found.declaration || path.Base(s.Chart) == appsChart
+	found.declaration = found.declaration || path.Base(s.Chart) == appsChart // That chart exists to declare Applications.
 	for _, file := range s.ValueFiles {
 		found = found.with(wordsOf(file.Text))
 	}
 	for _, file := range s.parameterFiles {
 		found = found.with(wordsOf(file.Text))
 	}
-	if s.checkout.Files != nil {
-		files := s.checkout.Chart()
-		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
-			found = found.with(s.loader.chartWords(files))
-		}
-		s.renderer = &helmSource{files, sync.OnceValues(func() (*Release, error) { return s.newRelease(files) }), s}
-	}
-	s.Declares = found.likelihood()
+	return found
 }
 
 func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseName, s.app.Name()) }

@@ -152,12 +152,12 @@ func WithIntegers(user map[string]any, layers []Layer) map[string]any {
 	return integersOf(user, layers[i].Values).(map[string]any)
 }
 
-// integersOf returns a copy of value in which the integers that Helm parameters set are int64. The second argument is the
-// matching part of the parameters' values.
-func integersOf(value, parameter any) any {
+// integersOf returns a copy of value in which each integer that comes from a Helm parameter is an int64. It walks two trees
+// in step: value is a part of the merged values, and fromParameters is what the parameters set at the same path.
+func integersOf(value, fromParameters any) any {
 	switch v := value.(type) {
 	case map[string]any:
-		set, _ := parameter.(map[string]any)
+		set, _ := fromParameters.(map[string]any)
 		out := maps.Clone(v)
 		for key := range set {
 			if child, ok := v[key]; ok {
@@ -166,14 +166,14 @@ func integersOf(value, parameter any) any {
 		}
 		return out
 	case []any:
-		set, _ := parameter.([]any)
+		set, _ := fromParameters.([]any)
 		out := slices.Clone(v)
 		for i := range min(len(v), len(set)) {
 			out[i] = integersOf(v[i], set[i])
 		}
 		return out
 	case json.Number:
-		if n, err := v.Int64(); err == nil && parameter != nil {
+		if n, err := v.Int64(); err == nil && fromParameters != nil {
 			return n
 		}
 	}

@@ -33,6 +33,7 @@ func NewApp(a inventory.App, loaded *chart.Chart, cluster facts.Cluster) App {
 	out := App{Custom: a.Custom, Application: a.Application}
 	out.Chart = loaded
 	if a.Managed != nil {
+		// The platform's managed values are the layer below the user's custom values.
 		out.Below = a.Managed.Values
 	}
 	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), cluster.KubeVersion, cluster.APIVersions)

@@ -40,7 +40,8 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []state.IdleKey
 	if len(unused) == 0 {
 		return nil
 	}
-	fallbacks, _ := a.Chart.Effective(a.Without(unused...).Values) // Unused has rendered these values.
+	// The fallbacks are what the templates would get without the unused keys.
+	fallbacks, _ := a.Chart.Effective(a.Without(unused...).Values) // Unused has rendered these values, so they are valid.
 	for _, key := range unused {
 		value, _ := values.Lookup(a.Values, key)
 		fallback, hasFallback := values.Lookup(fallbacks, key)
@@ -99,8 +100,8 @@ func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
 // maxMarked limits the keys whose marks are searched for.
 const maxMarked = 1000
 
-// Dead returns the findings about keys that the chart never reads. It starts from the findings of Unread. It drops a
-// finding if a switch or a global is all that keeps the chart from reading the key.
+// Dead narrows down findings about undefined keys to those whose key the chart never reads. A key is not dead if the chart
+// would read it with another setting, such as ingress.enabled: true.
 func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Finding {
 	a.Engine.Parsed = cmp.Or(a.Engine.Parsed, &engine.Parsed{})
 	unread := a.Unread(ctx, undefined)
@@ -108,8 +109,8 @@ func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Fi
 	for i, f := range unread {
 		key, _ := values.ParsePath(f.Path) // A truncated path names no value.
 		if len(key) > 0 && i < maxExplained {
-			explained := a.Cause(ctx, key)
-			if explained.Cause != nil {
+			blockingSetting := a.Cause(ctx, key).Cause
+			if blockingSetting != nil {
 				continue
 			}
 		}
@@ -123,12 +124,12 @@ func (a App) Dead(ctx context.Context, undefined []finding.Finding) []finding.Fi
 // If no setting does that, the result has no Cause.
 func (a App) Cause(ctx context.Context, key values.Path) state.IdleKey {
 	for _, suspect := range a.suspects(key) {
-		var other any = !suspect.IsOn
+		var trialValue any = !suspect.IsOn
 		if suspect.IsGlobal {
-			other = ""
+			trialValue = ""
 		}
 		changed := a
-		changed.Values = tree.With(a.Values, suspect.Cause, other)
+		changed.Values = tree.With(a.Values, suspect.Cause, trialValue)
 		if changed.reads(ctx, key) {
 			return suspect
 		}
@@ -142,10 +143,11 @@ func (a App) reads(ctx context.Context, key values.Path) bool {
 	if err != nil {
 		return false
 	}
+	// Render again for the same Kubernetes version and APIs that TryPinned has settled on.
 	a.Input = input
 	without, err := a.Without(key).Pinned(ctx)
 	if err != nil {
-		return ctx.Err() == nil
+		return ctx.Err() == nil // The chart needs the key, unless the render was only canceled.
 	}
 	isEqual, err := random.Equal(ctx, with, without)
 	return err == nil && !isEqual
@@ -189,8 +191,10 @@ func enablesMapAround(switchKey, key values.Path) bool {
 	return key.HasPrefix(parent) && slices.Contains([]string{"enabled", "enable", "create"}, lastName(switchKey))
 }
 
-// isNear reports whether a suspected setting seems related to its idle key. excerpts is the template text around that key.
+// isNear reports whether a setting (suspect.Cause) seems related to the key that has no effect (suspect.Key). excerpts is the
+// template text around that key.
 func isNear(suspect state.IdleKey, excerpts string) bool {
+	// The name is what to look for in the templates. The scope is the map of values that the setting belongs to.
 	scope, name := guard.Split(suspect.Cause)
 	isMentioned := strings.Contains(excerpts, name)
 	if !suspect.IsGlobal { // A switch guards only the keys in its scope.

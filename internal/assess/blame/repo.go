@@ -233,8 +233,10 @@ func (r *Repo) render(ctx context.Context, a App) (rendered, error) {
 	shared := r.renders[i]
 	r.mutex.Unlock()
 	out, err := shared.result()
+	// The shared output may come from another app, whose equal values are in other files. So return it with this app,
+	// and keep only the options of the render.
 	a.Rendering = out.Rendering
-	out.App = a // Equal values can come from other layers.
+	out.App = a
 	return out, err
 }
 

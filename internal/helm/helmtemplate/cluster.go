@@ -55,6 +55,7 @@ func (in Input) tryWithOutput(ctx context.Context, render func(Input, context.Co
 func (in Input) try(render func(Input) ([]chart.Document, error)) (Input, error) {
 	in.KubeVersion = in.kubeVersion()
 	var err error
+	// Known keeps the output, so that a later render need not check the syntax of the same documents again.
 	in.Known, err = render(in)
 	if !errors.Is(err, chart.ErrRender) || errors.Is(err, limit.ErrLimit) {
 		return in, err

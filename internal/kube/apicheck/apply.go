@@ -31,7 +31,7 @@ func applied(live runtime.Object, before, manifest map[string]any, serverSide bo
 	return merged
 }
 
-// keepStringData copies the stringData keys of the earlier manifest, before, into secret, unless secret sets them itself.
+// keepStringData copies the stringData keys of the earlier manifest into the given Secret, unless it sets them itself.
 // This imitates the API server: it has moved those keys to data, where an apply does not remove them.
 func keepStringData(secret, before map[string]any) {
 	kept := map[string]any{}
@@ -118,7 +118,7 @@ func duplicateItems(items []any, list ListField, at values.Path) (problems []dry
 			continue
 		}
 		key := itemKey(item, list)
-		if key == "" {
+		if key == "" { // The item has none of the fields that identify it, such as name.
 			problems = append(problems, dryrun.Problem{At: at.Index(i).Key(list.Keys[0]), Message: "required value"})
 		} else if seen[key] {
 			problems = append(problems, duplicate(at.Index(i), item, list.Keys))

@@ -85,11 +85,11 @@ func (o object) places(f field) ([]place, error) {
 		return nil, errors.New("it has no replicas")
 	case f == replicas:
 		return []place{{o.Tree, inSpec(k.replicas)}}, nil
-	case k.template == nil:
+	case k.template == nil: // A custom resource without a pod template.
 		return o.placesInSpec(k.operator, f)
 	case f.inPod() != "":
 		return []place{{o.Tree, slices.Concat(tree.Path(k.template...), dotted(f.inPod()))}}, nil
-	case k.operator != nil:
+	case k.operator != nil: // The operator adds its own containers, so the template may not list them.
 		o.container = cmp.Or(o.container, k.operator.containers[0].name)
 		o.addPatch(k)
 	}
@@ -152,6 +152,7 @@ func (o object) placesInContainers(pod map[string]any, f field) (found []place, 
 // fields below spec, and the operator's description says which one to use.
 func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 	defaultContainer := op.containers[0]
+	// The operator maps both pod fields and container fields to paths in its resource. At most one of the two has f.
 	pathInSpec := cmp.Or(op.pod[f.inPod()], defaultContainer.fields[string(f)])
 	selectsDefault := slices.Contains([]string{"", "*", defaultContainer.name}, o.container)
 	switch {
@@ -166,6 +167,7 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 // placesInUnknown returns where the field f is in an object of a kind that this package does not know. It fails unless the
 // object already has the field directly below spec.
 func (o object) placesInUnknown(f field) ([]place, error) {
+	// A spec.annotations of an unknown kind need not be the annotations of its pods.
 	if f == annotations || kube.NestedMap(o.Tree, "spec")[string(f)] == nil {
 		return nil, fmt.Errorf("it has no field for %s", f)
 	}

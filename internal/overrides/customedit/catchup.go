@@ -12,11 +12,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// catchUp records partial edits, such as --set list[0].a=1, of the keys that follow the platform. An override can lack
-// changes of the platform, as after a git rebase. catchUp adds those first, so that they do not count as reverted by the
-// user. The parameter text is the custom file before the edit.
+// catchUp handles an edit of a part of a value, such as --set list[0].a=1, if the key follows the platform. The override can
+// lack changes of the platform, as after a git rebase. catchUp adds those before it records the edit, so that they do not
+// count as reverted by the user. The given text is the custom file before the edit.
 func (e *editor) catchUp(ctx context.Context, text []byte) error {
-	keys := slices.DeleteFunc(slices.Clone(e.Set), func(key values.Path) bool { return !e.request.editsFollowedInPart(key) })
+	var keys []values.Path
+	for _, key := range e.Set {
+		if e.request.editsFollowedInPart(key) {
+			keys = append(keys, key)
+		}
+	}
 	if len(keys) == 0 {
 		return nil
 	}
@@ -63,13 +68,13 @@ func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Pa
 	return err
 }
 
-// withPlatformChanges returns edited, the new override of a key, with the platform's changes that the old override lacked.
-// isCurrent reports whether the returned value has all those changes. If the merge fails, or the edit leaves an earlier
-// conflict unresolved, an edit by a flag gets an error, while a file saved in an editor only gets isCurrent false.
+// withPlatformChanges brings the edited override of a key up to date: it adds the platform's changes that the old override
+// lacked. isCurrent reports whether that succeeded.
 func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key values.Path, old, edited any) (value any, isCurrent bool, err error) {
 	if !state.IsMergeable(old) {
 		return edited, true, nil
 	}
+	// A file saved in an editor is accepted despite a failed merge or an open conflict. An edit by a flag is not.
 	isSavedFile := e.request.Text != nil
 	m, err := e.merge(ctx, before, key)
 	switch {
@@ -87,9 +92,10 @@ func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key 
 		}
 		return value, true, nil
 	}
-	value, isAnswer := m.Settled(edited)
-	if !isAnswer && !isSavedFile {
+	// The old override conflicts with the platform. The edit may resolve that.
+	value, isResolved := m.Settled(edited)
+	if !isResolved && !isSavedFile {
 		return nil, false, e.errUnanswered(key, m.Conflicts[0])
 	}
-	return value, isAnswer, nil
+	return value, isResolved, nil
 }

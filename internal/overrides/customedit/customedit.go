@@ -326,10 +326,10 @@ func (e *editor) set(assignments []values.Assignment) (err error) {
 		return nil
 	}
 	e.Text = result.Text
-	e.Set = append(e.Set, result.Paths...)
-	e.Shown = append(e.Shown, result.Paths...)
+	e.Set = append(e.Set, result.Paths...)     // The keys that are written.
+	e.Shown = append(e.Shown, result.Paths...) // The keys that the report shows.
 	for _, path := range result.Paths {
-		e.Clauses.Add(string(Set), e.name(path))
+		e.Clauses.Add(string(Set), e.name(path)) // For the commit message.
 	}
 	e.afterSet(text, result.Paths, assignments)
 	return nil

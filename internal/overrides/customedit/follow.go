@@ -100,7 +100,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 func (e *editor) replaceFollowed(ctx context.Context, a state.App, key values.Path, value any) error {
 	e.Shown = append(e.Shown, key)
 	e.Clauses.Add(string(Replace), e.name(key))
-	if _, err := e.merge(ctx, a, key); err != nil { // write records the merge that this call stores.
+	if _, err := e.merge(ctx, a, key); err != nil { // It caches its result in e.merged, which e.write needs.
 		return errWithoutHistory(key, err)
 	}
 	return e.write(key, value)
@@ -130,10 +130,10 @@ func (e *editor) merge(ctx context.Context, a state.App, key values.Path) (state
 	return m, err
 }
 
-// record notes in the choices that a key follows the platform. It stores how the given value differs from the managed one.
-// The given value must already have all changes of the platform.
+// record notes for overrides.yaml that a key follows the platform. It stores how the given value differs from the managed
+// one. The given value must already have all changes of the platform.
 func (e *editor) record(key values.Path, value any) {
-	if m, isMerged := e.merged[key.String()]; isMerged { // Record the result of an earlier e.merge, once.
+	if m, isMerged := e.merged[key.String()]; isMerged { // First save the user's older edits, which e.merge has found.
 		e.Choices = e.Choices.Recording(key, m)
 		delete(e.merged, key.String())
 	}
@@ -175,23 +175,23 @@ func (e *editor) errUnanswered(key values.Path, c merge.Conflict) error {
 // requireAnswers returns an error if the edits leave a conflict with the platform open, because the user may not know of it.
 // The parameters before and after are the app's values around the edits.
 func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.Conflict, edits []ItemEdit, before, after map[string]any) error {
-	lastGoodValues := values.Merge(a.Managed.Values, a.Custom.Values)
+	lastGoodValues := values.Merge(a.Managed.Values, a.Custom.Values) // What the files give now, without a merge.
 	for _, c := range conflicts {
 		path := slices.Concat(itempath.Of(key), c.Path)
 		conflictPath, valueBefore := valueAt(before, path)
 		_, valueAfter := valueAt(after, path)
 		_, lastGood := valueAt(lastGoodValues, path)
 		overwritesValue := func(edit ItemEdit) bool {
-			at, _ := valueAt(before, edit.Path)
-			bothExist := conflictPath != nil && at != nil
-			return edit.Operation == Set && bothExist && conflictPath.HasPrefix(at)
+			editPath, _ := valueAt(before, edit.Path)
+			bothExist := conflictPath != nil && editPath != nil
+			return edit.Operation == Set && bothExist && conflictPath.HasPrefix(editPath)
 		}
 		isValueRemoved := conflictPath != nil && merge.IsAbsent(valueAfter)
 		isAnswered := isValueRemoved || slices.ContainsFunc(edits, overwritesValue)
 		if items, isList := valueBefore.([]any); isList {
 			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
 		}
-		if c.Cause == merge.Undone { // The edits say that the override is meant as it is.
+		if c.Cause == merge.Undone { // The override reverts a change of the platform. Edits that end at its value confirm that.
 			isAnswered = isSame(valueAfter, lastGood)
 		}
 		if !isAnswered {
@@ -216,13 +216,13 @@ func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
 func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 	old, _ := lastGood.([]any)
 	decided := 0
-	for i, partner := range merge.Pair(old, items) {
-		if partner != merge.None {
+	for i, oldIndex := range merge.Pair(old, items) {
+		if oldIndex != merge.None { // The old list has this item too.
 			continue
 		}
 		namesItem := func(edit ItemEdit) bool {
 			lastStep := edit.Path[len(edit.Path)-1]
-			selector := lastStep.Item
+			selector := lastStep.Item // It picks an item by its fields, such as its name.
 			byPath := selector != nil && slices.Contains(selector.Find(items), i)
 			byValue := values.Equal(edit.Value, items[i]) || edit.names(items[i])
 			return byPath || byValue
@@ -242,6 +242,7 @@ func (e *editor) defaultList(key values.Path) any {
 		return merge.Absent{}
 	}
 	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
+	// Without the key in the value files, the chart's default shows.
 	stripped, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
 	withoutKey, _ := stripped.(map[string]any)
 	effective, _ := e.request.Chart.Effective(withoutKey) // The checks of the edit report this error.

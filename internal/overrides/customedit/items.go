@@ -59,10 +59,10 @@ func joinOptions(root map[string]any, edits []ItemEdit) (joined []ItemEdit) {
 
 // takesValue reports whether the edit appends a flag, and the next edit appends the value of that flag to the same list.
 func (e ItemEdit) takesValue(root map[string]any, next ItemEdit) bool {
-	list, _ := valueAt(root, e.Path)
-	nextList, _ := valueAt(root, next.Path)
+	listPath, _ := valueAt(root, e.Path)
+	nextListPath, _ := valueAt(root, next.Path)
 	areAppends := e.Operation == Append && next.Operation == Append
-	return areAppends && slices.Equal(list, nextList) && merge.IsCommandLine([]any{e.Value, next.Value})
+	return areAppends && slices.Equal(listPath, nextListPath) && merge.IsCommandLine([]any{e.Value, next.Value})
 }
 
 // Apply returns a copy of a tree of values with the edit.
@@ -131,15 +131,16 @@ func (e ItemEdit) command(name string, key values.Path) string {
 	return phrase.Join(" ", "kubectl apl", name, e.app, "--path", phrase.ShellQuote(itempath.String(itempath.Of(key))))
 }
 
-// isRepeatedRemoval reports whether the edit removes an item or a field that the managed values have, but that is already
-// gone from root, the app's current values.
+// isRepeatedRemoval reports whether the edit removes something that was removed before: the managed values have it, but the
+// current values in root do not.
 func (e ItemEdit) isRepeatedRemoval(managed, root map[string]any) bool {
 	if e.Operation != Remove && e.Operation != Delete {
 		return false
 	}
 	_, _, errManaged := e.apply(managed)
-	_, _, errTree := e.apply(root)
-	return errManaged == nil && errors.As(errTree, &missingError{})
+	_, _, errCurrent := e.apply(root)
+	isInManaged := errManaged == nil
+	return isInManaged && errors.As(errCurrent, &missingError{})
 }
 
 // missingError means that the tree lacks what an edit names.
@@ -173,6 +174,7 @@ func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	for _, value := range e.following {
 		added = append(added, value.itemFor(appended))
 	}
+	// Look for the added sequence at each index of the list.
 	for start := range len(items) - len(added) + 1 {
 		if values.Equal(items[start:start+len(added)], added) {
 			return items, nil
@@ -181,10 +183,11 @@ func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	if len(added) > 1 {
 		return slices.Concat(items, added), nil
 	}
-	ownStep := merge.Steps([]any{item})[0]
-	isIdentityTaken := ownStep.Item != nil && merge.Steps(appended)[len(items)].IsIndex // Only an index would tell the two apart.
+	// A path step selects an item by its identity (Item) if that is unique in the list, or else by its index.
+	stepIfAlone := merge.Steps([]any{item})[0]
+	isIdentityTaken := stepIfAlone.Item != nil && merge.Steps(appended)[len(items)].IsIndex // Only an index would tell the two apart.
 	if isIdentityTaken {
-		name := itempath.String(slices.Concat(e.Path, merge.Path{ownStep}))
+		name := itempath.String(slices.Concat(e.Path, merge.Path{stepIfAlone}))
 		return nil, fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
 	}
 	return appended, nil
@@ -205,6 +208,7 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 	case removed > 0:
 		return left, nil
 	}
+	// No item equals the value. Try it as a name, such as web for {name: web, port: 80}.
 	left = slices.DeleteFunc(left, e.names)
 	switch len(items) - len(left) {
 	case 0:
@@ -223,10 +227,11 @@ func (e ItemEdit) names(item any) bool {
 		// The item has all wanted fields if merging them in changes nothing.
 		return fields != nil && values.Equal(values.Merge(fields, wanted), fields)
 	}
+	// A kind or a namespace can be part of an identity, but is no name.
 	isTypedName := func(f merge.Field) bool { return f.Name != "kind" && f.Name != "namespace" && f.Value == e.Typed }
 	isFlagName := e.Typed != "" && merge.FlagName(item) == e.Typed
-	stepToItem := merge.Steps([]any{item})[0]
-	return isFlagName || slices.ContainsFunc(stepToItem.Item, isTypedName)
+	identityFields := merge.Steps([]any{item})[0].Item
+	return isFlagName || slices.ContainsFunc(identityFields, isTypedName)
 }
 
 func isMap(value any) bool {

@@ -22,18 +22,19 @@ func (e *editor) remove(key values.Path) (err error) {
 	if e.request.Chart == nil {
 		return errors.New("--remove needs the chart; pass --charts DIR, or --fetch")
 	}
-	user := values.Merge(e.managed.Values, e.App.Custom.Values)
-	if err := e.requireKey(key, user); err != nil {
+	supplied := values.Merge(e.managed.Values, e.App.Custom.Values)
+	if err := e.requireKey(key, supplied); err != nil {
 		return err
 	}
 	choices := e.Choices
-	switch state.FormFor(key, user, e.request.Chart.Effective) {
+	switch state.FormFor(key, supplied, e.request.Chart.Effective) {
 	case state.Impossible:
 		return fmt.Errorf("--remove %s: Helm passes this key on even after a null, as it does for a global; remove it where it comes from", e.name(key))
-	case state.ByNull:
+	case state.ByNull: // The null takes the place of any earlier removal from the managed file.
 		choices = choices.Restoring(key)
 		err = e.writeNull(key)
 	case state.ByOmission:
+		// If the platform computes this key, note that the managed file must leave it out.
 		if !merge.IsAbsent(tree.At(omitted.Computed(e.managed), key)) {
 			choices = choices.Removing(key)
 		}
@@ -105,10 +106,11 @@ func (e *editor) choose(choices state.Choices) error {
 	return e.writeManaged()
 }
 
-// writeManaged rewrites the text of the managed file so that it leaves out exactly the keys that the choices remove, and
-// parses it again.
+// writeManaged updates the managed file so that it lacks exactly the keys that the user has removed with --remove.
+// It updates both the text, e.Managed, and the parsed document, e.managed.
 func (e *editor) writeManaged() (err error) {
-	if len(e.Choices.Removed())+len(omitted.In(string(e.Managed))) == 0 {
+	toLeaveOut, alreadyLeftOut := e.Choices.Removed(), omitted.In(string(e.Managed))
+	if len(toLeaveOut) == 0 && len(alreadyLeftOut) == 0 {
 		return nil
 	}
 	file := layout.ManagedFile(e.App.ID)

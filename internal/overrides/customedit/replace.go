@@ -58,7 +58,7 @@ type Layers struct{ Effective, Below map[string]any }
 func (l Layers) Replacing(path merge.Path, value any) Request {
 	var r Request
 	key := itempath.Key(path)
-	if len(key) < len(path) {
+	if len(key) < len(path) { // The path goes on into a list item.
 		r.Items = []ItemEdit{{Operation: Replace, Path: path, Value: value}}
 		return r
 	}

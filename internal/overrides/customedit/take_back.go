@@ -10,7 +10,7 @@ import (
 // takeBack applies the undo of one key: it restores the key's override to r.Value, and the key's entry in overrides.yaml. It
 // keeps e.App.Custom in step with the text.
 func (e *editor) takeBack(r state.Restored) (err error) {
-	choices := r.In(e.Choices)
+	choices := r.In(e.Choices) // A copy of the choices, with the key's restored entry.
 	switch old := tree.At(e.App.Custom.Values, r.Key); {
 	case isSame(old, r.Value):
 		e.Clauses.Add("restore the entry in overrides.yaml for", e.name(r.Key))

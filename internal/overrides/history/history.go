@@ -133,8 +133,8 @@ func (h *History) Report(path values.Path, dir string) *Report {
 	report := &Report{APIVersion: "kubectl-apl/v1", Kind: "AppHistory", App: h.id.String(), Path: h.masker.PathText(path), Entries: []Entry{}}
 	for _, n := range h.nodes {
 		changes := n.changesAt(path)
-		hasLaterEvent := n.event != "" && n.event != Added
-		concernsEveryKey := n.unreadable != nil || hasLaterEvent
+		hasEventOtherThanAdded := n.event != "" && n.event != Added // An event affects the app as a whole.
+		concernsEveryKey := n.unreadable != nil || hasEventOtherThanAdded
 		concernsApp := len(path) == 0 && (n.chart != nil || n.event != "")
 		if len(changes) == 0 && !concernsEveryKey && !concernsApp {
 			continue
@@ -166,7 +166,7 @@ func (h *History) entry(n *node, changes []change) Entry {
 			After:      after,
 			Items:      itemChanges(shown, before, after),
 			By:         cmp.Or(h.masker.text(c.consoleUser), entry.Submitter, entry.Author),
-			Superseded: h.last(c.path) != n,
+			Superseded: h.last(c.path) != n, // The value in HEAD does not come from this commit.
 		})
 	}
 	return entry

@@ -69,7 +69,7 @@ func (n *node) contains(other *node) bool {
 		if next == other {
 			return true
 		}
-		isTooOld := next == nil || next.index > other.index
+		isTooOld := next == nil || next.index > other.index // The index counts from the newest commit.
 		if isTooOld || seen[next] {
 			continue
 		}
@@ -89,10 +89,10 @@ func (n *node) findDiscarded() {
 	}
 	for _, loser := range n.parents {
 		var discarded []change
-		for _, path := range loser.differs {
+		for _, path := range loser.differs { // The paths where the merge has not taken this parent's value.
 			if n.goesBack(loser, path) {
 				discarded = append(discarded, newChange(path, loser.state().snapshot, n.state.snapshot))
-				n.mainline = loser.number
+				n.mainline = loser.number // For git revert --mainline.
 			}
 		}
 		n.changes = append(n.changes, discarded...)
@@ -100,17 +100,17 @@ func (n *node) findDiscarded() {
 	}
 }
 
-// goesBack reports whether the merge n brings back an old value at path. The value is old if the parent loser once had it,
-// and has replaced it since.
+// goesBack reports whether the merge n brings back an old value at the given path. loser is a parent whose value the merge
+// has dropped. The merge's value is old if it was set in loser's own history.
 func (n *node) goesBack(loser parent, path values.Path) bool {
-	if len(n.changesAt(path)) > 0 {
+	if len(n.changesAt(path)) > 0 { // A change at this path is recorded for the merge already.
 		return false
 	}
 	for _, p := range n.parents {
 		if p.differs.overlaps(path) { // The merge has not taken this parent's value.
 			continue
 		}
-		setBy := p.node.last(path)
+		setBy := p.node.last(path) // The commit that set the value which the merge has taken.
 		if !loser.node.contains(setBy) {
 			return false
 		}
@@ -121,18 +121,19 @@ func (n *node) goesBack(loser parent, path values.Path) bool {
 // noteChart records in n.state which commit last set the app's chart. If n is a merge that reverts a change of the chart,
 // noteChart also records that revert in n.chart.
 func (n *node) noteChart() {
-	same := slices.IndexFunc(n.parents, func(p parent) bool { return chartChanges(p.state().chart, n.state.chart) == nil })
-	if same < 0 { // The chart differs from that of every parent.
+	sameChartParent := slices.IndexFunc(n.parents, func(p parent) bool { return chartChanges(p.state().chart, n.state.chart) == nil })
+	if sameChartParent < 0 { // The chart differs from that of every parent.
 		n.state.chartSetBy = n
 		return
 	}
-	n.state.chartSetBy = n.parents[same].state().chartSetBy
-	for _, loser := range n.parents {
-		changes := chartChanges(loser.state().chart, n.state.chart)
-		losesItsChart := changes != nil && n.state.hasApplication
-		if losesItsChart && loser.node.contains(n.state.chartSetBy) { // This parent had already replaced the merge's chart.
+	n.state.chartSetBy = n.parents[sameChartParent].state().chartSetBy
+	for _, p := range n.parents {
+		changes := chartChanges(p.state().chart, n.state.chart)
+		chartIsReplaced := changes != nil && n.state.hasApplication
+		// The merge's chart was set in this parent's own history. So the parent has a newer chart, which the merge reverts.
+		if chartIsReplaced && p.node.contains(n.state.chartSetBy) {
 			n.chart = changes
-			n.mainline = loser.number
+			n.mainline = p.number // For git revert --mainline.
 			n.state.chartSetBy = n
 		}
 	}

@@ -41,18 +41,18 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits i
 	known := workTree.Apps()
 	for _, c := range commits {
 		owners := c.owners(known)
-		last := map[app.ID]*commit{}
+		commitByApp := map[app.ID]*commit{} // The changed apps, in the form that secretsAround takes.
 		for _, id := range owners {
-			last[id] = c
+			commitByApp[id] = c
 		}
-		if len(last) == 0 {
+		if len(commitByApp) == 0 {
 			continue
 		}
 		m := newMasker(nil)
 		if c.cause() == Edit { // Only a person's message can repeat a secret.
-			m.AddTexts(r.secretsAround(ctx, last, LastRequest{Owners: owners, WorkTree: workTree}, m.detector))
+			m.AddTexts(r.secretsAround(ctx, commitByApp, LastRequest{Owners: owners, WorkTree: workTree}, m.detector))
 		}
-		changedApps := slices.SortedFunc(maps.Keys(last), app.Compare)
+		changedApps := slices.SortedFunc(maps.Keys(commitByApp), app.Compare)
 		entry := RecentEntry{Commit: c.describe(app.ID{}, m.text), Apps: phrase.Strings(changedApps)}
 		if apps := c.overridden(known); apps != nil {
 			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
@@ -76,6 +76,7 @@ func UndoCommand(commit string, apps []string) string {
 func (c *commit) owners(known []app.ID) map[string]app.ID {
 	owners := map[string]app.ID{}
 	for _, file := range c.files {
+		// Apps derives the apps from the names of the value files, so this gives the file's app, if any.
 		onlyThisFile := inventory.Repo{Files: []string{file.path}}
 		for _, id := range onlyThisFile.Apps() {
 			owners[file.path] = id

@@ -22,6 +22,7 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		git += " -C " + phrase.ShellQuote(dir)
 	}
 	flags, note, overwrites := h.undoFlags(changes)
+	// Suggest no push if the user should check the result first, or if the commit itself is not pushed.
 	staysLocal := overwrites || h.unpushed(n.id)
 	isOnlyValues := entry.Chart == nil && (entry.Event == "" || entry.Event == Removed || entry.Event == Returned)
 	switch {
@@ -35,13 +36,13 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		return "kubectl apl rollback " + target + " --push", "This takes the whole app back to inline values."
 	case entry.Cause == Rollback:
 		return "kubectl apl migrate " + target + " --push", ""
-	case n.revert != "":
+	case n.revert != "": // This is an upgrade, and n.revert is the commit of the settings that caused it.
 		const note = "This takes all apps back to the earlier version. Preview it with diff --base before you push."
 		return fmt.Sprintf("%s revert %.10s", git, n.revert), note
 	case entry.Cause == Platform:
 		// apl-controller would make a reverted commit again. An earlier edit of the settings is only a possible cause.
 		return "", "change the platform's settings or version back, in the console"
-	case n.mainline > 0:
+	case n.mainline > 0: // The commit is a merge.
 		return fmt.Sprintf("%s revert -m %d %.10s", git, n.mainline, n.id), "This reverts the whole merge."
 	}
 	return fmt.Sprintf("%s revert %.10s", git, n.id), "This reverts the whole commit."
@@ -52,7 +53,8 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 func (h *History) undoFlags(changes []change) (flags, note string, overwrites bool) {
 	var list, overwritten []string
 	var laterNote, pinNote, nullNote, repeatNote string
-	for _, edit := range inversesOn(h.nodes[0].state.snapshot, changes) {
+	newest := h.nodes[0].state.snapshot
+	for _, edit := range inversesOn(newest, changes) {
 		if edit.repeats {
 			repeatNote = "It restores no override that only repeats the managed value."
 			continue

@@ -144,10 +144,12 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 		}
 		named := s.keysNamed(step.Key)
 		if g.isImage() && i == len(g.Path)-1 {
+			// A helper template can read image.repository or image.tag even if the values lack them.
 			named = append(named, s.partsForHelpers(named, fitting("repository", "tag"))...)
 		}
 		for _, n := range named {
 			for _, form := range shapes(n.value, step.Key, g.Path[i+1:]) {
+				// The key stands for the first i+1 steps of the field's path.
 				routes = append(routes, route{at: itempath.Of(n.key), depth: i + 1, shape: form})
 			}
 		}
@@ -190,6 +192,7 @@ func (s *search) byValue(g *goal) []*probe {
 	whole := fmt.Sprint(g.Before)
 	changed := strings.Join(changedLines(g.Change), "\n")
 	aroundChange := itempath.String(lastKeys(g.Path)) + changed
+	// equal is for the keys that hold the field's whole value. parts is for those that hold a piece of it, such as a tag.
 	var equal, parts []route
 	if s.leaves == nil {
 		s.leaves = itempath.Leaves(s.effective, nil)
@@ -198,11 +201,12 @@ func (s *search) byValue(g *goal) []*probe {
 		if !isScalar(leaf.Value) || isEmpty(leaf.Value) || s.isCopyOfGlobal(leaf.At) {
 			continue
 		}
-		r := route{at: leaf.Path, depth: len(g.Path)}
+		r := route{at: leaf.Path, depth: len(g.Path)} // The key stands for the whole field.
 		text := fmt.Sprint(leaf.Value)
 		_, isSwitch := leaf.Value.(bool)
+		isMultiline := state.IsMergeable(leaf.Value)
 		switch {
-		case state.IsMergeable(leaf.Value):
+		case isMultiline:
 			if _, shares := indentOf(text, whole); shares {
 				r.shape = asLines
 				equal = append(equal, r)
@@ -251,7 +255,8 @@ func (s *search) lastResorts(g *goal) []*probe {
 	}
 	// Try the empty keys in other shapes, such as a list in place of {}. Skip the keys that work already.
 	works := map[string]bool{}
-	for _, p := range g.probesWith(func(m *mark) bool { return m.isWhole }) {
+	wasRenderedAsValue := func(m *mark) bool { return m.isWhole }
+	for _, p := range g.probesWith(wasRenderedAsValue) {
 		works[itempath.String(p.at)] = true
 	}
 	routes := s.routesByName(g, otherShapes)

@@ -32,15 +32,15 @@ type step struct {
 	change merge.Change
 }
 
-// optionsFor returns the ways to reach the goal that one render shows. The parameter tree is the rendered object, and
-// arrived holds the probes whose markers appear at the goal's field. A marker that fills the field is an option by itself.
-// Markers that are only parts of a scalar, such as the repository and the tag of an image, form one option together.
+// optionsFor returns the ways to set the goal's field, judging by one rendered object (tree). The given probes are those
+// whose markers appear in that field.
 func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []option) {
 	var parts []*probe
 	marked := fmt.Sprint(merge.At(tree, g.Path))
 	for _, p := range arrived {
 		isWhole := slices.ContainsFunc(valuesAt(tree, g.Path), func(value any) bool { return fmt.Sprint(value) == p.Text() })
-		if isWhole || !g.isOfScalar() || p.shape == asLines {
+		setsFieldAlone := isWhole || !g.isOfScalar() || p.shape == asLines
+		if setsFieldAlone {
 			options = append(options, option{steps: []step{{probe: p, change: g.Change}}})
 		} else {
 			parts = append(parts, p)
@@ -49,6 +49,7 @@ func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []opti
 	if len(parts) == 0 || merge.IsAbsent(g.After) {
 		return options
 	}
+	// Keys that each hold a piece of the field, such as an image's repository and tag, form one option together.
 	if steps := g.stepsForParts(parts, marked); len(steps) > 0 {
 		options = append(options, option{steps: steps})
 	}
@@ -62,7 +63,8 @@ func (g *goal) addUntested() {
 	_, isSwitch := g.After.(bool)
 	for _, p := range g.probes {
 		// A template that only checks whether a key is true never prints the marker.
-		isOnlyCondition := (wasSwitch || isSwitch) && !p.isWhole
+		wasPrinted := p.isWhole
+		isOnlyCondition := (wasSwitch || isSwitch) && !wasPrinted
 		if p.refused || isOnlyCondition {
 			g.options = append(g.options, option{steps: []step{{probe: p, change: g.Change}}, isUntested: true})
 		}
@@ -70,10 +72,12 @@ func (g *goal) addUntested() {
 	// A lower rank is better. Tested options come first: those with the fewest side effects, then those that reach most goals.
 	rank := func(o option) []int {
 		if o.isUntested {
-			return []int{1, -affinity(o.steps[0].at, g.object.Name)}
+			nameMatch := affinity(o.steps[0].at, g.object.Name)
+			return []int{1, -nameMatch}
 		}
 		isUnset := !slices.ContainsFunc(o.steps, func(s step) bool { return s.isSet })
-		return []int{0, o.spread, -o.reach, len(o.steps), oneIf(isUnset)}
+		sideEffects, goalsReached := o.spread, o.reach
+		return []int{0, sideEffects, -goalsReached, len(o.steps), oneIf(isUnset)}
 	}
 	slices.SortStableFunc(g.options, func(a, b option) int { return slices.Compare(rank(a), rank(b)) })
 	var distinct []option
@@ -83,9 +87,10 @@ func (g *goal) addUntested() {
 	g.options = distinct[:min(len(distinct), maxOptions)]
 }
 
+// id returns a text that is equal for two options that write the same values at the same places.
 func (o option) id() (id string) {
 	for _, s := range o.steps {
-		id += fmt.Sprint(s.Number, s.change.After)
+		id += fmt.Sprint(s.Number, s.change.After) // Number identifies the marker, and so its place.
 	}
 	return id
 }
@@ -108,7 +113,7 @@ type plan struct {
 // choose returns a plan with the edits for each object whose goals can all be reached. It sets the miss of each goal that
 // it finds unreachable, and leaves that goal's whole object out of the plan.
 func (s *search) choose(ctx context.Context) plan {
-	var objects [][]*goal
+	var objects [][]*goal // Each entry holds the goals of one object.
 	for _, goals := range group.By(s.goals, func(g *goal) string { return g.object.String() }) {
 		for _, g := range goals {
 			if lacksOption(g) {
@@ -120,18 +125,18 @@ func (s *search) choose(ctx context.Context) plan {
 		}
 	}
 	chosen := plan{tree: s.effective}
-	if all := slices.Concat(objects...); len(all) > 1 { // The best options mostly work, which one render shows.
+	if all := slices.Concat(objects...); len(all) > 1 { // Shortcut: one render tests the best options of all goals.
 		if best, works := s.tryBestOptions(ctx, all); works {
 			return best
 		}
 	}
 	for _, goals := range objects {
-		extended, isWhole := chosen, true
+		extended, reachesAll := chosen, true
 		for _, g := range goals {
 			extended = s.reach(ctx, extended, g)
-			isWhole = isWhole && g.miss == nil
+			reachesAll = reachesAll && g.miss == nil
 		}
-		if isWhole {
+		if reachesAll {
 			chosen = extended
 		}
 	}
@@ -157,6 +162,7 @@ func (s *search) tryBestOptions(ctx context.Context, goals []*goal) (best plan, 
 // p unchanged.
 func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 	holdsAlready := p.output != nil && g.holds(p.output.object(g.object))
+	// An earlier edit of the plan may have set this field too. Then the goal needs no edit of its own.
 	if holdsAlready && len(g.lost(g.options[0], p.output)) == 0 {
 		return s.with(p, g, nil)
 	}
@@ -172,6 +178,7 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 			miss.Err = err
 		}
 	}
+	// A miss with a key already means that the value is not as wanted, so this error would add nothing.
 	if errors.Is(miss.Err, errNotAsWanted) {
 		miss.Err = nil
 	}
@@ -200,11 +207,11 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	return p, err
 }
 
-// lost returns the steps that bring back the fields that an option has removed by accident in the render out. It looks only
-// at the part of the object that the option's key controls, such as a container's resources.
+// lost returns the steps that restore the fields that an option has removed by accident. For example, setting
+// resources.limits can drop the default resources.requests. The given output is a render with the option applied.
 func (g *goal) lost(o option, out *output) (steps []step) {
 	p := o.steps[0].probe
-	part := itempath.String(g.Path[:p.depth])
+	part := itempath.String(g.Path[:p.depth]) // The option's key controls only this part of the object.
 	for _, c := range changesBetween(out.object(g.object), g.after) {
 		isInPart := len(c.Path) > p.depth && itempath.String(c.Path[:p.depth]) == part
 		had := merge.At(g.before, c.Path)
@@ -233,7 +240,7 @@ func (s *search) with(p plan, g *goal, steps []step) plan {
 			continue
 		}
 		edited, err := edit.Apply(p.tree)
-		key := itempath.Of(itempath.Key(edit.Path))
+		key := itempath.Of(itempath.Key(edit.Path)) // This is the path up to its first list item.
 		if err != nil || merge.Changes(merge.At(p.tree, key), merge.At(edited, key)) == nil {
 			continue
 		}

@@ -75,12 +75,12 @@ func (g *goal) isMasked(c merge.Change) bool {
 	return merge.IsAbsent(shown) || HasMask(shown)
 }
 
-// holds reports whether object, a render of the goal's object, has the field as the goal wants it.
+// holds reports whether the given rendered object has the wanted value in the goal's field.
 func (g *goal) holds(object map[string]any) bool {
 	if object == nil {
 		return false
 	}
-	if g.Path[len(g.Path)-1].IsIndex { // The chart decides on the place of an item.
+	if g.Path[len(g.Path)-1].IsIndex { // The chart decides on the order, so count the old and the new item instead.
 		items, _ := merge.At(object, parentOf(g.Path)).([]any)
 		wanted, _ := merge.At(g.after, parentOf(g.Path)).([]any)
 		isAsOftenAsWanted := func(item any) bool { return count(items, item) == count(wanted, item) }
@@ -97,6 +97,7 @@ func (g *goal) holds(object map[string]any) bool {
 	if isItem(g.Path) {
 		return hasFields(found[0], g.After)
 	}
+	// A quantity means the same as a number and as a string, as in cpu: 1 and cpu: "1".
 	areQuantities := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), found[0], g.After)
 	isSameQuantity := areQuantities && fmt.Sprint(found[0]) == fmt.Sprint(g.After)
 	return isSameQuantity || values.Equal(found[0], g.After)

@@ -89,6 +89,7 @@ func (r Release) newSearch(wants []Want) *search {
 	s.effective = withoutPrivate(tree.AsInFile(r.Effective))
 	s.addNodes(s.effective, nil)
 	for _, want := range wants {
+		// Markers are made of numbers, which must not occur in the object already.
 		s.numbers.Avoid(want.Before)
 	}
 	return s
@@ -135,14 +136,17 @@ func (s *search) isOver() bool { return s.renders >= MaxRenders }
 // by their names. The later rounds run only for the goals that still lack a good option.
 func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
 	s.markRound(ctx, s.goals, s.byName)
+	// The key of one object can hide a key that all objects share, so try the shared keys again.
 	if hasSeveralObjects {
 		s.markRound(ctx, s.goals, func(g *goal) []*probe { return g.probesWith(mayBeHidden) })
 	}
+	// Add the keys whose current value occurs in the field.
 	withValues := func(g *goal) []*probe { return slices.Concat(g.probesWith(isAccepted), s.byValue(g)) }
 	s.markRound(ctx, s.open(lacksExactPart), withValues)
 	// The marker of an empty key for all workloads can hide the marker of the workload's own key.
 	mayHideOwnKey := func(g *goal) bool { return !g.hasExactOption() && len(g.sources) > 0 }
 	s.markRound(ctx, s.open(mayHideOwnKey), func(g *goal) []*probe {
+		// So try again without the empty keys whose markers have reached a field.
 		return g.probesWith(func(m *mark) bool { return m.isSet || !m.arrived })
 	})
 	s.markRound(ctx, s.open(needsLastResort), s.lastResorts)

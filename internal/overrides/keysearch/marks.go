@@ -93,8 +93,8 @@ func markedItem(item, mark any) any {
 	}
 	name := values.Keys(fields, nil)[0]
 	stepToItem := merge.Steps([]any{item})[0]
-	if identity := stepToItem.Item; len(identity) == 1 {
-		name = identity[0].Name
+	if identifyingFields := stepToItem.Item; len(identifyingFields) == 1 {
+		name = identifyingFields[0].Name
 	}
 	fields = maps.Clone(fields)
 	if _, isText := fields["value"].(string); isText { // Use a harmless value. If the chart refuses the wanted one, prove finds that later.
@@ -112,9 +112,9 @@ func (g *goal) isOfScalar() bool {
 	return len(sample.Path) == len(g.Path) && !isNewItem
 }
 
-// markEdit returns the edit that puts a marker on a route.
+// markEdit returns the edit that writes a marker at the route's key in the given values.
 func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (customedit.ItemEdit, bool) {
-	if r.shape == asLines {
+	if r.shape == asLines { // A text of several lines gets the marker as a final comment.
 		text, _ := merge.At(root, r.at).(string)
 		return newText(r.at, text, fmt.Sprintf("%s\n# %s\n", strings.TrimRight(text, "\n"), mark)), true
 	}
@@ -124,6 +124,7 @@ func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (cust
 // addProbes adds a probe for each route that can make the goal's change, and returns the new ones.
 func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 	for _, r := range routes {
+		// The key must accept both a marker and the wanted value. A placeholder serves as the marker here.
 		marking, ok := s.markEdit(s.effective, g, r, "marker")
 		if !ok || !s.applies(marking) {
 			continue
@@ -159,7 +160,7 @@ func (s *search) applies(edit customedit.ItemEdit) bool {
 func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	m := &mark{place: place, present: merge.At(s.effective, place)}
 	m.isSet = !isEmpty(m.present)
-	var imitated any
+	var imitated any // This is the value that the marker will resemble.
 	switch {
 	case r.shape == asYAML && isScalar(g.Before): // The value is inside a string of YAML.
 		text, _ := merge.At(s.effective, r.at).(string)
@@ -240,7 +241,7 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 	for _, p := range probes {
 		inRender[p.mark] = true
 	}
-	arrivals := make([][]*probe, len(s.goals))
+	arrivals := make([][]*probe, len(s.goals)) // For each goal, these are the probes whose markers are in its field.
 	goalsReached := map[*mark]int{}
 	for i, g := range s.goals {
 		for _, p := range g.probes {
@@ -252,11 +253,13 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 			}
 		}
 	}
+	// A marker that occurs more often than it has reached goals shows that its key has side effects.
 	occurrences := out.countMarkers(inRender)
 	for m, count := range occurrences {
 		m.isElsewhere = m.isElsewhere || count > goalsReached[m]
 	}
 	for i, g := range s.goals {
+		// Score each new option by its side effects (spread) and by the number of goals that it serves (reach).
 		for _, o := range g.optionsFor(arrivals[i], out.object(g.object)) {
 			for _, step := range o.steps {
 				outsideGoals := occurrences[step.mark] - goalsReached[step.mark]
@@ -298,15 +301,16 @@ func (s *search) withMarks(probes []*probe) map[string]any {
 
 // arrivesIn reports whether the marker is at the goal's field in a version of the object.
 func (p *probe) arrivesIn(object map[string]any) bool {
-	sample := p.goal.sample(p.Value)
+	sample := p.goal.sample(p.Value) // This is the change that the marker should cause in the object.
 	if p.goal.isOfScalar() {
 		return slices.ContainsFunc(valuesAt(object, sample.Path), func(value any) bool {
 			return isScalar(value) && p.Index(fmt.Sprint(value)) >= 0
 		})
 	}
-	if !isItem(sample.Path) {
+	if !isItem(sample.Path) { // The marker is a new key of a map.
 		return len(valuesAt(object, sample.Path)) > 0
 	}
+	// The marker is in a new item of a list.
 	return slices.ContainsFunc(valuesAt(object, parentOf(sample.Path)), func(list any) bool {
 		items, _ := list.([]any)
 		return slices.ContainsFunc(items, func(item any) bool { return hasFields(item, sample.After) })

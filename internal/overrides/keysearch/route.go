@@ -125,7 +125,7 @@ func editInPlace(root map[string]any, key merge.Path, c merge.Change) (edit cust
 		return edit, false
 	case isEmptyListOrText && isPathOfKeys: // The key becomes a map.
 		return customedit.ItemEdit{Operation: customedit.Set, Path: key, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true
-	case state.IsMergeable(present) && state.IsMergeable(c.After):
+	case state.IsMergeable(present) && state.IsMergeable(c.After): // Both are lists or texts of several lines.
 		return customedit.ItemEdit{Operation: customedit.Replace, Path: path, Value: c.After}, true
 	}
 	return customedit.ItemEdit{Operation: customedit.Set, Path: path, Value: typedLike(present, c.After)}, true
@@ -158,13 +158,15 @@ func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
 	name := merge.Path{{Key: selector.Value}}
 	field := "value"
 	endsInValueFrom := fitting("valueFrom")
-	if endsInValueFrom(key[len(key)-1].Key) {
+	mapName := key[len(key)-1].Key
+	if endsInValueFrom(mapName) { // In a map such as envValueFrom, each entry is a variable's valueFrom.
 		field = "valueFrom"
 	}
 	if len(rest) > 0 && rest[0].Key == field {
 		rest = rest[1:]
 	}
 	c.Path = slices.Concat(name, rest)
+	// A whole new variable loses its name: {name: A, value: x} becomes x. With further fields, it stays a map.
 	if variable, isNew := c.After.(map[string]any); isNew && len(rest) == 0 {
 		fields := maps.Clone(variable)
 		delete(fields, "name")
@@ -188,7 +190,7 @@ func editYAML(at merge.Path, present any, c merge.Change) (edit customedit.ItemE
 	keys := itempath.Key(c.Path)
 	leadsIntoList := len(keys) < len(c.Path)
 	switch {
-	case len(keys) == 0: // The text is a list.
+	case len(keys) == 0: // The path starts with a list item, so the text is a list.
 		return editListInText(at, text, c)
 	case leadsIntoList, merge.IsAbsent(c.After):
 		return edit, false
@@ -211,6 +213,7 @@ func reviseMap(text string, entries map[string]any) ([]byte, error) {
 // editListInText returns the edit that changes an item in text, a string that holds a YAML list. If text is empty or does
 // not parse as a list, for example because of template actions, a new item can still be appended as lines of text.
 func editListInText(at merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
+	// Try the edit on values that hold only this text, to learn whether it parses as a list.
 	root := tree.Nested(itempath.Key(at), text)
 	edit, ok := editInPlace(root, at, c)
 	_, err := edit.Apply(root)
@@ -249,6 +252,7 @@ func editLines(at merge.Path, present any, c merge.Change) (edit customedit.Item
 		return edit, false
 	}
 	finalNewlines := text[len(strings.TrimRight(text, "\n")):]
+	// dedented undoes the template's formatting, so that a rendered text is comparable with the string in the values.
 	dedented := func(field string) string {
 		field = strings.ReplaceAll("\n"+field, "\n"+indent, "\n")[1:]
 		return strings.TrimRight(field, "\n") + finalNewlines
@@ -263,6 +267,7 @@ func editLines(at merge.Path, present any, c merge.Change) (edit customedit.Item
 func indentOf(text, field string) (indent string, shares bool) {
 	const shortestLine = 4 // A shorter one, such as a brace, is in many texts.
 	inField := map[string]string{}
+	// Go backward, so that the first of several equal lines wins.
 	for _, line := range slices.Backward(merge.SplitLines(field)) {
 		inField[strings.TrimSpace(line)] = line
 	}

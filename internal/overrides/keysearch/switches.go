@@ -25,7 +25,9 @@ const (
 func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	// A miss with a key has its explanation already.
 	missed = slices.DeleteFunc(slices.Clone(missed), func(g *goal) bool { return g.miss.Key != nil })
+	// The chart ignores a key if its marker was neither printed as a value nor seen at a wanted field.
 	isIgnored := func(m *mark) bool { return !m.isWhole && !m.arrived }
+	// Collect one probe for each ignored key.
 	var ignored []*probe
 	for _, g := range missed {
 		for _, p := range g.probesWith(isIgnored) {
@@ -65,10 +67,11 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 		if !g.miss.IsOn {
 			continue
 		}
-		// The sibling keys that the flip did not bring to the field are those that apply while the boolean is on.
+		// Suggest the keys to use while the boolean stays on. They are its siblings, except those that need it off.
 		for _, p := range g.probes {
 			key := itempath.Key(p.at)
 			isSibling := len(key) > 1 && slices.Equal(key[:len(key)-1], suspect.key[:len(suspect.key)-1])
+			// The key is listed if Instead has it, or one of its parents.
 			isListed := slices.ContainsFunc(g.miss.Instead, key.HasPrefix)
 			if isSibling && !isListed && !newlyArrives(p) {
 				g.miss.Instead = append(g.miss.Instead, key)
@@ -104,6 +107,7 @@ func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 // text just before each " resources:" in the templates.
 func (s *search) textBeforeFields(g *goal, probes []*probe) string {
 	fieldOf := func(p *probe) string {
+		// The probe's key stands for the first p.depth steps of the path. The last of them names the field.
 		name := g.Path[p.depth-1].Key
 		return " " + name + ":"
 	}

@@ -66,7 +66,7 @@ func (s *search) onlyInTemplates(fits func(string) bool) (keys []values.Path) {
 func (s *search) partsForHelpers(maps []node, fits func(string) bool) (parts []node) {
 	var names []string
 	for _, m := range s.mentions {
-		for _, path := range m.relative {
+		for _, path := range m.relative { // These keys do not start at .Values, such as .tag.
 			if name := path[len(path)-1]; fits(name) && !slices.Contains(names, name) {
 				names = append(names, name)
 			}

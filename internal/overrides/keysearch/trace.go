@@ -44,6 +44,7 @@ func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.
 			leaves = append(leaves, leaf)
 		}
 	}
+	// Each scalar becomes a goal that changes nothing, since only its keys are of interest.
 	for _, leaf := range leaves[:min(len(leaves), MaxTraced)] {
 		isItemName := len(leaf.Path) >= 2 && namesItem(leaf.Path)
 		if !isItemName {
@@ -52,11 +53,13 @@ func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.
 	}
 	s.traceScalars(ctx)
 	for _, g := range s.goals {
+		// Report each key once, even if several probes have found it.
 		for _, atOnePlace := range group.By(g.sources, func(p *probe) string { return itempath.String(p.place) }) {
 			first := atOnePlace[0]
 			source := Source{Field: g.Path, Key: first.place, IsSet: first.isSet, Takes: g.Before}
-			if state.IsMergeable(merge.At(s.effective, source.Key)) {
-				source.Takes = nil
+			isListOrMultiline := state.IsMergeable(merge.At(s.effective, source.Key))
+			if isListOrMultiline {
+				source.Takes = nil // The field's scalar is no example of what such a key takes.
 			}
 			sources = append(sources, source)
 		}
@@ -79,6 +82,7 @@ func (s *search) traceScalars(ctx context.Context) {
 		s.byName(g)
 		return g.probesWith(isSet)
 	})
+	// A goal stays open until a key is found that holds the field's whole value, and not only a piece of it.
 	lacksWholeSource := func(g *goal) bool {
 		hasWholeValue := func(p *probe) bool {
 			fieldValue := typedLike(p.present, g.Before)
@@ -139,13 +143,15 @@ func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(
 		examples = append(examples[1:], examples[0]) // map, list, scalar
 	}
 	for _, example := range examples {
+		// Search as if the user wanted to add the example at the field.
 		change := changesBetween(map[string]any{}, map[string]any{name: example})[0]
 		change.Path = slices.Concat(parentOf(field), change.Path)
 		g := newGoal(change)
 		s.goals = []*goal{g}
 		s.markRound(ctx, s.goals, s.byName)
-		g.addUntested()
-		for _, o := range slices.DeleteFunc(g.options, func(o option) bool { return o.isUntested }) {
+		g.addUntested() // This also sorts the options and drops duplicates.
+		tested := slices.DeleteFunc(g.options, func(o option) bool { return o.isUntested })
+		for _, o := range tested {
 			sources = append(sources, s.emptySource(field, o.steps[0].route, example))
 		}
 		if sources != nil {
@@ -158,11 +164,12 @@ func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(
 // emptySource returns the Source for a route that would fill an empty field. The parameter example is a value of the type
 // that has reached the field.
 func (s *search) emptySource(field merge.Path, r route, example any) Source {
-	source := Source{Field: field, Key: slices.Concat(r.at, field[min(r.depth, len(field)):]), Takes: example}
+	belowKey := field[min(r.depth, len(field)):] // The route's key stands for the first r.depth steps of the field.
+	source := Source{Field: field, Key: slices.Concat(r.at, belowKey), Takes: example}
 	switch r.shape {
-	case asEntries:
+	case asEntries: // The key takes a map in place of the list.
 		source.Takes = map[string]any{}
-	case asYAML, asLines:
+	case asYAML, asLines: // The key takes a string, which has no keys below it.
 		source.Key = r.at
 		source.Takes = nil
 	}

@@ -139,7 +139,7 @@ func errorAt(doc *values.Document, path values.Path, message string) error {
 // and a map entry is an edit from the section follow. The file must have passed the schema.
 func (c Choices) add(name string, entry any) error {
 	path, err := itempath.Parse(name)
-	key := itempath.Key(path)
+	key := itempath.Key(path) // For env[name=LEVEL].value, the key is env.
 	hasIndex := slices.ContainsFunc(path, func(s merge.Step) bool { return s.IsIndex })
 	if err != nil || len(key) == 0 || hasIndex {
 		return errors.New("expected a path without an index, such as env[name=LEVEL].value")
@@ -184,7 +184,9 @@ func (c Choices) Text() ([]byte, error) {
 				return nil, err
 			}
 			text = append(text, bytes.TrimPrefix(entry, []byte(section+":\n"))...)
-			if !keepsBlankLines.Match(entry) { // git reports a conflict for changes of adjacent lines.
+			// Separate the entries with a blank line, because git reports a conflict for changes of adjacent lines.
+			// Skip that after a block scalar such as "|+", where the blank line would become part of the value.
+			if !keepsBlankLines.Match(entry) {
 				text = append(text, '\n')
 			}
 		}
@@ -229,7 +231,8 @@ func (c Choices) tree() map[string]any {
 			follow[key] = map[string]any{}
 		}
 		for _, edit := range edits {
-			follow[itempath.String(pathBelow(keyOf(key), edit.Path))] = encodeEdit(edit)
+			fullPath := pathBelow(keyOf(key), edit.Path)
+			follow[itempath.String(fullPath)] = encodeEdit(edit)
 		}
 	}
 	for key, digest := range c.keep {

@@ -24,7 +24,7 @@ const maxTraced = 40
 // suggestion matches the key that a finding about an unknown key suggests.
 var suggestion = regexp.MustCompile(`did you mean "([^"]+)"`)
 
-// likelyName returns the path that a hint suggests for an unread key, or "".
+// likelyName returns key with its last part replaced by the name that the hint suggests. It returns "" if there is no suggestion.
 func likelyName(key values.Path, hint string) string {
 	match := suggestion.FindStringSubmatch(hint)
 	if match == nil {
@@ -39,17 +39,18 @@ func ShownKey(detector *secret.Detector, key values.Path) values.Path {
 	return hideInKeys(detector.MaskPath(key), secretvalues.HideSuspects)
 }
 
-// shownKey returns the key of an override with its secrets masked. With a Trace, a part that merely looks generated is
-// masked only if it ends up in a Secret.
+// shownKey returns the key of an override with its secrets masked.
 func (j *judge) shownKey(leaf values.Leaf) values.Path {
-	shown := ShownKey(j.detector, leaf.Path)
-	scanned := j.detector.MaskPath(leaf.Path)
-	if j.Trace == nil || slices.Equal(shown, scanned) {
-		return shown
+	suspectsMasked := ShownKey(j.detector, leaf.Path) // Also masks the parts that merely look generated.
+	secretsMasked := j.detector.MaskPath(leaf.Path)
+	if j.Trace == nil || slices.Equal(suspectsMasked, secretsMasked) {
+		return suspectsMasked
 	}
-	return hideInKeys(scanned, j.secretKeys().HideTokens)
+	// j.Trace tells which parts end up in a Secret, so the other suspects can be shown.
+	return hideInKeys(secretsMasked, j.secretKeys().HideTokens)
 }
 
+// hideInKeys returns a copy of path with the given hide function applied to each map key.
 func hideInKeys(path values.Path, hide func(string) string) values.Path {
 	path = slices.Clone(path)
 	for i := range path {
@@ -88,6 +89,7 @@ func (j *judge) masked(key values.Path, versions ...any) (hidden []any, masker *
 	for _, value := range versions {
 		if !merge.IsAbsent(value) {
 			shownKey := masker.Path(key)
+			// Mask in three passes: the secrets of the app, those of these versions, and the values that end up in a Secret.
 			maskedForApp := j.masker().Tree(shownKey, value)
 			scanned := masker.Tree(shownKey, maskedForApp)
 			value = j.secretsIn(key, value).Conceal(scanned)
@@ -123,6 +125,7 @@ func joinFirst(texts []string) string {
 // describeChange words one change, as in `adds "grpc"`. The values of the change must be masked already.
 func describeChange(key values.Path, c merge.Change, masker *mask.Masker) string {
 	place := itempath.String(itempath.Mask(pathBelow(key, c.Path), masker.Path))
+	// name words an added or removed value. A map is named by its path, a top-level entry by its value, and the rest by both.
 	name := func(value any) string {
 		if _, isMap := value.(map[string]any); isMap && len(c.Path) > 0 {
 			return place

@@ -25,12 +25,13 @@ type foundEdits struct {
 func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 	managed := tree.At(a.Managed.Values, key)
 	l := a.lineageOf(key)
-	if l.gives(managed) {
+	if l.gives(managed) { // The recorded edits turn the managed value into the override.
 		return foundEdits{edits: l.recorded, base: managed}, nil
 	}
-	if l.kept == digestOf(managed) {
+	if l.kept == digestOf(managed) { // --keep was run on this managed value, so every difference is meant.
 		return foundEdits{edits: merge.Diff(l.base(managed), l.override), base: managed}, nil
 	}
+	// Go back to the moment when the override was written.
 	origin := a.Past.Origin(ctx, key, l.override)
 	recorded := foundEdits{edits: l.recorded, base: origin.Managed}
 	if l.isFollowed && l.gives(origin.Managed) {
@@ -46,7 +47,7 @@ func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 	switch {
 	case givesOverride && platformChangedSince && !matchesOlderVersion:
 		return recorded, nil
-	case !origin.IsExact:
+	case !origin.IsExact: // The override may be older than the known history.
 		return recorded, ErrNoHistory
 	}
 	return l.byHand(origin), nil
@@ -113,10 +114,11 @@ func (l *lineage) byHand(origin Origin) foundEdits {
 	return foundEdits{edits: edits, base: base, isInDoubt: caughtUp.isInDoubt}
 }
 
-// backToLastFit keeps an unresolved conflict open by going back in the history. It returns the newest managed value that the
-// recorded edits fit, and the override without the platform's later changes. It drops the newer versions from l.older.
-// Without such a conflict, it returns the override and the managed value unchanged.
+// backToLastFit rewinds to the time before an unresolved conflict, so that the conflict is not taken for an edit by hand.
+// It returns the override and the managed value of that time, and drops the newer versions from l.older.
+// Without such a conflict, it returns both values unchanged.
 func (l *lineage) backToLastFit(managed any) (override, base any) {
+	// Find the newest managed value to which the recorded edits apply without a conflict.
 	lastFit := slices.IndexFunc(l.older, func(v Version) bool { return l.fits(v.Managed) })
 	if lastFit < 0 || l.fits(managed) {
 		return l.override, managed
@@ -130,8 +132,9 @@ func (l *lineage) backToLastFit(managed any) (override, base any) {
 
 	// Catching up from the newer value to the older one takes the platform's change back.
 	before, after := withEdits(l.recorded, old, now)
-	hasChange := merge.IsBehind(l.override, after, before)
-	return merge.CatchUp(l.override, after, before, func(merge.Addition) bool { return hasChange }), base
+	hasPlatformChange := merge.IsBehind(l.override, after, before)
+	restoresRemoved := func(merge.Addition) bool { return hasPlatformChange } // In reverse, a removal is an addition.
+	return merge.CatchUp(l.override, after, before, restoresRemoved), base
 }
 
 // withEdits applies the user's edits to two managed values. The results then differ only where the user has edited nothing.
@@ -163,11 +166,12 @@ func (l *lineage) catchUp(value, managed any) caughtUp {
 			continue
 		}
 		seen = append(seen, version.Managed)
-		change := step{lineage: l, since: l.older[:i+1]}
+		backToVersion := l.older[:i+1] // Newest first.
+		change := step{lineage: l, since: backToVersion}
 		change.old, change.now = withEdits(l.recorded, l.base(version.Managed), l.base(managed))
 		if next := change.apply(result.value); !same(next, result.value) {
 			result.value = next
-			result.since = version.Managed
+			result.since = version.Managed // Ends as the oldest value that the override was stuck at.
 			if change.isInDoubt && l.isFollowed {
 				result.isInDoubt = true
 			}
@@ -195,21 +199,27 @@ func (s *step) apply(value any) any {
 	// The override still has something that the platform has changed or removed, so it gets the whole change.
 	// But if an earlier override was up to date, a person may have gone back on purpose.
 	wasCurrent := func(v Version) bool { return IsMergeable(v.Override) && !merge.IsBehind(v.Override, s.old, s.now) }
-	s.isInDoubt = slices.ContainsFunc(s.since[:len(s.since)-1], wasCurrent)
+	afterChange := s.since[:len(s.since)-1] // The versions are newest first, and the last one is from before the change.
+	s.isInDoubt = slices.ContainsFunc(afterChange, wasCurrent)
 	return merge.CatchUp(value, s.old, s.now, func(merge.Addition) bool { return true })
 }
 
-// takes decides whether an override gets something that the platform has added, such as a list item. It does if it lacks the
-// addition by accident. An unclear case sets s.isInDoubt, and then only a followed key gets the addition.
+// takes decides whether the override gets something that the platform has added, such as a list item.
+// The override gets it if it is missing by accident. If the history is unclear, takes sets s.isInDoubt.
+// Only a key that follows the platform gets an addition in doubt.
 func (s *step) takes(addition merge.Addition) bool {
+	// s.since lists the key's versions, newest first, back to the one before the platform's change.
 	lastWithAddition := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) })
 	if lastWithAddition >= 0 {
 		// The override once had the addition, so a person has removed it. But a commit that also changes overrides.yaml
 		// can be a squash or a merge, which may have lost the addition by accident.
-		isCombined := s.isWithChoices || slices.ContainsFunc(s.since[:lastWithAddition], func(v Version) bool { return v.IsWithChoices })
-		s.isInDoubt = s.isInDoubt || isCombined
-		return isCombined && s.isFollowed
+		laterVersions := s.since[:lastWithAddition]
+		changesOverridesFile := func(v Version) bool { return v.IsWithChoices }
+		mayBeAccident := s.isWithChoices || slices.ContainsFunc(laterVersions, changesOverridesFile)
+		s.isInDoubt = s.isInDoubt || mayBeAccident
+		return mayBeAccident && s.isFollowed
 	}
+	// A version without an override shows that the override was created later.
 	isNewerThanAddition := slices.ContainsFunc(s.since, func(v Version) bool { return merge.IsAbsent(v.Override) })
 	if !isNewerThanAddition { // The override is older than the addition, so its author never saw the addition.
 		return true
@@ -217,6 +227,7 @@ func (s *step) takes(addition merge.Addition) bool {
 	if !s.isFollowed {
 		return false
 	}
+	// The author may have left the addition out on purpose. After a rebase, though, they never saw it.
 	s.isInDoubt = s.isInDoubt || !s.isRebased()
 	return true
 }
@@ -227,29 +238,32 @@ func (s *step) isRebased() bool {
 	if len(s.since) < 2 {
 		return false
 	}
-	// The last version has the old managed value, so the next newer one made the change.
+	// s.since lists the key's versions, newest first. The last has the old managed value, so the second to last made the change.
 	changedAt := s.since[len(s.since)-2].Committed
 	predatesChange := func(v Version) bool {
 		wasWrittenBefore := !v.Written.IsZero() && v.Written.Before(changedAt)
-		return wasWrittenBefore && same(v.Override, s.old)
+		return wasWrittenBefore && same(v.Override, s.old) // s.old is the old managed value with the user's edits.
 	}
 	current := Version{Override: s.override, Written: s.written}
 	return predatesChange(current) || slices.ContainsFunc(s.since, predatesChange)
 }
 
-// hiddenSince reports whether an override hides a platform change that is older than the override's last edit. For example,
-// the edit was to another list item. If so, it also returns the managed value before that change. The key must not be followed.
+// hiddenSince reports whether an override hides a change that the platform made before the override was last edited.
+// For example, the platform added a list item, and the user later edited another item without copying the new one.
+// It also returns the managed value from before that change. The key must not be one that follows the platform.
 func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides bool) {
 	l := a.lineageOf(key)
 	l.read(origin)
-	if result := l.catchUp(l.override, origin.Managed); !same(result.value, l.override) {
-		return result.since, true
+	updated := l.catchUp(l.override, origin.Managed)
+	if !same(updated.value, l.override) {
+		return updated.since, true // since is the managed value that the override is stuck at.
 	}
+	// Catching up skips a place that both sides have changed. Check the platform's previous change for such a conflict.
 	for _, v := range l.older {
 		if !IsMergeable(v.Override) {
 			break
 		}
-		if !same(v.Managed, origin.Managed) { // Both sides may have changed one place.
+		if !same(v.Managed, origin.Managed) {
 			old := l.base(v.Managed)
 			if isUnset(origin.Managed) {
 				return v.Managed, false

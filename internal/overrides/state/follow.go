@@ -67,8 +67,10 @@ func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, e
 	override := tree.At(a.Custom.Values, key)
 	found, err := a.edits(ctx, key)
 	m := Merged{Managed: baseFor(managed, override), Base: baseFor(found.base, override), edits: found.edits}
+	// Last is the override as it was on the older managed value, Base.
 	m.Last, _ = merge.Apply(m.edits, m.Base)
 	m.Value, m.Conflicts = replay(m.edits, managed, override)
+	// The override lacks a change of the platform. If a person may have meant that, report a conflict instead of applying it.
 	if found.isInDoubt && !same(m.Value, override) {
 		m.Conflicts = append(m.Conflicts, merge.Conflict{Cause: merge.Undone})
 	}
@@ -95,17 +97,19 @@ func (m Merged) Decided() (any, bool) {
 	if merge.AreDecidable(m.Conflicts) {
 		return m.Value, true
 	}
-	base, hasBase := m.Base.(string)
-	last, hasLast := m.Last.(string)
-	managed, isText := m.Managed.(string)
-	areTexts := hasBase && hasLast && isText
-	if !areTexts || base == managed {
+	// A text can still be resolved by a three-way merge that prefers the user's side.
+	base, isBaseText := m.Base.(string)        // The managed value that the edits last fitted.
+	ours, isOursText := m.Last.(string)        // That value with the user's edits.
+	theirs, isTheirsText := m.Managed.(string) // The new managed value.
+	areTexts := isBaseText && isOursText && isTheirsText
+	if !areTexts || base == theirs {
 		return nil, false
 	}
-	return merge.PreferOurs(base, last, managed)
+	return merge.PreferOurs(base, ours, theirs)
 }
 
-// Shown returns m prepared for a three-way merge in an editor. The three versions are Base, Last and Managed.
+// Shown returns m prepared for a three-way merge in an editor. Base is the common ancestor, Last is the user's side, and
+// Managed is the platform's side.
 func (m Merged) Shown(override any) Merged {
 	switch {
 	case m.Has(merge.Dropped):
@@ -121,12 +125,14 @@ func (m Merged) Shown(override any) Merged {
 // Settled reports whether edited, the user's new version of the override, resolves the conflicts in m. If so, it returns
 // edited with the platform's other changes applied.
 func (m Merged) Settled(edited any) (value any, isAnswer bool) {
+	// No edit resolves these two: the override undoes a change of the platform, or the platform no longer sets the key.
 	isUnanswerable := m.Has(merge.Undone) || m.Has(merge.Dropped)
 	if isUnanswerable || !merge.Answers(m.edits, m.Base, m.Managed, edited) {
 		return nil, false
 	}
 	old, now := withEdits(m.edits, m.Base, m.Managed)
-	return merge.CatchUp(edited, old, now, func(merge.Addition) bool { return true }), true
+	takeEveryAddition := func(merge.Addition) bool { return true }
+	return merge.CatchUp(edited, old, now, takeEveryAddition), true
 }
 
 // Follow applies the edits of each followed key to the new managed values. It returns the overrides that change, and the
@@ -135,7 +141,7 @@ func (a App) Follow(ctx context.Context, managed map[string]any) (updates []valu
 	choices = a.Choices.For(a.Custom.Values)
 	for _, key := range choices.Followed() {
 		m, err := a.Merge(ctx, key, tree.At(managed, key))
-		if err != nil || len(m.Conflicts) > 0 { // The next run finds an edit by hand again.
+		if err != nil || len(m.Conflicts) > 0 { // An edit by hand is not lost: the next run finds it again.
 			continue
 		}
 		choices = choices.withEdits(key, m.edits)

@@ -15,9 +15,7 @@ type InvalidKey struct {
 	Why string
 }
 
-// markInvalid sets the state Invalid on each override in all that keeps the app from syncing. It skips removals, and
-// overrides whose state already comes with better advice, such as Dead. If the app fails and no single key is at fault, it
-// sets the state Unknown instead, because any of the overrides may be the cause.
+// markInvalid sets the state Invalid on each of the given overrides that keeps the app from syncing.
 func (j *judge) markInvalid(all []Override) {
 	if j.FindInvalid == nil || len(all) == 0 {
 		return
@@ -34,7 +32,7 @@ func (j *judge) markInvalid(all []Override) {
 			o.Severity = finding.Warning
 			o.Why = invalid.Why
 			o.Next = j.command("--unset", j.shownKey(o.Leaf)) + ", or --set a valid value"
-			if invalid.Key == nil {
+			if invalid.Key == nil { // No single key is at fault, so any of the overrides may be the cause.
 				o.State = Unknown
 				o.Next = "kubectl apl validate"
 			}

@@ -54,8 +54,12 @@ func (v Inversion) Keys() (keys []values.Path) {
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		key := keyOf(name)
-		wasRemoved := slices.ContainsFunc(v.Before.Choices.Removed(), key.HasPrefix) // The inverse is a removal.
-		if !wasRemoved && !v.Before.key(key).equals(v.After.key(key)) {
+		wasRemoved := slices.ContainsFunc(v.Before.Choices.Removed(), key.HasPrefix)
+		if wasRemoved { // Reverting the commit removes the key again, so there is nothing to restore.
+			continue
+		}
+		before, after := v.Before.key(key), v.After.key(key)
+		if !before.equals(after) {
 			keys = append(keys, key)
 		}
 	}
@@ -117,15 +121,16 @@ func (v Inversion) Of(ctx context.Context, key values.Path) (Restored, error) {
 		chosen = before
 	}
 	changedOnlyEntry := same(before.override, after.override)
-	isRecordedSince := !today.hasEntryOf(after) && today.follows() != before.follows()
+	entryChangedSince := !today.hasEntryOf(after)
+	revertFlipsFollowing := entryChangedSince && today.follows() != before.follows()
 	keepsFollowing := today.follows() && !before.isOverridden()
 	followsAgain := before.follows() && !today.isOverridden()
 	switch {
 	case today.equals(before):
 		return today.restored(), nil
-	case changedOnlyEntry && isRecordedSince:
+	case changedOnlyEntry && revertFlipsFollowing: // A later commit has built on the entry that would be reverted.
 		return Restored{}, ErrChangedSince
-	case chosen.follows(), keepsFollowing, followsAgain:
+	case chosen.follows(), keepsFollowing, followsAgain: // The key follows the platform, so revert its edits, not its value.
 		return v.invertEdits(ctx, before, after, today)
 	}
 	restored := chosen.restored()
@@ -158,6 +163,7 @@ func Invert(before, after, today any) (value any, overwrites bool) {
 func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
 	key := today.key
 	managed := tree.At(omitted.Computed(v.Today.Managed), key)
+	// If the platform sets no value and either override is a list, start from an empty list.
 	managed = baseFor(managed, before.override)
 	managed = baseFor(managed, after.override)
 	earlier, earlierFits := before.on(ctx, managed)
@@ -180,16 +186,19 @@ func (v Inversion) invertEdits(ctx context.Context, before, after, today keyStat
 		return Restored{}, ErrChangedSince // The commit's edit has no effect today, so comparing values cannot isolate it.
 	}
 
+	// Later commits have edited the key too. Apply the reverse of the commit's change to today's value.
 	value, conflicts := merge.Apply(merge.Diff(committed.Value, earlier.Value), present.Value)
 	if !merge.AreDecidable(conflicts) {
 		return Restored{}, ErrChangedSince
 	}
 	restored := Restored{Key: key, Value: value}
-	restored.Overwrites = slices.ContainsFunc(conflicts, func(c merge.Conflict) bool { return c.Cause != merge.Narrowed })
+	// Narrowed means only that one side adds to a list from which the other removes.
+	losesLaterChange := func(c merge.Conflict) bool { return c.Cause != merge.Narrowed }
+	restored.Overwrites = slices.ContainsFunc(conflicts, losesLaterChange)
 	restored.choices = Choices{}.Recording(key, present).Following(key, managed, value)
 	hasNoEdits := len(restored.choices.follow[key.String()]) == 0
 	wasOverriddenThroughout := before.isOverridden() && today.isOverridden()
-	if hasNoEdits && !wasOverriddenThroughout {
+	if hasNoEdits && !wasOverriddenThroughout { // The override would only repeat the managed value, so drop it.
 		restored.Value = merge.Absent{}
 	}
 	return restored, nil

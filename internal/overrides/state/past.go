@@ -125,7 +125,8 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 		today.Commit = &commit
 		return today
 	}
-	origin := Origin{Managed: managed, IsExact: !commit.IsCut, Commit: &commit}
+	mayBeOlder := commit.IsCut // A shallow clone ends at this commit.
+	origin := Origin{Managed: managed, IsExact: !mayBeOlder, Commit: &commit}
 	if len(commit.Parents) > 0 {
 		origin.IsWithChoices = h.changesChoices(commit)
 		origin.Older = h.versions(ctx, commit.Parents[0], key)
@@ -178,6 +179,7 @@ func (h *History) version(ctx context.Context, commit filelog.Commit, key values
 	if err != nil || same(before, override) {
 		return version, earlier
 	}
+	// This commit has changed the override. Note whether it has changed overrides.yaml too.
 	version.IsWithChoices = h.changesChoices(commit)
 	source, err := h.written(ctx, commit.ID, key, override)
 	isFromOtherBranch := err == nil && source.ID != commit.ID
@@ -216,7 +218,8 @@ func (h *History) Removal(ctx context.Context, key values.Path) (added *filelog.
 			return nil
 		}
 		removals, _ := h.valueAt(commit.ID, file, values.Path{}.Key("remove")) // A file that cannot be read removes nothing.
-		if names, _ := removals.([]any); !slices.Contains(names, any(key.String())) {
+		removedKeys, _ := removals.([]any)
+		if !slices.Contains(removedKeys, any(key.String())) { // The next newer commit has added the removal.
 			return added
 		}
 		added = &commit
@@ -240,7 +243,7 @@ func (h *History) written(ctx context.Context, from string, key values.Path, ove
 		if _, err := h.valueAt(commit.ID, file, key); err == nil {
 			written = commit
 		}
-		written.IsCut = commit.IsCut
+		written.IsCut = commit.IsCut // True if a shallow clone ends here, so that the override may be older.
 		from = ""
 		// Continue at a parent that already has the override, or whose file is unreadable. Stop if there is none.
 		for _, parent := range commit.Parents {

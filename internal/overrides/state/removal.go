@@ -135,17 +135,18 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 	return append([]byte(omitted.Text(leaves)), text...), err
 }
 
-// Computed returns the values that the platform has computed for a managed file, with the keys that the file leaves out.
+// Computed returns the platform's full values for a managed file. It puts back the keys that were removed from the file.
 func Computed(file []byte) ([]byte, error) {
 	if len(omitted.In(string(file))) == 0 {
 		return file, nil
 	}
 	body, _, _ := valuefile.ReadManaged(file)
-	return Choices{}.ManagedBody(body)
+	noRemovals := Choices{}
+	return noRemovals.ManagedBody(body)
 }
 
-// editedTo edits a YAML text in place so that it holds the wanted values. The name is the file name for errors.
-// It first restores all computed values, and then deletes the removed keys.
+// editedTo edits a YAML text in place so that it holds the values in want. The name is the file name for errors.
+// computed holds all of the platform's values, and want is computed without the removed keys.
 func editedTo(name string, text []byte, computed, want map[string]any, removed []values.Leaf) ([]byte, error) {
 	text, err := values.Revise(name, text, computed)
 	if err != nil {
@@ -164,7 +165,7 @@ func editedTo(name string, text []byte, computed, want map[string]any, removed [
 	if len(want) == 0 {
 		return values.Marshal(want)
 	}
-	return values.Revise(name, text, want) // Remove has also taken the maps that it emptied.
+	return values.Revise(name, text, want) // Put back the maps that Remove deleted because they became empty.
 }
 
 // removal returns the state of a key that overrides.yaml removes.
@@ -177,7 +178,7 @@ func (j *judge) removal(key values.Path) Override {
 	switch {
 	case !merge.IsAbsent(tree.At(j.Managed.Values, key)):
 		o.Why = "the key is not removed, because the managed file still has it: reconcile has not run"
-	case j.Chart != nil && !isUnset(tree.At(j.Chart.Without(), key)):
+	case j.Chart != nil && !isUnset(tree.At(j.Chart.Without(), key)): // Without gives the values without the overrides.
 		o.Why = "the key is not removed, because the chart now has a default for it"
 	case merge.IsAbsent(tree.At(omitted.Computed(j.Managed), key)):
 		return Override{State: Redundant, Why: "the platform does not set the removed key today", Next: j.command("--unset", shown)}

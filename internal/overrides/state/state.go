@@ -146,16 +146,17 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 		return j.followed(ctx, leaf)
 	}
 	managed := tree.At(j.Managed.Values, key)
-	kept, isKept := j.Choices.keep[key.String()]
-	if kept == digestOf(managed) {
+	keptDigest, isKept := j.Choices.keep[key.String()]
+	if keptDigest == digestOf(managed) { // The managed value has not changed since the user ran --keep.
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it is kept whole"})
 	}
 	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
 		return redundant
 	}
-	if j.WarningsOnly && !IsMergeable(leaf.Value) {
+	if j.WarningsOnly && !IsMergeable(leaf.Value) { // The history could only lead to a note, so do not read it.
 		return Override{State: Unknown}
 	}
+	// origin.Managed is the managed value at the time when the override was written.
 	origin := j.Past.Origin(ctx, key, leaf.Value)
 	switch {
 	case !same(origin.Managed, managed) && !same(managed, leaf.Value):
@@ -197,7 +198,8 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 	}
 	for _, f := range j.Chart.Unread {
 		if unread := keyOf(f.Path); len(unread) > 0 && key.HasPrefix(unread) {
-			shown := phrase.ShellQuote(f.Path + "=" + cmp.Or(likelyName(unread, f.Next), "NEW"))
+			newKey := cmp.Or(likelyName(unread, f.Next), "NEW") // The finding's advice may suggest the right spelling.
+			shown := phrase.ShellQuote(f.Path + "=" + newKey)
 			return Override{
 				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + f.Path + "; " + f.Next,
 				Next: j.commandWith("--rename "+shown) + ", or --unset",
@@ -214,9 +216,10 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	below := tree.At(j.Managed.Values, leaf.Path)
 	mayRepeatDefault := j.Chart != nil && leaf.Value != nil // A null deletes a default, even one that is null.
 	if merge.IsAbsent(below) && mayRepeatDefault {
-		below = tree.At(j.Chart.Without(), leaf.Path)
+		withoutOverrides := j.Chart.Without()
+		below = tree.At(withoutOverrides, leaf.Path)
 		o.Why = "it repeats the chart's default"
-		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
+		o.Severity = finding.Info // Only this case is reported. The rule shadowed-managed covers a repeated managed value.
 	}
 	if !same(below, leaf.Value) {
 		return Override{}, false

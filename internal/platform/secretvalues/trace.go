@@ -64,15 +64,15 @@ func secretsOf(ctx context.Context, release helmtemplate.Input, candidates []mar
 	return search.Secrets(ctx, candidates), nil
 }
 
-// overridden returns the candidates that are secrets, even if the user has overridden them. The candidates come from
-// the lower layer of values (below). The user map holds the values with the overrides applied.
+// overridden returns the candidates that are secrets, even if the user has overridden them. The map named below is the
+// lower layer of values, which holds the candidates. The map named user has the overrides applied.
 func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value) []marker.Value {
 	found := t(below, candidates)
 
 	// An override can switch a Secret on. So put the candidates back into the user's values, and trace those too.
 	var lastKey values.Path // The items of a list share their key.
 	for _, v := range candidates {
-		key := itempath.Key(itempath.Of(v.Path))
+		key := itempath.Key(itempath.Of(v.Path)) // the path up to its first list index, since Helm replaces a list whole
 		if v.IsKey || slices.Equal(key, lastKey) {
 			continue
 		}
@@ -83,10 +83,11 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 	if values.Equal(user, below) {
 		return found
 	}
-	inUser := slices.DeleteFunc(slices.Clone(candidates), func(v marker.Value) bool {
+	isMissing := func(v marker.Value) bool {
 		_, exists := values.Lookup(user, v.Path)
 		return !exists
-	})
+	}
+	inUser := slices.DeleteFunc(slices.Clone(candidates), isMissing)
 	return slices.Concat(found, t(user, inUser))
 }
 
@@ -104,7 +105,9 @@ func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) m
 		return mask.NewContents(tokens)
 	}
 	candidates := marker.Values(values.Plain(alone))
-	found := t.overridden(tree.With(managed, key, value), values.Merge(managed, custom), candidates)
+	managedWithValue := tree.With(managed, key, value)
+	withOverrides := values.Merge(managed, custom)
+	found := t.overridden(managedWithValue, withOverrides, candidates)
 	return mask.NewContents(marker.Texts(found))
 }
 

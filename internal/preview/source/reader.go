@@ -45,7 +45,8 @@ func (r *Reader) Content() string { return r.content.String() }
 func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout, error) {
 	r.vouchFor(src.RepoURL)
 	revision := src.Revision
-	if src.Chart == "" {
+	isGitSource := src.Chart == ""
+	if isGitSource {
 		revision = r.follow(src.RepoURL, src.Revision)
 		r.noteElsewhere(src.RepoURL, path.Clean(src.Path))
 	}
@@ -55,7 +56,8 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 	}
 	checkout := render.Checkout{Files: r.watch(folder.files, src.RepoURL), Dir: folder.dir, Revision: revision}
 	checkout.Chart = func() render.Chart {
-		if folder.files == r.side.Tree {
+		isInPreviewedTree := folder.files == r.side.Tree
+		if isInPreviewedTree { // Record the chart's files as read, so that a change to them counts for the app.
 			r.Paths = append(r.Paths, folder.files.reached(folder.dir)...)
 			r.content.WriteString(folder.key())
 		}
@@ -92,7 +94,7 @@ func (r *Reader) vouchFor(url string) {
 func (r *Reader) follow(url, revision string) string {
 	branch := r.side.repo.Branch(url, revision)
 	switch {
-	case r.side.Own(url, revision):
+	case r.side.Own(url, revision): // this repo, on the branch that the change is for
 		r.Branches = append(r.Branches, branch)
 		return r.side.revision
 	case branch != "":
@@ -104,7 +106,8 @@ func (r *Reader) follow(url, revision string) string {
 		revision = Head
 	}
 	digest := sha256.Sum256([]byte(argo.ShortRevision(revision)))
-	return fmt.Sprintf("f%x", digest)[:len(nextCommit)]
+	const idLength = len(nextCommit)
+	return fmt.Sprintf("f%x", digest)[:idLength]
 }
 
 // noteElsewhere records in r.Elsewhere that a path was read from another repo. It does nothing if url is known to be this repo.
@@ -151,7 +154,8 @@ func (w watched) ReadDir(name string) ([]fs.DirEntry, error) {
 // record notes that a file was read: its path, the links on the way to it, and git's ID of its content.
 func (w watched) record(name string) {
 	r := w.reader
-	if w.Tree != r.side.Tree {
+	isOtherTree := w.Tree != r.side.Tree // another repo, or another revision of this one
+	if isOtherTree {
 		r.noteElsewhere(w.url, name)
 		return
 	}
@@ -189,8 +193,9 @@ func (t *Tree) reached(dir string) []string {
 		add := func(name string) { paths = append(paths, name) }
 		for _, folder := range inputs(t, dir) {
 			_ = t.walk(folder, func(name, real string, _ entry, _ error) error { // Loading the chart reports an error.
-				if real != name {
-					_, _, _ = t.follow(name, add)
+				isBehindLink := real != name
+				if isBehindLink {
+					_, _, _ = t.follow(name, add) // called only to add each link on the way
 					add(real)
 				}
 				return nil

@@ -94,12 +94,13 @@ func (s *search) follow(ctx context.Context, group []Value, found Fields) {
 	switch {
 	case len(group) == 1:
 		for _, pair := range group[0].markers() {
-			if s.addFields(ctx, found, marked{group[0], pair[0]}) == nil {
+			firstOfPair := marked{group[0], pair[0]}
+			if err := s.addFields(ctx, found, firstOfPair); err == nil {
 				return
 			}
 		}
 	case len(group) > 1:
-		if s.addFields(ctx, found, bestMarkers(group)...) == nil {
+		if err := s.addFields(ctx, found, bestMarkers(group)...); err == nil {
 			return
 		}
 		s.follow(ctx, group[:len(group)/2], found)
@@ -130,7 +131,7 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 			i = position // a marker has renamed it
 		}
 		if i < 0 {
-			found[original.ID] = append(found[original.ID], nil)
+			found[original.ID] = append(found[original.ID], nil) // The empty path stands for the whole object.
 			continue
 		}
 		for _, path := range values.Differences(original.Tree, changed[i].Tree, math.MaxInt) {

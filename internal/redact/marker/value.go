@@ -51,7 +51,9 @@ func appendValues(out []Value, content any, path values.Path) []Value {
 			out = appendValues(out, item, path.Index(i))
 		}
 	case string:
-		isName := strings.HasSuffix(path[len(path)-1].Key, "nameOverride") && len(mask.Tokens(v)) == 0
+		lastKey := path[len(path)-1].Key
+		// A resource name is no secret, unless a part of it looks generated.
+		isName := strings.HasSuffix(lastKey, "nameOverride") && len(mask.Tokens(v)) == 0
 		if strings.TrimSpace(v) != "" && !isName {
 			out = append(out, Value{Path: path, Content: v})
 		}
@@ -83,7 +85,7 @@ func (v Value) canSwitch() bool {
 }
 
 // markers returns test values to render in place of the value, best first. Most entries are pairs, such as 1001 and 1002
-// for 1000. The last resorts have one marker each: v.Accepted and the empty string.
+// for 1000.
 func (v Value) markers() [][]any {
 	var out [][]any
 	switch content := v.Content.(type) {
@@ -100,13 +102,14 @@ func (v Value) markers() [][]any {
 			out[0], out[1] = out[1], out[0]
 		}
 	}
-	if !v.IsKey {
-		if v.Accepted != nil {
+	if !v.IsKey { // The last resorts have only one test value each.
+		if v.Accepted != nil { // a value that the chart is likely to accept, such as that of an earlier commit
 			out = append(out, []any{v.Accepted})
 		}
 		out = append(out, []any{""})
 	}
-	return slices.DeleteFunc(out, func(pair []any) bool { return values.Equal(pair[0], v.Content) })
+	changesNothing := func(pair []any) bool { return values.Equal(pair[0], v.Content) }
+	return slices.DeleteFunc(out, changesNothing)
 }
 
 // The alphabets within which characters shift, separated by spaces. Hex stays hex, and no number gains a leading zero.
@@ -148,7 +151,8 @@ type marked struct {
 // put writes markers into a copy of the supplied values, each at its path. The effective values are the supplied ones with
 // the chart's defaults. put calls itself for each level of the tree, and depth counts the levels above.
 func put(supplied, effective any, depth int, markers []marked) any {
-	if i := slices.IndexFunc(markers, func(m marked) bool { return len(m.Path) == depth }); i >= 0 {
+	endsHere := func(m marked) bool { return len(m.Path) == depth }
+	if i := slices.IndexFunc(markers, endsHere); i >= 0 {
 		return markers[i].marker
 	}
 	if markers[0].Path[depth].IsIndex {
@@ -163,7 +167,8 @@ func put(supplied, effective any, depth int, markers []marked) any {
 		added, isText := m.marker.(string)
 		marksKeyOfThisMap := m.IsKey && len(m.Path) == depth+1
 		if isText && marksKeyOfThisMap {
-			// A marked key is added beside the original, since removing a default would take a null, which templates can see.
+			// Add the test key with the value of the original key. The original stays: only a null can remove a
+			// default, and templates can see that null.
 			out[added], _ = tree.Lookup(effective, m.Path[depth:])
 		} else {
 			inner[key] = append(inner[key], m)

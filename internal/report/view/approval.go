@@ -24,13 +24,7 @@ func Approval(plan *migrate.Plan, cluster, dateLine string, isDryRun bool, runEr
 	})
 	apps := report.Table("APPS")
 	names := map[string][]string{} // the names of the apps in each state
-	order := []string{blocked, changing, notChecked, moves, inGit, skipped}
-	sorted := slices.SortedStableFunc(slices.Values(plan.Apps), func(a, b migrate.App) int {
-		byOverrides := min(len(b.Custom), 1) - min(len(a.Custom), 1) // Apps with overrides come first.
-		byState := slices.Index(order, appState(a)) - slices.Index(order, appState(b))
-		return cmp.Or(byOverrides, byState)
-	})
-	for _, a := range sorted {
+	for _, a := range slices.SortedStableFunc(slices.Values(plan.Apps), byNeedOfReview) {
 		apps.Groups = append(apps.Groups, appCard(a))
 		state := appState(a)
 		names[state] = append(names[state], Name(a))
@@ -50,6 +44,19 @@ func Approval(plan *migrate.Plan, cluster, dateLine string, isDryRun bool, runEr
 	return r
 }
 
+// byNeedOfReview sorts apps with overrides before the others, and then by state, worst first.
+func byNeedOfReview(a, b migrate.App) int {
+	aHasOverrides, bHasOverrides := len(a.Custom) > 0, len(b.Custom) > 0
+	switch {
+	case aHasOverrides && !bHasOverrides:
+		return -1
+	case bHasOverrides && !aHasOverrides:
+		return 1
+	}
+	order := []string{blocked, changing, notChecked, moves, inGit, skipped}
+	return slices.Index(order, appState(a)) - slices.Index(order, appState(b))
+}
+
 // The states of an app, as its owner reads them.
 const (
 	blocked, changing, notChecked = "blocked", "changing", "not checked"
@@ -63,7 +70,9 @@ func appState(a migrate.App) string {
 		return skipped
 	case a.Action == migrate.Blocked:
 		return blocked
-	case a.Proof == nil: // An unchanged app that has a proof still counts as moving: the cluster does not read its files yet.
+	// A proof compares the renders before and after the move. An app with unchanged files has one too, if the cluster does
+	// not read those files yet. So only an app without a proof has finished moving.
+	case a.Proof == nil:
 		return inGit
 	case a.Proof.Result == migrate.Equal:
 		return moves

@@ -65,7 +65,9 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 		changes = changes[:min(len(changes), maxRows)]
 	}
 	for _, c := range e.Chart {
-		if c.Before != nil || c.Path == "targetRevision" || listsAll {
+		isNewField := c.Before == nil
+		isChartVersion := c.Path == "targetRevision"
+		if !isNewField || isChartVersion || listsAll {
 			g.Items = append(g.Items, "chart "+c.Path+": "+v.oldAndNew(c))
 		}
 	}
@@ -123,7 +125,7 @@ func (v View) reasons(e history.Entry) []string {
 	if e.Submitter != "" {
 		lines = append(lines, "Submitted by "+e.Submitter+".")
 	}
-	for _, s := range e.Follows {
+	for _, s := range e.Follows { // the commits to the platform's settings that may have led to this commit
 		edit := shortCommit(s.Commit) + " by " + s.User
 		if !strings.HasSuffix(s.Subject, s.User) {
 			edit += ": " + s.Subject
@@ -133,7 +135,7 @@ func (v View) reasons(e history.Entry) []string {
 			lines = append(lines, "The version was set in settings commit "+edit)
 		case s.Earlier:
 			lines = append(lines, "The settings had not changed since the app's last update. Their last commit was "+edit)
-		case e.Follows[0].SetsVersion:
+		case e.Follows[0].SetsVersion: // The first commit in the list already explains the change.
 			lines = append(lines, "May also follow settings commit "+edit)
 		default:
 			lines = append(lines, "Follows settings commit "+edit)
@@ -179,6 +181,7 @@ func changeNote(e history.Entry, c history.Change) string {
 	if c.Before != nil && c.After != nil && c.Before.Layer != c.After.Layer {
 		notes[0] = "now " + notes[0]
 	}
+	// e.Follows lists the edits in the console that may have led to the commit. An Earlier one is probably not the cause.
 	followsEarlierEdit := len(e.Follows) == 1 && e.Follows[0].Earlier
 	isAuthorUnclear := len(e.Follows) > 1 || followsEarlierEdit
 	if c.By != e.Author && isAuthorUnclear {
@@ -216,7 +219,7 @@ func (v View) lastChange(l history.BlamedLeaf) []string {
 	switch {
 	case l.Uncommitted:
 		return []string{"(uncommitted)"}
-	case e == nil:
+	case e == nil: // No commit sets the value, so it is a default of the chart.
 		return []string{"(chart)"}
 	case e.Cause == history.Unknown:
 		return []string{"(shallow clone)"}

@@ -34,6 +34,27 @@ func (v View) MigrateAfter(plan *migrate.Plan, move Move) *report.Report {
 	}
 	r, warnings := v.planHead(plan, move)
 	r.Add(v.apps(plan))
+	r.Add(v.limit(v.differencesFromLive(plan)))
+	r.Add(v.parts(plan)...)
+	var facts report.Group
+	// A plan is held if the preflight refuses it, or if a blocked app or part stops it. The second kind shows no basis.
+	showsBasis := plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held())
+	if v.Wide || showsBasis {
+		facts = planFacts(plan)
+		facts.Line(`After the move, a restore of the platform needs one more step; see "Restore a platform" in the manual.`)
+	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
+		warnings.Lines = managedFrom(plan.ManagedFrom)
+	}
+	r.Add(warnings, facts)
+	if plan.ManagedFrom != "" { // empty if used as a library, whose caller may have no .apl.yaml
+		r.Add(exceptions(plan))
+	}
+	return r
+}
+
+// differencesFromLive returns a table of what the move changes in each app. It has the differences that the proof
+// found, and the keys that the move introduces.
+func (v View) differencesFromLive(plan *migrate.Plan) report.Group {
 	changes := report.Table("DIFFERENCES FROM LIVE")
 	for _, a := range plan.Apps {
 		lines := proofLines(a.Proof)
@@ -50,21 +71,7 @@ func (v View) MigrateAfter(plan *migrate.Plan, move Move) *report.Report {
 			changes.Row(Name(a), line)
 		}
 	}
-	r.Add(v.limit(changes))
-	r.Add(v.parts(plan)...)
-	var facts report.Group
-	showsBasis := plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held())
-	if v.Wide || showsBasis {
-		facts = planFacts(plan)
-		facts.Line(`After the move, a restore of the platform needs one more step; see "Restore a platform" in the manual.`)
-	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
-		warnings.Lines = managedFrom(plan.ManagedFrom)
-	}
-	r.Add(warnings, facts)
-	if plan.ManagedFrom != "" { // empty if used as a library, whose caller may have no .apl.yaml
-		r.Add(exceptions(plan))
-	}
-	return r
+	return changes
 }
 
 // afterSync returns a copy of the plan as it stands after a successful sync. The root app is then live and has adopted the
@@ -216,8 +223,8 @@ func acceptsKeys(a migrate.App) bool {
 	return slices.ContainsFunc(a.Introduced, func(i migrate.Introduced) bool { return i.Effect == migrate.Accepted })
 }
 
-// apps builds the table of apps. Moving apps with overrides are listed by name. The other apps are grouped by action, and
-// a large group gets one row with its count. Blocked apps are left out. With -o wide, every app gets its own row.
+// apps builds the table of apps. Moving apps with overrides come first. The others are grouped by action, and blocked
+// apps are left out. With -o wide, every app gets its own row.
 func (v View) apps(plan *migrate.Plan) report.Group {
 	table := report.Table("", "APP", "ACTION", "DETAILS").With(report.Name, report.Name, report.Prose)
 	var fine, skipped []migrate.App
@@ -238,7 +245,14 @@ func (v View) apps(plan *migrate.Plan) report.Group {
 		}
 	}
 	table = v.limit(table)
-	for _, same := range report.GroupBy(append(fine, skipped...), func(a migrate.App) string { return string(a.Action) }) {
+	v.addRowsByAction(&table, append(fine, skipped...))
+	return table
+}
+
+// addRowsByAction adds apps to a table, grouped by action. A small group gets a row for each app. A large group gets one
+// row with its count.
+func (View) addRowsByAction(table *report.Group, apps []migrate.App) {
+	for _, same := range report.GroupBy(apps, func(a migrate.App) string { return string(a.Action) }) {
 		details := "-o wide lists them"
 		switch {
 		case len(same) <= report.Few:
@@ -253,7 +267,6 @@ func (v View) apps(plan *migrate.Plan) report.Group {
 		}
 		table.Row(finding.Count(len(same), "app"), string(same[0].Action), details)
 	}
-	return table
 }
 
 func byUrgency(apps []migrate.App) []migrate.App {

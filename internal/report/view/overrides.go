@@ -56,10 +56,10 @@ func (v View) OverrideTable(list *overrides.OverrideList) report.Group {
 }
 
 // reasonOf returns the reason for a commit. For a commit of the values command, that is the text that the user gave
-// with -m. The text follows " of APP: " in the subject, or is the first paragraph of the body. For any other commit,
-// reasonOf returns the subject.
+// with -m. For any other commit, it is the subject.
 func reasonOf(c history.Commit, app string) string {
 	subject := strings.TrimSuffix(c.Subject, " [ci skip]")
+	// The values command writes the subject "... of APP: REASON", or "... of APP" with the reason as the first paragraph.
 	if _, reason, found := strings.Cut(subject, " of "+app+": "); found {
 		return reason
 	}

@@ -27,15 +27,17 @@ func (v View) Preview(p *result.Report) *report.Report {
 	summary, risks, severe := v.risks(p.Apps)
 	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe, RuleURL: finding.RuleURL}
 	r.Doubtful = p.Incomplete() || slices.ContainsFunc(rest, mayFail)
-	r.Outcome = phrase.Join(" ", Behind(p), r.Outcome)
+	behindWarning := Behind(p) // set if the preview shows more than a merge would do
+	r.Outcome = phrase.Join(" ", behindWarning, r.Outcome)
 	r.Add(report.Group{Findings: errs})
 	r.Add(risks...)
-	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
+	const touched, untouched = false, true // whether the change leaves the files of an app alone
+	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
 	changes, anchors := v.changes(p.Apps)
 	r.Add(changes...)
 	counted := v.counted(p)
 	counted.Lines = append(counted.Lines, renderedWith(p)...)
-	r.Add(v.notCompared(p.Apps, true), counted, v.overridesVerdict(p.Apps))
+	r.Add(v.notCompared(p.Apps, untouched), counted, v.overridesVerdict(p.Apps))
 	if !v.Page { // A page shows no commands.
 		r.Add(stepsAfterPush(p.Apps)...)
 	}
@@ -52,7 +54,7 @@ func mayFail(f finding.Finding) bool {
 // previewVerdict returns the first line of a preview, such as "5 apps: 2 changed, 3 unchanged.". Further sentences
 // count what is unknown or assumed, and the warnings.
 func previewVerdict(p *result.Report) string {
-	apps := slices.DeleteFunc(slices.Clone(p.Apps), result.App.IsFile)
+	apps := slices.DeleteFunc(slices.Clone(p.Apps), result.App.IsFile) // p.Apps also lists files that belong to no app.
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
 		result.NotCompared: "not compared",
@@ -67,8 +69,20 @@ func previewVerdict(p *result.Report) string {
 	if p.Unchanged > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
 	}
+	caveats := verdictCaveats(p, apps)
+	if len(parts) == 0 {
+		return "No Application was found." + caveats
+	}
+	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
+}
+
+// verdictCaveats returns sentences that count what a preview does not know or assumes, and its warnings. Each sentence
+// starts with a space. The given apps are those entries of p that are not mere files.
+func verdictCaveats(p *result.Report, apps []result.App) string {
+	// Reason says why the objects of an app were not compared.
+	differsInUnknownWay := func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }
 	caveats := ""
-	if names := appNames(p.Apps, func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }); names != nil {
+	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
 		caveats = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
 	}
 	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
@@ -80,10 +94,7 @@ func previewVerdict(p *result.Report) string {
 	if warnings := p.Warnings(); warnings > 0 {
 		caveats += " " + finding.Count(warnings, "warning") + "."
 	}
-	if len(parts) == 0 {
-		return "No Application was found." + caveats
-	}
-	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
+	return caveats
 }
 
 func appNames(apps []result.App, wanted func(result.App) bool) (names []string) {
@@ -202,11 +213,12 @@ func (v View) objectsByDetail(risks []risk) string {
 // becomes "nginx:1.0 → 1.1".
 func shortImages(change string) string {
 	before, after, _ := strings.Cut(change, " → ")
-	name, _, _ := strings.Cut(before, "@")
+	name, _, _ := strings.Cut(before, "@") // Drop the digest.
 	colon := strings.LastIndex(name, ":")
 	hasTag := colon > strings.LastIndex(name, "/") // A colon before a slash belongs to a registry's port.
 	if hasTag {
-		if tag := strings.TrimPrefix(after, name[:colon+1]); !strings.Contains(tag, "/") {
+		repository := name[:colon+1] // with the colon, as in "nginx:"
+		if tag := strings.TrimPrefix(after, repository); !strings.Contains(tag, "/") {
 			after = tag
 		}
 	}
@@ -240,7 +252,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 		isInChangedFiles := a.IsFile() && !untouched // changedFiles lists this entry.
 		return a.Reason != "" && a.Untouched == untouched && !isInChangedFiles
 	})
-	// Reasons that differ only in their subject, such as a chart's name, share an entry.
+	// A reason reads "SUBJECT: CAUSE", where the subject can be a chart. Without Wide, the same cause gets one entry.
 	cause := func(a result.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
 	for _, same := range report.GroupBy(apps, func(a result.App) string { return v.pick(cause(a), a.Reason) }) {
 		reason := same[0].Reason

@@ -46,7 +46,7 @@ type changeSet struct {
 // changeSets groups the changes by the exact set of apps that have them. For example, a change that apps A and B share
 // goes into one set, and a change that only A has goes into another. The sets with the most apps come first.
 func (v View) changeSets(apps []result.App) (sets []changeSet) {
-	listed := map[string]bool{}
+	listed := map[string]bool{} // the Applications that have their own entry in the report
 	for _, a := range apps {
 		listed[a.Application] = true
 	}
@@ -59,7 +59,7 @@ func (v View) changeSets(apps []result.App) (sets []changeSet) {
 	}
 	owners := map[string][]int{} // the indexes of the apps that have each change
 	for _, c := range all {
-		owners[c.key] = slices.Compact(append(owners[c.key], c.app))
+		owners[c.key] = slices.Compact(append(owners[c.key], c.app)) // An app can have the same change twice.
 	}
 	ownersText := map[string]string{} // the same as text, to group by
 	for key, indexes := range owners {
@@ -140,9 +140,9 @@ func (v View) changeGroup(changes []change) (g report.Group) {
 	for _, same := range report.GroupBy(changes, v.changeKey) {
 		c := v.asOneChange(same)
 		switch {
-		case c.cause != "":
+		case c.cause != "": // a one-line description, as of a changed value
 			g.Lines = append(g.Lines, phrase.Join("  ", c.place, c.cause))
-		case c.folded != nil:
+		case c.folded != nil: // an added object or a changed CRD, in a collapsed section
 			g.Listings = append(g.Listings, report.Listing{Title: c.effect[0], Lines: c.folded})
 		default:
 			if c.place != "" && c.place != lastHeading {
@@ -171,11 +171,11 @@ func (v View) changeKey(c change) string {
 func (v View) asOneChange(same []change) change {
 	summary := same[0]
 	if len(report.Distinct(same, change.effectText)) > 1 {
-		summary.effect = summary.inAnyItem
+		summary.effect = summary.inAnyItem // The texts differ, so show the form without list indexes and unchanged lines.
 	}
 	places := report.Distinct(same, func(c change) string { return c.place })
 	summary.place = phrase.List(places, 1)
-	if v.ShowsWholeChanges() || len(places) == 2 {
+	if v.ShowsWholeChanges() || len(places) == 2 { // Name a second place rather than count it.
 		summary.place = v.list(places)
 	}
 	return summary
@@ -190,10 +190,10 @@ func asAdded(manifest []string) (lines []string) {
 	return lines
 }
 
-// first shortens a list of lines to the limit, and adds a line that counts the rest. It never cuts just one line. It cuts
-// nothing with -o wide, or for a page, which is shortened later.
+// first shortens a list of lines to the limit, and adds a line that counts the rest. It cuts nothing with -o wide, or for a
+// page (such as a comment on a pull request), which is shortened later.
 func (v View) first(lines []string, limit int) []string {
-	if more := len(lines) - limit; more > 1 && !v.ShowsWholeChanges() {
+	if more := len(lines) - limit; more > 1 && !v.ShowsWholeChanges() { // Cutting just one line would save nothing.
 		return append(lines[:limit:limit], fmt.Sprintf("  … and %d more lines (-o wide)", more))
 	}
 	return lines
@@ -267,7 +267,8 @@ func objectLabel(o result.Object) string {
 	return name
 }
 
-// definitionChange describes a changed CRD, whose fields are many and rarely matter. A page folds them.
+// definitionChange describes a changed CRD. Its fields are many and rarely matter, so a terminal gets only one line.
+// A page, such as a comment on a pull request, gets the fields in a collapsed section.
 func (v View) definitionChange(a result.App, o result.Object) change {
 	if !v.Page {
 		return change{key: a.Name + o.Kind, place: objectName(o), effect: []string{"  the definition changes (-o wide)"}}
@@ -279,13 +280,14 @@ func (v View) definitionChange(a result.App, o result.Object) change {
 	return c
 }
 
-// valueChange describes a changed value. In an -artifacts release, the object's name stands for its index in the list.
+// valueChange describes a changed value, as in "replicas: 1 → 2". The values of an -artifacts release are a list of
+// Kubernetes objects. For those, it shows the object's name instead of its index.
 func valueChange(f result.Field) string {
 	change := orUnset(f.Before) + " → " + orUnset(f.After)
 	if f.Object == "" {
 		return f.Path + ": " + change
 	}
-	_, inObject, _ := strings.Cut(f.Path, "]")
+	_, inObject, _ := strings.Cut(f.Path, "]") // the path after the index; empty if the whole object comes or goes
 	switch {
 	case inObject != "":
 		return f.Object + ": " + strings.TrimPrefix(inObject, ".") + ": " + change
@@ -302,10 +304,13 @@ var anyItem = regexp.MustCompile(`([cC]ontainers)\[name=[^\]]*\]|\[\d+\]`)
 // so that the same edit in two containers is shown once.
 func (v View) fieldChange(object string, f result.Field) change {
 	f.Path = cmp.Or(f.NamedPath, f.Path)
-	c := change{place: object, effect: append(v.fieldLines(f, f.Diff), ignoredNote(f)...), hasContext: f.Lines != nil}
-	if !strings.Contains(f.Before+f.After, redact.Mask) { // Two masks can stand for different values.
+	isLongValue := f.Lines != nil // Its diff includes unchanged lines.
+	c := change{place: object, effect: append(v.fieldLines(f, f.Diff), ignoredNote(f)...), hasContext: isLongValue}
+	hasSecret := strings.Contains(f.Before+f.After, redact.Mask)
+	if !hasSecret { // Masked secrets look alike even if they differ, so their paths stay exact.
 		f.Path = anyItem.ReplaceAllString(f.Path, "${1}[*]")
 	}
+	// The key is the same text again, but with "[*]" in the path and with only the changed lines.
 	c.inAnyItem = append(v.fieldLines(f, hunks.Changed(f.Diff)), ignoredNote(f)...)
 	c.key = strings.Join(c.inAnyItem, "\n")
 	return c

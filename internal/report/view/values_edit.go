@@ -16,11 +16,11 @@ import (
 )
 
 // Edits reports an edit of custom files: the verdict, its causes, the changed fields of objects, and the changed lines.
-// If the edit is refused, the first group holds the errors. Only the fields that could not be changed come before it.
+// The report starts with the fields that could not be changed, if any. The errors of a refused edit come next.
 func (v View) Edits(edits *overrides.Edits) *report.Report {
 	effect := cmp.Or(edits.Effect, &result.Report{})
 	found := v.editFindings(edits, effect)
-	wanted := cmp.Or(edits.Objects, &overrides.ObjectChange{})
+	wanted := cmp.Or(edits.Objects, &overrides.ObjectChange{}) // empty unless the user asked for fields of objects
 	_, risks, isSevere := v.risks(v.withoutObjectRisks(effect.Apps))
 
 	r := &report.Report{Verdict: v.editVerdict(edits, effect, found), OutcomeLast: true}
@@ -35,7 +35,8 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	r.Groups = append(r.Groups, v.editedObjects(effect.Apps)...) // Add would drop a workload that only restarts.
 	for _, a := range edits.Apps {
 		r.Add(v.editedFile(a.Report)...)
-		if a.Sets || v.Wide {
+		setsKeys := a.Sets // false if the edit only removes keys
+		if setsKeys || v.Wide {
 			r.Add(v.keys("CUSTOM KEYS WITHOUT EFFECT", a.Removable))
 		}
 	}
@@ -66,7 +67,8 @@ type sortedFindings struct {
 func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found sortedFindings) {
 	for _, f := range allFindings(edits, effect) {
 		isSchemaNote := f.Rule == check.RuleSchemaMissing && f.Severity == finding.Info
-		// A refusal is a mere note if the object was invalid before. The sync still fails, so it counts as a warning.
+		// The API server may refuse an object that was invalid before the edit. That finding has the severity Info.
+		// It is shown as a warning here, because the sync still fails.
 		isRefusal := f.Rule == dryrun.RuleRefused
 		switch {
 		case isSchemaNote && !v.Wide:
@@ -120,7 +122,8 @@ func isAboutChartSource(f finding.Finding) bool {
 // fixedVersion matches the revision in "chart web of URL at v1.2.3: ORIGIN", unless that is a branch or a range.
 var fixedVersion = regexp.MustCompile(` at (refs/tags/\S+|v?\d+(\.\d+)*([-+][\w.+-]+)?): `)
 
-// chartSource returns the message about a chart's source as a sentence, or "" if there is no need to show it.
+// chartSource rewords a finding's message about where a chart was loaded from. It returns "" if the chart comes from
+// the cache and cannot be out of date, unless the output is wide.
 func (v View) chartSource(message string) string {
 	source, isCached := strings.CutPrefix(message, cachedChart)
 	switch {
@@ -128,7 +131,7 @@ func (v View) chartSource(message string) string {
 		return "The preview is " + message + "."
 	case v.Wide:
 		return "From the cache: " + source + "."
-	case fixedVersion.MatchString(source):
+	case fixedVersion.MatchString(source): // A tag or a version number does not move.
 		return ""
 	}
 	return "A chart comes from the cache, and its revision can have moved; --fetch updates it."
@@ -175,7 +178,8 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the
 // managed file.
 func (v View) choices(c *overrides.ChoicesChange) (lines []string) {
-	if c.Followed != nil || c.Removed == nil {
+	hasOnlyRemovedKeys := c.Followed == nil && c.Removed != nil
+	if !hasOnlyRemovedKeys {
 		lines = append(lines, "Follows the platform: "+cmp.Or(v.list(c.Followed), "no key")+" ("+c.File+").")
 	}
 	if c.Removed != nil {

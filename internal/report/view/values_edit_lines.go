@@ -69,7 +69,7 @@ func (d *fileDiff) addHunk(h hunk) {
 	}
 }
 
-// isSameLeaf reports whether an added line sets a leaf, and a removed line has the same key and indent.
+// isSameLeaf reports whether two lines are the old and the new setting of one value, such as "cpu: 1" and "cpu: 2".
 func (d *fileDiff) isSameLeaf(removed, added origin.Line) bool {
 	oldKey, _, _ := cutKey(removed.Text)
 	newKey, _, _ := cutKey(added.Text)
@@ -98,36 +98,38 @@ func (d *fileDiff) addLines(lines []origin.Line, parent keyPath) {
 func (d *fileDiff) addBlock(block []origin.Line, parent keyPath) {
 	head := block[0]
 	key, _, isKey := cutKey(head.Text)
+	// The changed lines may lack the outer keys. The path is whole only if it starts at an unindented key.
 	path := keyPath{keys: parent.keys.Key(key), isWhole: parent.isWhole || indentOf(head.Text) == 0}
 	leaf := d.leafAt(head)
 	items := d.itemsIn(block)
 	switch {
 	case isMap(block):
 		d.addLines(block[1:], path)
-	case leaf != nil:
+	case leaf != nil: // The block sets one edited value.
 		d.addValue(block, *leaf)
 	case items != nil:
 		d.addItems(block, items)
 	case isKey && path.isWhole:
 		d.addKey(block, path.keys.String(), d.noteOnRemoval(head, path.keys))
-	case isKey && parent.keys != nil:
+	case isKey && parent.keys != nil: // Only the end of the path is known.
 		d.addKey(block, "…"+path.keys.String(), fmt.Sprint("line ", head.Number))
 	default:
 		d.add(numbered(block)...)
 	}
 }
 
-// leafAt returns the leaf whose key stands on an added line, or nil.
+// leafAt returns the edited value that an added line sets, or nil.
 func (d *fileDiff) leafAt(line origin.Line) *origin.Leaf {
 	key, _, isKey := cutKey(line.Text)
 	if !isKey || line.Gone {
 		return nil
 	}
 	for i, leaf := range d.leaves {
-		if !isInLines(leaf, line, line) {
+		isSetOnLine := isInLines(leaf, line, line)
+		if !isSetOnLine {
 			continue
 		}
-		lastStep := leaf.Shown[len(leaf.Shown)-1]
+		lastStep := leaf.Shown[len(leaf.Shown)-1] // Shown is the value's path, with secret keys masked.
 		if lastStep.Key == key {
 			return &d.leaves[i]
 		}
@@ -165,7 +167,8 @@ func (d *fileDiff) addValue(block []origin.Line, leaf origin.Leaf) {
 // itemsIn returns the edited list items, and the edited fields of items, that a block adds.
 func (d *fileDiff) itemsIn(block []origin.Line) (items []origin.Leaf) {
 	for _, leaf := range d.leaves {
-		isInList := slices.ContainsFunc(leaf.At, func(step values.Step) bool { return step.IsIndex })
+		path := leaf.At
+		isInList := slices.ContainsFunc(path, func(step values.Step) bool { return step.IsIndex })
 		if isInList && isInLines(leaf, block[0], block[len(block)-1]) {
 			items = append(items, leaf)
 		}
@@ -231,6 +234,7 @@ func (d *fileDiff) whoSets(source origin.Origin, value any) string {
 func (d *fileDiff) otherValues() (lines []string) {
 	for _, leaf := range d.leaves {
 		isRemoved := leaf.Value == nil && leaf.Origin.Layer == origin.Custom
+		// Origin.Path is set if the file has the value under another path. Helm copies a global into each subchart.
 		isCopyOfGlobal := leaf.Origin.Layer == origin.Custom && leaf.Origin.Path != ""
 		if d.isShown[leaf.Path] || isRemoved || isCopyOfGlobal {
 			continue
