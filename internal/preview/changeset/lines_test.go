@@ -22,7 +22,7 @@ func TestDescribe(t *testing.T) {
 		"an added file has no lines":           {absent, text, manifest.Added, nil, nil},
 		"a removed file has no lines":          {text, absent, manifest.Removed, nil, nil},
 		"an edited line":                       {text, "a\nB\nc\nd\n", manifest.Changed, lines{{From: 2, To: 2}}, nil},
-		"a line that becomes two":              {text, "a\nB\nB\nc\nD\n", manifest.Changed, lines{{From: 2, To: 3}, {From: 5, To: 5}}, nil},
+		"a line that becomes two":              {text, "a\nB1\nB2\nc\nD\n", manifest.Changed, lines{{From: 2, To: 3}, {From: 5, To: 5}}, nil},
 		"removed lines count in the base":      {text, "x\na\nd\n", manifest.Changed, lines{{From: 1, To: 1}}, lines{{From: 2, To: 3}}},
 		"edited lines count in the work tree":  {text, "c\nD\n", manifest.Changed, lines{{From: 2, To: 2}}, lines{{From: 1, To: 2}}},
 		"a removed line after an edited one":   {text, "A\nb\nd\n", manifest.Changed, lines{{From: 1, To: 1}}, lines{{From: 3, To: 3}}},
