@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -64,7 +65,7 @@ func termReport(id string) *report.Report {
 func (c *command) explain(_ context.Context, args []string) error {
 	if len(args) == 0 {
 		r := &report.Report{Verdict: finding.Count(len(rules.All()), "rule") + "."}
-		for _, topic := range report.GroupBy(rules.All(), func(r rules.Rule) string { return r.Topic }) {
+		for _, topic := range group.By(rules.All(), func(r rules.Rule) string { return r.Topic }) {
 			table := report.Table(topic[0].Topic).With(report.Name, report.Prose)
 			for _, rule := range topic {
 				table.Row(rule.ID, rule.Meaning)

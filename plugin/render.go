@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -143,10 +144,10 @@ func (c *command) reportLeftOut(apps []export.App) error {
 	}
 	byText := func(r remark) string { return r.text }
 	byApp := func(r remark) string { return r.app }
-	for _, same := range report.GroupBy(caveats, byText) {
+	for _, same := range group.By(caveats, byText) {
 		c.warn("%s: %s", phrase.List(report.Distinct(same, byApp), report.Few), same[0].text)
 	}
-	for _, same := range report.GroupBy(problems, byText) {
+	for _, same := range group.By(problems, byText) {
 		c.logStep("left out", strings.Join(report.Distinct(same, byApp), ", "), same[0].text)
 	}
 	switch {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -41,8 +42,8 @@ func bySeverity(a, b finding.Finding) int {
 // causes combines similar findings, worst first. Each cause lists no more than limit apps and places.
 func causes(findings []finding.Finding, limit int) (out []cause) {
 	findings = slices.SortedStableFunc(slices.Values(findings), bySeverity)
-	for _, ofRule := range GroupBy(findings, func(f finding.Finding) string { return string(f.Severity) + f.Rule }) {
-		alike := GroupBy(ofRule, func(f finding.Finding) string { return f.Message })
+	for _, ofRule := range group.By(findings, func(f finding.Finding) string { return string(f.Severity) + f.Rule }) {
+		alike := group.By(ofRule, func(f finding.Finding) string { return f.Message })
 		if len(appsOf(ofRule)) > maxSeparateApps || len(alike) > maxSeparateMessages {
 			alike = [][]finding.Finding{ofRule}
 		}

@@ -138,12 +138,9 @@ func (r *Report) labelled(label string, advice []string) (steps []Step) {
 	return steps
 }
 
-// GroupBy splits a list by a key, keeping the order in which keys and items first appear.
-func GroupBy[T any](list []T, key func(T) string) [][]T { return group.By(list, key) }
-
 // Distinct calls field(item) for each item of the list, and returns the distinct non-empty results.
 func Distinct[T any](list []T, field func(T) string) (values []string) {
-	for _, same := range GroupBy(list, field) {
+	for _, same := range group.By(list, field) {
 		if value := field(same[0]); value != "" {
 			values = append(values, value)
 		}

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // Column selects how a column is narrowed when its table is wider than the terminal.
@@ -86,7 +88,7 @@ func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (gro
 		// A row such as "+3 more" has fewer cells than the others.
 		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, ""))
 	}
-	for _, same := range GroupBy(rows, of) {
+	for _, same := range group.By(rows, of) {
 		if heading := of(same[0]); heading != "" {
 			grouped = append(grouped, []string{heading})
 			for i, row := range same {

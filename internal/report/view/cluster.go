@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
@@ -32,7 +33,7 @@ func done(yes bool, dryRun cluster.DryRun) string {
 
 // mergeAlike merges groups that have identical lines into one group, which gets all their titles.
 func (v View) mergeAlike(groups []report.Group) (merged []report.Group) {
-	for _, same := range report.GroupBy(groups, func(g report.Group) string { return strings.Join(g.Lines, "\n") }) {
+	for _, same := range group.By(groups, func(g report.Group) string { return strings.Join(g.Lines, "\n") }) {
 		titles := report.Distinct(same, func(g report.Group) string { return g.Title })
 		merged = append(merged, report.Group{Title: v.list(titles), Lines: same[0].Lines})
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -73,7 +74,7 @@ func (v View) artifactGroups(plan *publish.Plan) []report.Group {
 		}
 	}
 	table.Rows = append(table.Rows, v.limit(added).Rows...) // changes and removals are always listed
-	for _, same := range report.GroupBy(plan.Releases, func(r publish.Release) string { return r.Reason }) {
+	for _, same := range group.By(plan.Releases, func(r publish.Release) string { return r.Reason }) {
 		if reason := same[0].Reason; reason != "" {
 			names := report.Distinct(same, func(r publish.Release) string { return r.App })
 			empty.Line("No objects (%s): %s", reason, v.list(names))
@@ -128,7 +129,7 @@ func (v View) Export(plan *export.Plan) *report.Report {
 		}
 		return commonReason(o.Reason)
 	}
-	for _, same := range report.GroupBy(skipped, reason) {
+	for _, same := range group.By(skipped, reason) {
 		names := report.Distinct(same, func(o *export.Object) string { return o.Object })
 		left.Line("Skipped %s (%s): %s", finding.Count(len(same), "object"), reason(same[0]), v.list(names))
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -252,7 +253,7 @@ func (v View) apps(plan *migrate.Plan) report.Group {
 // addRowsByAction adds apps to a table, grouped by action. A small group gets a row for each app. A large group gets one
 // row with its count.
 func (View) addRowsByAction(table *report.Group, apps []migrate.App) {
-	for _, same := range report.GroupBy(apps, func(a migrate.App) string { return string(a.Action) }) {
+	for _, same := range group.By(apps, func(a migrate.App) string { return string(a.Action) }) {
 		details := "-o wide lists them"
 		switch {
 		case len(same) <= report.Few:
@@ -307,7 +308,7 @@ func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
 		groups = append(groups, v.settingsGroups(plan.Settings)...)
 	}
 	folders := report.Table("APPLICATIONS THAT SYNC THESE FOLDERS")
-	for _, same := range report.GroupBy(plan.GitOps, func(a migrate.GitOpsApp) string { return fmt.Sprint(a.Live) }) {
+	for _, same := range group.By(plan.GitOps, func(a migrate.GitOpsApp) string { return fmt.Sprint(a.Live) }) {
 		state := "created after the push, by apl-operator or kubectl apl bootstrap"
 		if same[0].Live {
 			state = "live"

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -35,7 +36,7 @@ func stepsAfterMiss(c *overrides.ObjectChange) (steps []string) {
 // missedFields lists the fields that an edit cannot change. It returns one group for each reason, with a row for each
 // field.
 func (View) missedFields(missed []overrides.MissedField) (groups []report.Group) {
-	for _, same := range report.GroupBy(missed, func(m overrides.MissedField) string { return m.Reason }) {
+	for _, same := range group.By(missed, func(m overrides.MissedField) string { return m.Reason }) {
 		g := report.Group{Title: "NOT CHANGED: " + same[0].Reason}
 		for _, m := range same {
 			g.Row(m.App, orDash(m.Object), m.Field)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -76,7 +77,7 @@ func reasonOf(c history.Commit, app string) string {
 // fix, such as a missing chart, share an entry.
 func (v View) answers(title string, items []overrides.ListedOverride) report.Group {
 	g := report.Group{Title: title}
-	for _, same := range report.GroupBy(items, func(o overrides.ListedOverride) string { return o.Why + o.Next }) {
+	for _, same := range group.By(items, func(o overrides.ListedOverride) string { return o.Why + o.Next }) {
 		names := report.Distinct(same, func(o overrides.ListedOverride) string { return o.App + " " + o.Path })
 		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -163,7 +164,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 		case assess.Refused, assess.Immutable, assess.BrokenReference: // An object has a risk for each reason.
 			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 		}
-		for _, same := range report.GroupBy(list, key) {
+		for _, same := range group.By(list, key) {
 			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
 			case kind.RiskKind == assess.Image:
 				table.Row(where, shortImages(same[0].detail))
@@ -202,7 +203,7 @@ func (v View) risks(apps []result.App) (summary string, tables []report.Group, s
 // objectsByDetail names the objects of some risks in one line, with each detail once.
 func (v View) objectsByDetail(risks []risk) string {
 	var parts []string
-	for _, same := range report.GroupBy(risks, func(r risk) string { return r.detail }) {
+	for _, same := range group.By(risks, func(r risk) string { return r.detail }) {
 		objects := report.Distinct(same, func(r risk) string { return r.object })
 		parts = append(parts, phrase.Join(": ", v.pick(phrase.List(objects, 2), v.list(objects)), same[0].detail))
 	}
@@ -254,7 +255,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 	})
 	// A reason reads "SUBJECT: CAUSE", where the subject can be a chart. Without Wide, the same cause gets one entry.
 	cause := func(a result.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
-	for _, same := range report.GroupBy(apps, func(a result.App) string { return v.pick(cause(a), a.Reason) }) {
+	for _, same := range group.By(apps, func(a result.App) string { return v.pick(cause(a), a.Reason) }) {
 		reason := same[0].Reason
 		if slices.ContainsFunc(same, func(a result.App) bool { return a.Reason != reason }) {
 			reason = strings.TrimSpace(cause(same[0]))
@@ -268,7 +269,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 func (v View) changedFiles(apps []result.App) report.Group {
 	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths, Header: []string{"Path", "Reason"}}
 	files := filter(apps, func(a result.App) bool { return a.IsFile() && !a.Untouched })
-	for _, same := range report.GroupBy(files, func(a result.App) string { return a.Reason }) {
+	for _, same := range group.By(files, func(a result.App) string { return a.Reason }) {
 		v.addReason(&g, report.Distinct(same, func(a result.App) string { return a.Name }), same[0].Reason)
 	}
 	return g
@@ -296,7 +297,7 @@ func (v View) assumed(apps []result.App) report.Group {
 		}
 	}
 	g := report.Group{Title: "ASSUMED, BECAUSE GIT DOES NOT TELL", Anchor: anchorAssumed, Header: []string{"App", "Assumption"}}
-	for _, same := range report.GroupBy(uses, func(u use) string { return u.general }) {
+	for _, same := range group.By(uses, func(u use) string { return u.general }) {
 		text := same[0].text
 		if slices.ContainsFunc(same, func(u use) bool { return u.text != text }) {
 			text = same[0].general

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -65,7 +66,7 @@ func (v View) changeSets(apps []result.App) (sets []changeSet) {
 	for key, indexes := range owners {
 		ownersText[key] = fmt.Sprint(indexes)
 	}
-	for _, same := range report.GroupBy(all, func(c change) string { return ownersText[c.key] }) {
+	for _, same := range group.By(all, func(c change) string { return ownersText[c.key] }) {
 		sets = append(sets, changeSet{apps: owners[same[0].key], changes: same})
 	}
 	slices.SortStableFunc(sets, func(a, b changeSet) int { return len(b.apps) - len(a.apps) })
@@ -137,7 +138,7 @@ func (v View) nameGroup(g *report.Group, apps []result.App) {
 // changeGroup lists each distinct change once, with the places at which it occurs.
 func (v View) changeGroup(changes []change) (g report.Group) {
 	lastHeading := ""
-	for _, same := range report.GroupBy(changes, v.changeKey) {
+	for _, same := range group.By(changes, v.changeKey) {
 		c := v.asOneChange(same)
 		switch {
 		case c.cause != "": // a one-line description, as of a changed value

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -37,7 +38,7 @@ func (v View) Status(s *status.Report) *report.Report {
 	}
 	held, waiting := heldBack(s, waiting)
 	reasons := report.Group{}
-	for _, same := range report.GroupBy(waiting, func(a status.App) string { return a.Why }) {
+	for _, same := range group.By(waiting, func(a status.App) string { return a.Why }) {
 		reasons.Line("%s: %s", v.list(report.Distinct(same, func(a status.App) string { return a.App })), same[0].Why)
 	}
 	verdict += tally(s.Apps, "app", func(a status.App) string { return string(a.Stage) })
@@ -60,7 +61,7 @@ func (v View) Status(s *status.Report) *report.Report {
 // nextSteps returns each step once. Of several, each names its apps.
 func (v View) nextSteps(waiting []status.App) (steps []string) {
 	waiting = slices.DeleteFunc(slices.Clone(waiting), func(a status.App) bool { return a.Next == "" })
-	groups := report.GroupBy(waiting, func(a status.App) string { return a.Next })
+	groups := group.By(waiting, func(a status.App) string { return a.Next })
 	for _, same := range groups {
 		step, names := same[0].Next, []string{same[0].App, "app/" + same[0].App, same[0].Application}
 		namesApp := slices.ContainsFunc(strings.Fields(step), func(word string) bool { return slices.Contains(names, word) })

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -66,7 +67,7 @@ func (v View) editedApplications(apps []result.App) []report.Group {
 func (v View) groupObjects(objects []editedObject) (groups []report.Group) {
 	nameOf := func(o editedObject) string { return o.name }
 	changeOf := func(o editedObject) string { return o.fate + "\n" + strings.Join(o.lines, "\n") }
-	sameChanges := report.GroupBy(objects, changeOf)
+	sameChanges := group.By(objects, changeOf)
 	for i, same := range sameChanges {
 		if i == maxObjectGroups && !v.Wide {
 			others := report.Distinct(slices.Concat(sameChanges[i:]...), nameOf)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -53,7 +54,7 @@ func tally[T any](list []T, noun string, word func(T) string) string {
 
 // counts formats the count of each group, largest first, as in "2 to update, 1 blocked".
 func counts[T any](list []T, word func(T) string) string {
-	groups := report.GroupBy(list, word)
+	groups := group.By(list, word)
 	slices.SortStableFunc(groups, func(a, b []T) int { return len(b) - len(a) })
 	var parts []string
 	for _, same := range groups {
