@@ -150,7 +150,7 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 		for _, n := range named {
 			for _, form := range shapes(n.value, step.Key, g.Path[i+1:]) {
 				// The key stands for the first i+1 steps of the field's path.
-				routes = append(routes, route{at: itempath.Of(n.key), depth: i + 1, shape: form})
+				routes = append(routes, route{valuesPath: itempath.Of(n.key), depth: i + 1, shape: form})
 			}
 		}
 	}
@@ -160,12 +160,12 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 // byName guesses the keys for a field from the field's name. It adds a probe for each such key, and returns the new probes.
 func (s *search) byName(g *goal) []*probe {
 	routes := s.routesByName(g, presentShape)
-	around := merge.At(g.before, parentOf(g.Path))
+	around := merge.At(g.objectBefore, parentOf(g.Path))
 	// For a field that has no scalar yet, also try the keys that share content with the map or list around it.
 	var neighbours []route
 	for _, n := range s.nodes {
 		if !isScalar(g.Before) && sharesContent(n.value, around) {
-			neighbours = append(neighbours, route{at: itempath.Of(n.key), depth: len(g.Path) - 1})
+			neighbours = append(neighbours, route{valuesPath: itempath.Of(n.key), depth: len(g.Path) - 1})
 		}
 	}
 	return s.addProbes(g, append(routes, neighbours[:min(len(neighbours), maxCandidates)]...))
@@ -201,7 +201,7 @@ func (s *search) byValue(g *goal) []*probe {
 		if !isScalar(leaf.Value) || isEmpty(leaf.Value) || s.isCopyOfGlobal(leaf.At) {
 			continue
 		}
-		r := route{at: leaf.Path, depth: len(g.Path)} // The key stands for the whole field.
+		r := route{valuesPath: leaf.Path, depth: len(g.Path)} // The key stands for the whole field.
 		text := fmt.Sprint(leaf.Value)
 		_, isSwitch := leaf.Value.(bool)
 		isMultiline := state.IsMergeable(leaf.Value)
@@ -246,21 +246,34 @@ func changedLines(c merge.Change) []string {
 
 // lastResorts returns the probes to try last. Their markers are more likely to hide another key, or to break the chart.
 func (s *search) lastResorts(g *goal) []*probe {
-	if g.isImage() { // Try the registry keys, together with the probes that the chart has accepted.
-		var routes []route
-		for _, n := range s.keysNamed("registry") {
-			routes = append(routes, route{at: itempath.Of(n.key), depth: len(g.Path)})
-		}
-		return slices.Concat(g.probesWith(isAccepted), s.addProbes(g, routes))
+	if g.isImage() {
+		accepted := g.probesWith(isAccepted)
+		return slices.Concat(accepted, s.addRegistryProbes(g))
 	}
-	// Try the empty keys in other shapes, such as a list in place of {}. Skip the keys that work already.
-	works := map[string]bool{}
-	wasRenderedAsValue := func(m *mark) bool { return m.isWhole }
-	for _, p := range g.probesWith(wasRenderedAsValue) {
-		works[itempath.String(p.at)] = true
+	return s.addProbesInOtherShapes(g)
+}
+
+// addRegistryProbes adds a probe for each key that may hold the registry of the goal's image, and returns the new probes.
+func (s *search) addRegistryProbes(g *goal) []*probe {
+	var routes []route
+	for _, n := range s.keysNamed("registry") {
+		routes = append(routes, route{valuesPath: itempath.Of(n.key), depth: len(g.Path)})
+	}
+	return s.addProbes(g, routes)
+}
+
+// addProbesInOtherShapes adds probes that try the empty keys in other shapes, such as a list in place of {}, and returns
+// the new probes. It skips the keys that work in their present shape.
+func (s *search) addProbesInOtherShapes(g *goal) []*probe {
+	workingKeys := map[string]bool{}
+	for _, p := range g.probesWith(isAccepted) {
+		if p.wasRenderedAsValue {
+			workingKeys[itempath.String(p.valuesPath)] = true
+		}
 	}
 	routes := s.routesByName(g, otherShapes)
-	return s.addProbes(g, slices.DeleteFunc(routes, func(r route) bool { return works[itempath.String(r.at)] }))
+	routes = slices.DeleteFunc(routes, func(r route) bool { return workingKeys[itempath.String(r.valuesPath)] })
+	return s.addProbes(g, routes)
 }
 
 func (g *goal) isImage() bool { return isScalar(g.Before) && g.Path[len(g.Path)-1].Key == "image" }

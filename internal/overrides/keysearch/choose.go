@@ -20,8 +20,9 @@ var errLosesFields = errors.New("it would take other fields away")
 // option is a way to reach a goal.
 type option struct {
 	steps []step
-	// spread counts the other places that its markers have reached, and reach the goals.
-	spread, reach int
+	// sideEffects counts the places outside the goals that its markers have reached.
+	sideEffects  int
+	goalsReached int
 	// isUntested is true if no marker has shown that it works.
 	isUntested bool
 }
@@ -56,35 +57,39 @@ func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []opti
 	return options
 }
 
-// addUntested adds an option for each key that a marker cannot test. It then sorts the goal's options, best first, drops
-// duplicates, and keeps at most maxOptions.
-func (g *goal) addUntested() {
-	_, wasSwitch := g.Before.(bool)
-	_, isSwitch := g.After.(bool)
+// addUntestedOptions adds an option for each key that a marker cannot test: either the chart has refused the marker, or
+// the field is a boolean, whose key a template may check without printing it.
+func (g *goal) addUntestedOptions() {
+	_, wasBoolean := g.Before.(bool)
+	_, becomesBoolean := g.After.(bool)
+	isBoolean := wasBoolean || becomesBoolean
 	for _, p := range g.probes {
-		// A template that only checks whether a key is true never prints the marker.
-		wasPrinted := p.isWhole
-		isOnlyCondition := (wasSwitch || isSwitch) && !wasPrinted
-		if p.refused || isOnlyCondition {
+		mayBeCondition := isBoolean && !p.wasRenderedAsValue
+		if p.refused || mayBeCondition {
 			g.options = append(g.options, option{steps: []step{{probe: p, change: g.Change}}, isUntested: true})
 		}
 	}
-	// A lower rank is better. Tested options come first: those with the fewest side effects, then those that reach most goals.
-	rank := func(o option) []int {
-		if o.isUntested {
-			nameMatch := affinity(o.steps[0].at, g.object.Name)
-			return []int{1, -nameMatch}
-		}
-		isUnset := !slices.ContainsFunc(o.steps, func(s step) bool { return s.isSet })
-		sideEffects, goalsReached := o.spread, o.reach
-		return []int{0, sideEffects, -goalsReached, len(o.steps), oneIf(isUnset)}
-	}
-	slices.SortStableFunc(g.options, func(a, b option) int { return slices.Compare(rank(a), rank(b)) })
+}
+
+// keepBestOptions sorts the goal's options, best first, drops duplicates, and keeps at most maxOptions.
+func (g *goal) keepBestOptions() {
+	slices.SortStableFunc(g.options, func(a, b option) int { return slices.Compare(g.rank(a), g.rank(b)) })
 	var distinct []option
-	for _, same := range group.By(g.options, option.id) {
-		distinct = append(distinct, same[0])
+	for _, duplicates := range group.By(g.options, option.id) {
+		distinct = append(distinct, duplicates[0])
 	}
 	g.options = distinct[:min(len(distinct), maxOptions)]
+}
+
+// rank returns the sort key of an option, most important criterion first. A lower rank is better.
+func (g *goal) rank(o option) []int {
+	const tested, untested = 0, 1
+	if o.isUntested {
+		nameMatch := affinity(o.steps[0].valuesPath, g.object.Name)
+		return []int{untested, -nameMatch}
+	}
+	editsSetKey := slices.ContainsFunc(o.steps, func(s step) bool { return s.isSet })
+	return []int{tested, o.sideEffects, -o.goalsReached, len(o.steps), oneIf(!editsSetKey)}
 }
 
 // id returns a text that is equal for two options that write the same values at the same places.
@@ -154,16 +159,16 @@ func (s *search) tryBestOptions(ctx context.Context, goals []*goal) (best plan, 
 	if err != nil {
 		return best, false
 	}
-	losesFields := func(g *goal) bool { return len(g.lost(g.options[0], best.output)) > 0 }
+	losesFields := func(g *goal) bool { return len(g.restoringSteps(g.options[0], best.output)) > 0 }
 	return best, !slices.ContainsFunc(goals, losesFields)
 }
 
 // reach extends the plan p with the first option that works for the goal g. If no option works, it sets g.miss and returns
 // p unchanged.
 func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
-	holdsAlready := p.output != nil && g.holds(p.output.object(g.object))
+	holdsAlready := p.output != nil && g.isMetBy(p.output.object(g.object))
 	// An earlier edit of the plan may have set this field too. Then the goal needs no edit of its own.
-	if holdsAlready && len(g.lost(g.options[0], p.output)) == 0 {
+	if holdsAlready && len(g.restoringSteps(g.options[0], p.output)) == 0 {
 		return s.with(p, g, nil)
 	}
 	miss := &Miss{Object: g.object, Field: g.Path}
@@ -193,7 +198,7 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	if err != nil {
 		return p, err
 	}
-	lost := g.lost(o, p.output)
+	lost := g.restoringSteps(o, p.output)
 	if len(lost) == 0 {
 		return p, nil
 	}
@@ -201,33 +206,34 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 		return p, errLosesFields
 	}
 	p, err = s.prove(ctx, s.with(p, g, lost))
-	if err == nil && len(g.lost(o, p.output)) > 0 {
+	if err == nil && len(g.restoringSteps(o, p.output)) > 0 {
 		err = errLosesFields
 	}
 	return p, err
 }
 
-// lost returns the steps that restore the fields that an option has removed by accident. For example, setting
-// resources.limits can drop the default resources.requests. The given output is a render with the option applied.
-func (g *goal) lost(o option, out *output) (steps []step) {
+// restoringSteps returns the steps that restore the fields that an option has removed by accident. For example, setting
+// resources.limits can drop the default resources.requests.
+func (g *goal) restoringSteps(o option, renderWithOption *output) (steps []step) {
 	p := o.steps[0].probe
-	part := itempath.String(g.Path[:p.depth]) // The option's key controls only this part of the object.
-	for _, c := range changesBetween(out.object(g.object), g.after) {
-		isInPart := len(c.Path) > p.depth && itempath.String(c.Path[:p.depth]) == part
-		had := merge.At(g.before, c.Path)
-		isListItem := c.Path[len(c.Path)-1].IsIndex
-		if isListItem { // Indexes can shift, so look for the item anywhere in the old list.
-			items, _ := merge.At(g.before, parentOf(c.Path)).([]any)
-			copies := count(items, c.After)
-			had = items[:copies] // It only matters whether this is empty.
-		}
+	controlledByKey := g.Path[:p.depth]
+	rendered := renderWithOption.object(g.object)
+	for _, c := range changesBetween(rendered, g.objectAfter) {
 		isMissingInRender := merge.IsAbsent(c.Before)
-		isLost := isMissingInRender && !isEmpty(had)
-		if isInPart && isLost {
+		if isMissingInRender && isBelow(c.Path, controlledByKey) && g.hadOriginally(c) {
 			steps = append(steps, step{probe: p, change: c})
 		}
 	}
 	return steps
+}
+
+// hadOriginally reports whether the object, before any edit, had the field or list item that a change adds.
+func (g *goal) hadOriginally(c merge.Change) bool {
+	if endsInIndex(c.Path) { // Indexes can shift, so look for the item anywhere in the list.
+		items, _ := merge.At(g.objectBefore, parentOf(c.Path)).([]any)
+		return count(items, c.After) > 0
+	}
+	return !isEmpty(merge.At(g.objectBefore, c.Path))
 }
 
 // with returns a copy of p to which it has added the goal g and the edits for steps. It skips a step that cannot be
@@ -235,7 +241,7 @@ func (g *goal) lost(o option, out *output) (steps []step) {
 func (s *search) with(p plan, g *goal, steps []step) plan {
 	p.goals = append(slices.Clip(p.goals), g)
 	for _, next := range steps {
-		edit, ok := s.edit(p.tree, g, next.route, next.change)
+		edit, ok := s.valuesEdit(p.tree, g, next.route, next.change)
 		if !ok {
 			continue
 		}
@@ -277,7 +283,7 @@ func (s *search) prove(ctx context.Context, p plan) (plan, error) {
 	if err != nil {
 		return p, err
 	}
-	if slices.ContainsFunc(p.goals, func(g *goal) bool { return !g.holds(p.output.object(g.object)) }) {
+	if slices.ContainsFunc(p.goals, func(g *goal) bool { return !g.isMetBy(p.output.object(g.object)) }) {
 		return p, errNotAsWanted
 	}
 	return p, nil

@@ -16,9 +16,9 @@ import (
 // goal is one wanted field of an object.
 type goal struct {
 	merge.Change
-	object        manifest.ID
-	before, after map[string]any
-	shown         map[string]any // It is Want.Shown.
+	object                    manifest.ID
+	objectBefore, objectAfter map[string]any
+	shown                     map[string]any // It is Want.Shown.
 
 	// sources holds each probe whose marker has arrived.
 	probes, sources []*probe
@@ -33,7 +33,7 @@ func (w Want) Fields() []merge.Change { return changesBetween(asObject(w.Before)
 func goalsOf(w Want) (goals []*goal) {
 	before, after := asObject(w.Before), asObject(w.After)
 	for _, change := range changesBetween(before, after) {
-		goals = append(goals, &goal{Change: change, object: w.ID, before: before, after: after, shown: w.Shown})
+		goals = append(goals, &goal{Change: change, object: w.ID, objectBefore: before, objectAfter: after, shown: w.Shown})
 	}
 	return goals
 }
@@ -66,7 +66,7 @@ func (g *goal) isMasked(c merge.Change) bool {
 	if g.shown == nil {
 		return false
 	}
-	if c.Path[len(c.Path)-1].IsIndex {
+	if endsInIndex(c.Path) {
 		items, _ := merge.At(g.shown, parentOf(c.Path)).([]any)
 		isShownInFull := count(items, c.After) > 0
 		return !isShownInFull
@@ -75,32 +75,43 @@ func (g *goal) isMasked(c merge.Change) bool {
 	return merge.IsAbsent(shown) || HasMask(shown)
 }
 
-// holds reports whether the given rendered object has the wanted value in the goal's field.
-func (g *goal) holds(object map[string]any) bool {
+// isMetBy reports whether a rendered object has the wanted value in the goal's field.
+func (g *goal) isMetBy(object map[string]any) bool {
 	if object == nil {
 		return false
 	}
-	if g.Path[len(g.Path)-1].IsIndex { // The chart decides on the order, so count the old and the new item instead.
-		items, _ := merge.At(object, parentOf(g.Path)).([]any)
-		wanted, _ := merge.At(g.after, parentOf(g.Path)).([]any)
-		isAsOftenAsWanted := func(item any) bool { return count(items, item) == count(wanted, item) }
-		return isAsOftenAsWanted(g.Before) && isAsOftenAsWanted(g.After)
+	if endsInIndex(g.Path) {
+		return g.hasWantedItemCounts(object)
 	}
 	found := valuesAt(object, g.Path)
-	if merge.IsAbsent(g.After) {
+	wantsRemoval := merge.IsAbsent(g.After)
+	if wantsRemoval {
 		hasContent := func(value any) bool { return !tree.IsEmpty(value) }
 		return !slices.ContainsFunc(found, hasContent)
 	}
-	if len(found) != 1 {
-		return false
-	}
+	return len(found) == 1 && g.isWantedValue(found[0])
+}
+
+// hasWantedItemCounts reports whether the goal's old and new list item each occur in a rendered object as often as in the
+// wanted object. Their positions do not matter, because the chart decides on the order.
+func (g *goal) hasWantedItemCounts(object map[string]any) bool {
+	list := parentOf(g.Path)
+	rendered, _ := merge.At(object, list).([]any)
+	wanted, _ := merge.At(g.objectAfter, list).([]any)
+	hasWantedCount := func(item any) bool { return count(rendered, item) == count(wanted, item) }
+	return hasWantedCount(g.Before) && hasWantedCount(g.After)
+}
+
+// isWantedValue reports whether a rendered value satisfies the goal. A list item may have further fields.
+func (g *goal) isWantedValue(rendered any) bool {
+	wanted := g.After
 	if isItem(g.Path) {
-		return hasFields(found[0], g.After)
+		return hasFields(rendered, wanted)
 	}
 	// A quantity means the same as a number and as a string, as in cpu: 1 and cpu: "1".
-	areQuantities := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), found[0], g.After)
-	isSameQuantity := areQuantities && fmt.Sprint(found[0]) == fmt.Sprint(g.After)
-	return isSameQuantity || values.Equal(found[0], g.After)
+	areQuantities := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), rendered, wanted)
+	isSameQuantity := areQuantities && fmt.Sprint(rendered) == fmt.Sprint(wanted)
+	return isSameQuantity || values.Equal(rendered, wanted)
 }
 
 // lastKeys returns the steps of path after its last list item: resources.limits for containers[0].resources.limits. A path
@@ -151,6 +162,14 @@ func hasFields(item, wanted any) bool {
 }
 
 func parentOf(path merge.Path) merge.Path { return path[: len(path)-1 : len(path)-1] }
+
+// isBelow reports whether a path leads to something inside ancestor, as resources.limits does for resources.
+func isBelow(path, ancestor merge.Path) bool {
+	return len(path) > len(ancestor) && itempath.String(path[:len(ancestor)]) == itempath.String(ancestor)
+}
+
+// endsInIndex reports whether a path ends in a list item that it names by position, as args[2] does.
+func endsInIndex(path merge.Path) bool { return path[len(path)-1].IsIndex }
 
 // isItem reports whether a path ends in an item of a list.
 func isItem(path merge.Path) bool {

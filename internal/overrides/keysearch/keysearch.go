@@ -123,7 +123,7 @@ func (w Want) Lacks(documents []manifest.Text) merge.Path {
 	s := &search{parsed: map[string][]manifest.Object{}}
 	object := s.objectIn(documents, w.ID)
 	for _, g := range goalsOf(w) {
-		if !g.holds(object) {
+		if !g.isMetBy(object) {
 			return g.Path
 		}
 	}
@@ -151,13 +151,14 @@ func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
 	})
 	s.markRound(ctx, s.open(needsLastResort), s.lastResorts)
 	for _, g := range s.goals {
-		g.addUntested()
+		g.addUntestedOptions()
+		g.keepBestOptions()
 	}
 }
 
 // hasExactOption reports whether the goal has an option whose markers appeared only at wanted fields.
 func (g *goal) hasExactOption() bool {
-	return slices.ContainsFunc(g.options, func(o option) bool { return o.spread == 0 })
+	return slices.ContainsFunc(g.options, func(o option) bool { return o.sideEffects == 0 })
 }
 
 // open returns the goals for which isOpen is true.

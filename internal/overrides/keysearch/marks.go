@@ -25,10 +25,12 @@ type mark struct {
 
 	// refused is true if the marker breaks the render, or takes a goal's object or field away.
 	refused bool
-	// arrived is true once the marker has reached a goal, and isWhole once it was a whole value in any object.
-	arrived, isWhole bool
-	// reach is the most goals that it has reached in one render.
-	reach int
+	// arrived is true once the marker has reached a goal.
+	arrived bool
+	// wasRenderedAsValue is true once the marker was the whole value of a field, in any object.
+	wasRenderedAsValue bool
+	// goalsReached is the most goals that it has reached in one render.
+	goalsReached int
 	// isElsewhere is true if it has shown up outside the goals.
 	isElsewhere bool
 }
@@ -39,7 +41,7 @@ type mark struct {
 // key of the second kind would hide that the shared key changes those places too.
 func mayBeHidden(m *mark) bool {
 	isOfAnother := m.isElsewhere && !m.arrived
-	isOwnKey := m.reach == 1 || isOfAnother
+	isOwnKey := m.goalsReached == 1 || isOfAnother
 	return m.place[0].Key == "global" || !isOwnKey
 }
 
@@ -57,10 +59,10 @@ func (g *goal) probesWith(passes func(*mark) bool) []*probe {
 	return slices.DeleteFunc(slices.Clone(g.probes), func(p *probe) bool { return p.refused || !passes(p.mark) })
 }
 
-// sample returns a change that puts the marker mark at the goal's field. For a scalar field, the marker replaces the
+// markerChange returns a change that puts the marker mark at the goal's field. For a scalar field, the marker replaces the
 // value. For a map, the marker is a new entry. For a list, or an item that is added or removed, the marker is in a new
 // item.
-func (g *goal) sample(mark any) merge.Change {
+func (g *goal) markerChange(mark any) merge.Change {
 	value := g.After
 	if merge.IsAbsent(value) {
 		value = g.Before
@@ -107,48 +109,66 @@ func markedItem(item, mark any) any {
 // isOfScalar reports whether the goal's marker replaces the value of the field. It is false if the marker is added as a
 // new map entry or list item.
 func (g *goal) isOfScalar() bool {
-	sample := g.sample("")
-	isNewItem := isItem(sample.Path) && merge.IsAbsent(sample.Before)
-	return len(sample.Path) == len(g.Path) && !isNewItem
+	change := g.markerChange("")
+	isNewItem := isItem(change.Path) && merge.IsAbsent(change.Before)
+	return len(change.Path) == len(g.Path) && !isNewItem
 }
 
 // markEdit returns the edit that writes a marker at the route's key in the given values.
 func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (customedit.ItemEdit, bool) {
 	if r.shape == asLines { // A text of several lines gets the marker as a final comment.
-		text, _ := merge.At(root, r.at).(string)
-		return newText(r.at, text, fmt.Sprintf("%s\n# %s\n", strings.TrimRight(text, "\n"), mark)), true
+		text, _ := merge.At(root, r.valuesPath).(string)
+		return newText(r.valuesPath, text, fmt.Sprintf("%s\n# %s\n", strings.TrimRight(text, "\n"), mark)), true
 	}
-	return s.edit(root, g, r, g.sample(mark))
+	return s.valuesEdit(root, g, r, g.markerChange(mark))
 }
 
-// addProbes adds a probe for each route that can make the goal's change, and returns the new ones.
+// placeholderMarker stands in for a marker that has not been chosen yet.
+const placeholderMarker = "marker"
+
+// addProbes adds a probe to the goal for each route that can make its change, and returns the new probes.
 func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 	for _, r := range routes {
-		// The key must accept both a marker and the wanted value. A placeholder serves as the marker here.
-		marking, ok := s.markEdit(s.effective, g, r, "marker")
-		if !ok || !s.applies(marking) {
+		p, ok := s.probeFor(g, r)
+		if !ok {
 			continue
 		}
-		wanted, ok := s.edit(s.effective, g, r, g.Change)
-		if !ok || !s.applies(wanted) {
-			continue
-		}
-		// Probes that put the same marker at the same place share one mark.
-		sample := g.sample("marker")
-		id := fmt.Sprint(itempath.String(marking.Path), marking.Operation, sample.After)
-		if r.shape == asYAML {
-			id += itempath.String(sample.Path[r.depth:])
-		}
-		if s.marks[id] == nil {
-			s.marks[id] = s.newMark(g, r, marking.Path)
-		}
-		p := &probe{route: r, mark: s.marks[id], goal: g}
-		if !slices.ContainsFunc(g.probes, func(other *probe) bool { return other.mark == p.mark }) {
+		isDuplicate := slices.ContainsFunc(g.probes, func(other *probe) bool { return other.mark == p.mark })
+		if !isDuplicate {
 			g.probes = append(g.probes, p)
 			added = append(added, p)
 		}
 	}
 	return added
+}
+
+// probeFor returns the probe that tests whether a route leads to a goal. It reports false unless the route's key can take
+// both a marker and the wanted value.
+func (s *search) probeFor(g *goal, r route) (*probe, bool) {
+	markerEdit, ok := s.markEdit(s.effective, g, r, placeholderMarker)
+	if !ok || !s.applies(markerEdit) {
+		return nil, false
+	}
+	wantedEdit, ok := s.valuesEdit(s.effective, g, r, g.Change)
+	if !ok || !s.applies(wantedEdit) {
+		return nil, false
+	}
+	return &probe{route: r, mark: s.sharedMark(g, r, markerEdit), goal: g}, true
+}
+
+// sharedMark returns the mark for an edit that writes a marker, and creates it on first use. Probes that put the same
+// marker at the same place get the same mark.
+func (s *search) sharedMark(g *goal, r route, markerEdit customedit.ItemEdit) *mark {
+	change := g.markerChange(placeholderMarker)
+	id := fmt.Sprint(itempath.String(markerEdit.Path), markerEdit.Operation, change.After)
+	if r.shape == asYAML { // One string of YAML has several places for a marker.
+		pathInString := change.Path[r.depth:]
+		id += itempath.String(pathInString)
+	}
+	if s.marks[id] == nil {
+		s.marks[id] = s.newMark(g, r, markerEdit.Path)
+	}
+	return s.marks[id]
 }
 
 func (s *search) applies(edit customedit.ItemEdit) bool {
@@ -163,7 +183,7 @@ func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	var imitated any // This is the value that the marker will resemble.
 	switch {
 	case r.shape == asYAML && isScalar(g.Before): // The value is inside a string of YAML.
-		text, _ := merge.At(s.effective, r.at).(string)
+		text, _ := merge.At(s.effective, r.valuesPath).(string)
 		m.isSet = strings.Contains(text, fmt.Sprint(g.Before))
 		m.present = g.Before
 		imitated = g.Before
@@ -185,7 +205,7 @@ func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*go
 	shapes := map[string][]shape{}
 	for _, g := range goals {
 		for _, p := range probesOf(g) {
-			key := itempath.String(p.at)
+			key := itempath.String(p.valuesPath)
 			if !slices.Contains(shapes[key], p.shape) {
 				shapes[key] = append(shapes[key], p.shape)
 			}
@@ -249,7 +269,7 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 				arrivals[i] = append(arrivals[i], p)
 				goalsReached[p.mark]++
 				p.arrived = true
-				p.reach = max(p.reach, goalsReached[p.mark])
+				p.goalsReached = max(p.goalsReached, goalsReached[p.mark])
 			}
 		}
 	}
@@ -259,12 +279,12 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
 		m.isElsewhere = m.isElsewhere || count > goalsReached[m]
 	}
 	for i, g := range s.goals {
-		// Score each new option by its side effects (spread) and by the number of goals that it serves (reach).
+		// Score each new option by its side effects and by the number of goals that it serves.
 		for _, o := range g.optionsFor(arrivals[i], out.object(g.object)) {
 			for _, step := range o.steps {
 				outsideGoals := occurrences[step.mark] - goalsReached[step.mark]
-				o.spread += max(outsideGoals, 0)
-				o.reach = max(o.reach, goalsReached[step.mark])
+				o.sideEffects += max(outsideGoals, 0)
+				o.goalsReached = max(o.goalsReached, goalsReached[step.mark])
 			}
 			g.options = append(g.options, o)
 		}
@@ -301,18 +321,18 @@ func (s *search) withMarks(probes []*probe) map[string]any {
 
 // arrivesIn reports whether the marker is at the goal's field in a version of the object.
 func (p *probe) arrivesIn(object map[string]any) bool {
-	sample := p.goal.sample(p.Value) // This is the change that the marker should cause in the object.
+	change := p.goal.markerChange(p.Value) // This is the change that the marker should cause in the object.
 	if p.goal.isOfScalar() {
-		return slices.ContainsFunc(valuesAt(object, sample.Path), func(value any) bool {
+		return slices.ContainsFunc(valuesAt(object, change.Path), func(value any) bool {
 			return isScalar(value) && p.Index(fmt.Sprint(value)) >= 0
 		})
 	}
-	if !isItem(sample.Path) { // The marker is a new key of a map.
-		return len(valuesAt(object, sample.Path)) > 0
+	if !isItem(change.Path) { // The marker is a new key of a map.
+		return len(valuesAt(object, change.Path)) > 0
 	}
 	// The marker is in a new item of a list.
-	return slices.ContainsFunc(valuesAt(object, parentOf(sample.Path)), func(list any) bool {
+	return slices.ContainsFunc(valuesAt(object, parentOf(change.Path)), func(list any) bool {
 		items, _ := list.([]any)
-		return slices.ContainsFunc(items, func(item any) bool { return hasFields(item, sample.After) })
+		return slices.ContainsFunc(items, func(item any) bool { return hasFields(item, change.After) })
 	})
 }

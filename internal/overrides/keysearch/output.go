@@ -83,7 +83,7 @@ func (o *output) object(id manifest.ID) map[string]any {
 		return o.after[id]
 	}
 	i := slices.IndexFunc(o.search.goals, func(g *goal) bool { return g.object == id })
-	return o.search.goals[i].before
+	return o.search.goals[i].objectBefore
 }
 
 // countMarkers returns the number of places in the objects that have each marker. It notes which are a whole value.
@@ -112,7 +112,7 @@ func (o *output) countMarkers(marks map[*mark]bool) map[*mark]int {
 			for _, number := range marker.NumbersIn(text) {
 				if m := byNumber[number]; m != nil && !slices.Contains(known, number) {
 					places[m]++
-					m.isWhole = m.isWhole || text == m.Text()
+					m.wasRenderedAsValue = m.wasRenderedAsValue || text == m.Text()
 				}
 			}
 		}

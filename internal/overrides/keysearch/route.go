@@ -29,10 +29,10 @@ const (
 
 // route is a way from the values to a field.
 type route struct {
-	// at is the path in the values that stands for the first steps of the field's path. depth counts those steps.
-	at    merge.Path
-	depth int
-	shape shape
+	// valuesPath is the path in the values that stands for the first steps of the field's path. depth counts those steps.
+	valuesPath merge.Path
+	depth      int
+	shape      shape
 }
 
 // presentShape guesses the shape of a key from its current value. The result has exactly one shape.
@@ -65,37 +65,44 @@ func otherShapes(present any, field string, rest merge.Path) (others []shape) {
 	return slices.DeleteFunc(others, func(form shape) bool { return form == presentShape(present, field, rest)[0] })
 }
 
-// edit turns a change of the rendered object into an edit of the Helm values in root. The route says which key to edit.
-// It reports false if that key cannot make the change.
-func (s *search) edit(root map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
-	present := merge.At(root, r.at)
-	inner := merge.Change{Path: s.withOwnIndexes(g, r, c), Before: c.Before, After: c.After}
+// valuesEdit turns a change of the rendered object into an edit of the route's key in the Helm values. It reports false if
+// that key cannot make the change.
+func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
+	present := merge.At(helmValues, r.valuesPath)
+	belowKey := merge.Change{Path: s.pathBelowKey(g, r, c), Before: c.Before, After: c.After}
 	switch r.shape {
 	case asLines:
-		return editLines(r.at, present, c)
+		return editLines(r.valuesPath, present, c)
 	case asYAML:
-		return editYAML(r.at, present, inner)
+		return editYAML(r.valuesPath, present, belowKey)
 	case asEntries:
-		var isVariable bool
-		inner, isVariable = entryOf(r.at, inner)
-		if !isVariable {
-			return customedit.ItemEdit{}, false
-		}
+		return editEntries(helmValues, r.valuesPath, belowKey)
+	default:
+		return editInPlace(helmValues, r.valuesPath, belowKey)
 	}
-	return editInPlace(root, r.at, inner)
 }
 
-// withOwnIndexes returns the part of c.Path below the route's key, with its list indexes translated from the object to the
+// editEntries returns the edit for a key that holds environment variables as a map. It reports false if the change is not
+// about a variable, or does not fit the map.
+func editEntries(helmValues map[string]any, key merge.Path, c merge.Change) (customedit.ItemEdit, bool) {
+	entryChange, isVariable := entryOf(key, c)
+	if !isVariable {
+		return customedit.ItemEdit{}, false
+	}
+	return editInPlace(helmValues, key, entryChange)
+}
+
+// pathBelowKey returns the part of c.Path below the route's key, with its list indexes translated from the object to the
 // values. For example, args[2] of a container can be extraArgs[0] in the values. An index stays as it is if the list in
 // the values lacks the item.
-func (s *search) withOwnIndexes(g *goal, r route, c merge.Change) merge.Path {
+func (s *search) pathBelowKey(g *goal, r route, c merge.Change) merge.Path {
 	rest := slices.Clone(c.Path[r.depth:])
 	for i, step := range rest {
 		if !step.IsIndex {
 			continue
 		}
-		item := merge.At(g.before, c.Path[:r.depth+i+1])
-		items, _ := merge.At(s.effective, slices.Concat(r.at, rest[:i])).([]any)
+		item := merge.At(g.objectBefore, c.Path[:r.depth+i+1])
+		items, _ := merge.At(s.effective, slices.Concat(r.valuesPath, rest[:i])).([]any)
 		isSameItem := func(other any) bool { return !merge.IsAbsent(item) && values.Equal(other, item) }
 		if own := slices.IndexFunc(items, isSameItem); own >= 0 {
 			rest[i].Index = own
@@ -210,23 +217,30 @@ func reviseMap(text string, entries map[string]any) ([]byte, error) {
 	return values.Revise("", []byte(text), values.Merge(doc.Values, entries))
 }
 
-// editListInText returns the edit that changes an item in text, a string that holds a YAML list. If text is empty or does
-// not parse as a list, for example because of template actions, a new item can still be appended as lines of text.
-func editListInText(at merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
-	// Try the edit on values that hold only this text, to learn whether it parses as a list.
-	root := tree.Nested(itempath.Key(at), text)
-	edit, ok := editInPlace(root, at, c)
-	_, err := edit.Apply(root)
-	isList := err == nil && text != ""
-	appendsItem := edit.Operation == customedit.Append && len(c.Path) <= 1
-	if isList || !appendsItem {
-		return edit, ok
+// editListInText returns the edit that changes an item in a string that holds a YAML list. If the string is empty or does
+// not parse, for example because of template actions, a new item is appended as lines of text.
+func editListInText(key merge.Path, text string, c merge.Change) (customedit.ItemEdit, bool) {
+	valuesWithText := tree.Nested(itempath.Key(key), text)
+	edit, ok := editInPlace(valuesWithText, key, c)
+	_, err := edit.Apply(valuesWithText) // This trial fails if the text does not parse as a list.
+	needsTextEdit := err != nil || text == ""
+	isInsideItem := len(c.Path) > 1
+	appendsItem := edit.Operation == customedit.Append && !isInsideItem
+	if appendsItem && needsTextEdit {
+		return appendItemAsLines(key, text, c.After)
 	}
-	lines, err := values.Marshal([]any{c.After})
+	return edit, ok
+}
+
+// appendItemAsLines returns the edit that writes a YAML list item at the end of a string, starting on a new line.
+func appendItemAsLines(key merge.Path, text string, item any) (customedit.ItemEdit, bool) {
+	lines, err := values.Marshal([]any{item})
+	revised := text
 	if text != "" && !strings.HasSuffix(text, "\n") {
-		lines = append([]byte("\n"), lines...)
+		revised += "\n"
 	}
-	return newText(at, text, text+string(lines)), err == nil
+	revised += string(lines)
+	return newText(key, text, revised), err == nil
 }
 
 // newText returns the edit that changes the string at a path from before to after. If before has several lines, the edit

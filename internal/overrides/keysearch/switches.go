@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/guard"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -26,12 +25,14 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 	// A miss with a key has its explanation already.
 	missed = slices.DeleteFunc(slices.Clone(missed), func(g *goal) bool { return g.miss.Key != nil })
 	// The chart ignores a key if its marker was neither printed as a value nor seen at a wanted field.
-	isIgnored := func(m *mark) bool { return !m.isWhole && !m.arrived }
+	isIgnored := func(m *mark) bool { return !m.wasRenderedAsValue && !m.arrived }
 	// Collect one probe for each ignored key.
 	var ignored []*probe
 	for _, g := range missed {
 		for _, p := range g.probesWith(isIgnored) {
-			hasSameKey := func(other *probe) bool { return slices.Equal(itempath.Key(other.at), itempath.Key(p.at)) }
+			hasSameKey := func(other *probe) bool {
+				return slices.Equal(itempath.Key(other.valuesPath), itempath.Key(p.valuesPath))
+			}
 			if !slices.ContainsFunc(ignored, hasSameKey) {
 				ignored = append(ignored, p)
 			}
@@ -69,7 +70,7 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 		}
 		// Suggest the keys to use while the boolean stays on. They are its siblings, except those that need it off.
 		for _, p := range g.probes {
-			key := itempath.Key(p.at)
+			key := itempath.Key(p.valuesPath)
 			isSibling := len(key) > 1 && slices.Equal(key[:len(key)-1], suspect.key[:len(suspect.key)-1])
 			// The key is listed if Instead has it, or one of its parents.
 			isListed := slices.ContainsFunc(g.miss.Instead, key.HasPrefix)
@@ -89,7 +90,7 @@ func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 			continue
 		}
 		scope, name := guard.Split(n.key)
-		isInScope := func(p *probe) bool { return itempath.Key(p.at).HasPrefix(scope) }
+		isInScope := func(p *probe) bool { return itempath.Key(p.valuesPath).HasPrefix(scope) }
 		if slices.ContainsFunc(probes, isInScope) && strings.Contains(excerpts, "."+name) {
 			guards = append(guards, n)
 		}
@@ -106,18 +107,27 @@ func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
 // textBeforeFields returns the template text that precedes the probed fields. For a probe of the field resources, that is the
 // text just before each " resources:" in the templates.
 func (s *search) textBeforeFields(g *goal, probes []*probe) string {
-	fieldOf := func(p *probe) string {
-		// The probe's key stands for the first p.depth steps of the path. The last of them names the field.
-		name := g.Path[p.depth-1].Key
-		return " " + name + ":"
-	}
 	window := guard.Window{Before: guardDistance}
 	var excerpts strings.Builder
-	for _, same := range group.By(probes, fieldOf) {
-		field := fieldOf(same[0])
-		excerpts.WriteString(window.Excerpts(s.Templates(field), field))
+	for _, name := range g.fieldNames(probes) {
+		label := " " + name + ":"
+		templates := s.Templates(label)
+		excerpts.WriteString(window.Excerpts(templates, label))
 	}
 	return excerpts.String()
+}
+
+// fieldNames returns the names of the object's fields that the keys of the probes stand for, each once. For the goal
+// resources.limits.cpu and the key server.resources, the name is resources.
+func (g *goal) fieldNames(probes []*probe) (names []string) {
+	for _, p := range probes {
+		field := g.Path[:p.depth]
+		name := field[len(field)-1].Key
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // affinity scores how well a key matches the name of an object. It adds up the lengths of the parent keys that occur in

@@ -32,7 +32,9 @@ type Source struct {
 func (r Release) Trace(ctx context.Context, object manifest.Object, field merge.Path) (sources []Source, isComplete bool, err error) {
 	s := r.newSearch([]Want{{Before: object.Tree}})
 	fields := asObject(object.Tree)
-	newGoal := func(c merge.Change) *goal { return &goal{Change: c, object: object.ID, before: fields, after: fields} }
+	newGoal := func(c merge.Change) *goal {
+		return &goal{Change: c, object: object.ID, objectBefore: fields, objectAfter: fields}
+	}
 	value := merge.At(fields, field)
 	if isEmpty(value) {
 		sources = s.traceEmpty(ctx, field, newGoal)
@@ -106,7 +108,9 @@ func (s *search) traceScalars(ctx context.Context) {
 // the field becomes a source. Markers miss such a key if the template only tests it.
 func (s *search) traceSwitch(ctx context.Context, g *goal) {
 	switches := g.probesWith(func(m *mark) bool { return m.present == true || m.present == false })
-	slices.SortStableFunc(switches, func(a, b *probe) int { return affinity(b.at, g.object.Name) - affinity(a.at, g.object.Name) })
+	slices.SortStableFunc(switches, func(a, b *probe) int {
+		return affinity(b.valuesPath, g.object.Name) - affinity(a.valuesPath, g.object.Name)
+	})
 	for _, p := range switches[:min(len(switches), maxSwitches)] {
 		key := itempath.Key(p.place)
 		if len(key) < len(p.place) { // The boolean is inside a list.
@@ -118,7 +122,7 @@ func (s *search) traceSwitch(ctx context.Context, g *goal) {
 			continue
 		}
 		object := out.object(g.object)
-		if g.hasPlaceIn(object) && !g.holds(object) {
+		if g.hasPlaceIn(object) && !g.isMetBy(object) {
 			g.sources = append(g.sources, p)
 			return
 		}
@@ -149,7 +153,8 @@ func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(
 		g := newGoal(change)
 		s.goals = []*goal{g}
 		s.markRound(ctx, s.goals, s.byName)
-		g.addUntested() // This also sorts the options and drops duplicates.
+		g.addUntestedOptions()
+		g.keepBestOptions()
 		tested := slices.DeleteFunc(g.options, func(o option) bool { return o.isUntested })
 		for _, o := range tested {
 			sources = append(sources, s.emptySource(field, o.steps[0].route, example))
@@ -165,12 +170,12 @@ func (s *search) traceEmpty(ctx context.Context, field merge.Path, newGoal func(
 // that has reached the field.
 func (s *search) emptySource(field merge.Path, r route, example any) Source {
 	belowKey := field[min(r.depth, len(field)):] // The route's key stands for the first r.depth steps of the field.
-	source := Source{Field: field, Key: slices.Concat(r.at, belowKey), Takes: example}
+	source := Source{Field: field, Key: slices.Concat(r.valuesPath, belowKey), Takes: example}
 	switch r.shape {
 	case asEntries: // The key takes a map in place of the list.
 		source.Takes = map[string]any{}
 	case asYAML, asLines: // The key takes a string, which has no keys below it.
-		source.Key = r.at
+		source.Key = r.valuesPath
 		source.Takes = nil
 	}
 	return source
