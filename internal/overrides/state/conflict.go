@@ -30,8 +30,8 @@ func (j *judge) answers(key values.Path, m Merged) string {
 
 // sides holds what the platform and the user have changed, as phrases without secrets.
 type sides struct {
-	// theirs and ours are in conflict, and heldBack are the other changes of the platform.
-	theirs, ours, heldBack []string
+	// platform and user list the changes that are in conflict. heldBack lists the other changes of the platform.
+	platform, user, heldBack []string
 }
 
 // describeConflicts returns a message about the conflicts in m. It says where they are, what the platform and the override
@@ -49,7 +49,7 @@ func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 	for _, part := range []struct {
 		intro   string
 		phrases []string
-	}{{"The platform ", s.theirs}, {"The override ", s.ours}, {"Also held back: the platform ", s.heldBack}} {
+	}{{"The platform ", s.platform}, {"The override ", s.user}, {"Also held back: the platform ", s.heldBack}} {
 		if len(part.phrases) > 0 {
 			text += ". " + part.intro + joinFirst(part.phrases)
 		}
@@ -57,30 +57,59 @@ func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 	return text
 }
 
-// sidesOf describes what the platform and the user have each changed at the conflicts in m, and the platform's other
-// changes. If the override undoes a change of the platform, sidesOf describes only the platform's side. Secrets are masked.
-func (j *judge) sidesOf(leaf values.Leaf, m Merged) (s sides) {
+// sidesOf describes what the platform and the user have each changed in a merge with conflicts. Secrets are masked.
+func (j *judge) sidesOf(leaf values.Leaf, m Merged) sides {
 	if m.Has(merge.Undone) {
-		hidden, masker := j.masked(leaf.Path, leaf.Value, m.Value)
-		override, merged := hidden[0], hidden[1]
-		return sides{theirs: changePhrases(j.shownKey(leaf), nil, override, merged, masker)}
+		return sides{platform: j.undoneChanges(leaf, m)}
 	}
-	hidden, masker := j.masked(leaf.Path, m.Base, m.Last, m.Managed)
-	between := func(at merge.Path, before, after any) []string {
-		return changePhrases(j.shownKey(leaf), at, merge.At(before, at), merge.At(after, at), masker)
+	masked, masker := j.masked(leaf.Path, m.Base, m.Last, m.Managed)
+	versions := maskedMerge{
+		base: masked[0], user: masked[1], platform: masked[2],
+		shownKey: func() values.Path { return j.shownKey(leaf) }, masker: masker,
 	}
-	base, last, managed := hidden[0], hidden[1], hidden[2]
-	for _, c := range m.Conflicts {
-		theirs, ours := linesInConflict(merge.At(base, c.Path), merge.At(last, c.Path), merge.At(managed, c.Path))
-		if theirs == nil {
-			theirs = between(c.Path, base, managed)
-			ours = between(c.Path, base, last)
-		}
-		s.theirs = appendNew(s.theirs, theirs)
-		s.ours = appendNew(s.ours, ours)
+	return versions.describe(m.Conflicts)
+}
+
+// undoneChanges describes the changes of the platform that the override lacks. Secrets are masked.
+func (j *judge) undoneChanges(leaf values.Leaf, m Merged) []string {
+	masked, masker := j.masked(leaf.Path, leaf.Value, m.Value)
+	override, merged := masked[0], masked[1]
+	return changePhrases(j.shownKey(leaf), nil, override, merged, masker)
+}
+
+// maskedMerge holds the three values of a three-way merge, with their secrets masked.
+type maskedMerge struct {
+	base, user, platform any
+	shownKey             func() values.Path // It can be slow.
+	masker               *mask.Masker
+}
+
+// describe lists what each side has changed at the conflicts. The platform's other changes are listed as held back.
+func (m maskedMerge) describe(conflicts []merge.Conflict) (s sides) {
+	for _, conflict := range conflicts {
+		byPlatform, byUser := m.changesAt(conflict.Path)
+		s.platform = appendNew(s.platform, byPlatform)
+		s.user = appendNew(s.user, byUser)
 	}
-	s.heldBack = slices.DeleteFunc(between(nil, base, managed), func(text string) bool { return slices.Contains(s.theirs, text) })
+	var wholeValue merge.Path
+	allByPlatform := m.changesFromBase(m.platform, wholeValue)
+	isInConflict := func(change string) bool { return slices.Contains(s.platform, change) }
+	s.heldBack = slices.DeleteFunc(allByPlatform, isInConflict)
 	return s
+}
+
+// changesAt describes what each side has changed at a path. In a multi-line text, it prefers the lines that both have changed.
+func (m maskedMerge) changesAt(path merge.Path) (byPlatform, byUser []string) {
+	byPlatform, byUser = linesInConflict(merge.At(m.base, path), merge.At(m.user, path), merge.At(m.platform, path))
+	if byPlatform != nil {
+		return byPlatform, byUser
+	}
+	return m.changesFromBase(m.platform, path), m.changesFromBase(m.user, path)
+}
+
+// changesFromBase describes how one side of the merge differs from the base at a path.
+func (m maskedMerge) changesFromBase(side any, path merge.Path) []string {
+	return changePhrases(m.shownKey(), path, merge.At(m.base, path), merge.At(side, path), m.masker)
 }
 
 // appendNew appends the items of more that texts does not have yet. It modifies more.

@@ -25,121 +25,131 @@ type foundEdits struct {
 func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 	managed := tree.At(a.Managed.Values, key)
 	l := a.lineageOf(key)
-	if l.gives(managed) { // The recorded edits turn the managed value into the override.
-		return foundEdits{edits: l.recorded, base: managed}, nil
+	if l.editsReproduceOverride(managed) {
+		return foundEdits{edits: l.recordedEdits, base: managed}, nil
 	}
-	if l.kept == digestOf(managed) { // --keep was run on this managed value, so every difference is meant.
+	if l.isKeptFor(managed) { // After --keep, every difference is meant.
 		return foundEdits{edits: merge.Diff(l.base(managed), l.override), base: managed}, nil
 	}
 	// Go back to the moment when the override was written.
 	origin := a.Past.Origin(ctx, key, l.override)
-	recorded := foundEdits{edits: l.recorded, base: origin.Managed}
-	if l.isFollowed && l.gives(origin.Managed) {
+	recorded := foundEdits{edits: l.recordedEdits, base: origin.Managed}
+	if l.isFollowed && l.editsReproduceOverride(origin.Managed) {
 		return recorded, nil
 	}
-	l.read(origin)
+	l.loadHistory(origin)
 	// Conflicts are ignored here. Edits that were recorded to resolve a conflict are newer than the override, so they can
 	// conflict with the managed value that the override was written for.
-	result, _ := replay(l.recorded, origin.Managed, l.override)
+	result, _ := replay(l.recordedEdits, origin.Managed, l.override)
 	givesOverride := l.isFollowed && same(result, l.override)
 	platformChangedSince := !same(origin.Managed, managed)
-	matchesOlderVersion := slices.ContainsFunc(l.older, func(v Version) bool { return l.gives(v.Managed) })
+	matchesOlderVersion := slices.ContainsFunc(l.olderVersions, func(v Version) bool { return l.editsReproduceOverride(v.Managed) })
 	switch {
 	case givesOverride && platformChangedSince && !matchesOlderVersion:
 		return recorded, nil
 	case !origin.IsExact: // The override may be older than the known history.
 		return recorded, ErrNoHistory
 	}
-	return l.byHand(origin), nil
+	return l.allEdits(origin), nil
 }
 
 // lineage is an override with its recorded edits and its earlier versions.
 type lineage struct {
-	override   any
-	recorded   []merge.Edit
-	isFollowed bool
-	kept       string // the digest of the managed value for which the key was kept, or ""
-	// older is sorted newest first.
-	older []Version
-	// written is the author's date of the override's commit. isWithChoices is true if that commit changes overrides.yaml too.
-	written       time.Time
-	isWithChoices bool
+	override      any
+	recordedEdits []merge.Edit
+	isFollowed    bool
+	keptDigest    string // the digest of the managed value for which the key was kept, or ""
+	// olderVersions is sorted newest first.
+	olderVersions []Version
+	// authorDate and commitChangesChoices describe the commit that wrote the override. The choices are in overrides.yaml.
+	authorDate           time.Time
+	commitChangesChoices bool
 }
 
 func (a App) lineageOf(key values.Path) *lineage {
-	l := &lineage{override: tree.At(a.Custom.Values, key), kept: a.Choices.keep[key.String()]}
-	l.recorded, l.isFollowed = a.Choices.follow[key.String()]
+	l := &lineage{override: tree.At(a.Custom.Values, key), keptDigest: a.Choices.keep[key.String()]}
+	l.recordedEdits, l.isFollowed = a.Choices.follow[key.String()]
 	return l
 }
 
-// read loads the key's history into l, newest version first. It stops where older versions no longer matter.
-func (l *lineage) read(origin Origin) {
-	l.isWithChoices = origin.IsWithChoices
+// loadHistory fills l with the details of the commit that wrote the override, and with the versions before that commit.
+func (l *lineage) loadHistory(origin Origin) {
+	l.commitChangesChoices = origin.IsWithChoices
 	if origin.Commit != nil {
-		l.written = origin.Commit.Date
+		l.authorDate = origin.Commit.Date
 	}
-	// With --keep, the user has accepted that the override hides all earlier changes. So the history ends at a kept value.
-	if origin.Older == nil || l.kept == digestOf(origin.Managed) {
-		return
+	l.olderVersions = l.versionsBefore(origin)
+}
+
+// versionsBefore returns the versions of the key from before the override was written, newest first. It stops at a managed
+// value that the user has accepted with --keep, or where nobody had set the key yet.
+func (l *lineage) versionsBefore(origin Origin) (versions []Version) {
+	if origin.Older == nil || l.isKeptFor(origin.Managed) {
+		return nil
 	}
 	for version := range origin.Older {
-		l.older = append(l.older, version)
-		wasSetByNobody := isUnset(origin.Managed) && isUnset(version.Managed) && merge.IsAbsent(version.Override)
-		if wasSetByNobody || l.kept == digestOf(version.Managed) {
-			return
+		versions = append(versions, version)
+		isUnsetByPlatform := isUnset(origin.Managed) && isUnset(version.Managed)
+		isUnsetByBoth := isUnsetByPlatform && merge.IsAbsent(version.Override)
+		if isUnsetByBoth || l.isKeptFor(version.Managed) {
+			break
 		}
 	}
+	return versions
 }
+
+// isKeptFor reports whether the user ran --keep on the key while it had the given managed value.
+func (l *lineage) isKeptFor(managed any) bool { return l.keptDigest == digestOf(managed) }
 
 func (l *lineage) base(managed any) any { return baseFor(managed, l.override) }
 
-// fits reports whether the recorded edits have no conflict with a managed value.
-func (l *lineage) fits(managed any) bool {
-	_, conflicts := merge.Apply(l.recorded, l.base(managed))
+// editsFit reports whether the recorded edits have no conflict with a managed value.
+func (l *lineage) editsFit(managed any) bool {
+	_, conflicts := merge.Apply(l.recordedEdits, l.base(managed))
 	return len(conflicts) == 0
 }
 
-// gives reports whether the recorded edits turn a managed value into the override.
-func (l *lineage) gives(managed any) bool {
-	result, conflicts := replay(l.recorded, managed, l.override)
+// editsReproduceOverride reports whether the recorded edits turn a managed value into the override.
+func (l *lineage) editsReproduceOverride(managed any) bool {
+	result, conflicts := replay(l.recordedEdits, managed, l.override)
 	return len(conflicts) == 0 && same(result, l.override)
 }
 
-// byHand returns the recorded edits together with what a person has changed by hand since.
-func (l *lineage) byHand(origin Origin) foundEdits {
+// allEdits returns the recorded edits together with what a person has changed by hand since.
+func (l *lineage) allEdits(origin Origin) foundEdits {
 	value, base := l.backToLastFit(origin.Managed)
 	// Catch up first, so that a missed change of the platform is not taken for an edit by hand.
 	caughtUp := l.catchUp(value, base)
-	edits := merge.Amend(l.recorded, l.base(base), caughtUp.value)
+	edits := merge.Amend(l.recordedEdits, l.base(base), caughtUp.override)
 	return foundEdits{edits: edits, base: base, isInDoubt: caughtUp.isInDoubt}
 }
 
 // backToLastFit rewinds to the time before an unresolved conflict, so that the conflict is not taken for an edit by hand.
-// It returns the override and the managed value of that time, and drops the newer versions from l.older.
+// It returns the override and the managed value of that time, and drops the newer versions from l.olderVersions.
 // Without such a conflict, it returns both values unchanged.
 func (l *lineage) backToLastFit(managed any) (override, base any) {
 	// Find the newest managed value to which the recorded edits apply without a conflict.
-	lastFit := slices.IndexFunc(l.older, func(v Version) bool { return l.fits(v.Managed) })
-	if lastFit < 0 || l.fits(managed) {
+	lastFit := slices.IndexFunc(l.olderVersions, func(v Version) bool { return l.editsFit(v.Managed) })
+	if lastFit < 0 || l.editsFit(managed) {
 		return l.override, managed
 	}
-	base = l.older[lastFit].Managed
+	base = l.olderVersions[lastFit].Managed
 	old, now := l.base(base), l.base(managed)
-	if merge.Answers(l.recorded, old, now, l.override) { // The override has resolved the conflict.
+	if merge.Answers(l.recordedEdits, old, now, l.override) { // The override has resolved the conflict.
 		return l.override, managed
 	}
-	l.older = l.older[lastFit:]
+	l.olderVersions = l.olderVersions[lastFit:]
 
 	// Catching up from the newer value to the older one takes the platform's change back.
-	before, after := withEdits(l.recorded, old, now)
+	before, after := applyToBoth(l.recordedEdits, old, now)
 	hasPlatformChange := merge.IsBehind(l.override, after, before)
 	restoresRemoved := func(merge.Addition) bool { return hasPlatformChange } // In reverse, a removal is an addition.
 	return merge.CatchUp(l.override, after, before, restoresRemoved), base
 }
 
-// withEdits applies the user's edits to two managed values. The results then differ only where the user has edited nothing.
+// applyToBoth applies the user's edits to two managed values. The results then differ only where the user has edited nothing.
 // If a conflict needs a person to resolve it, both values are returned unedited.
-func withEdits(edits []merge.Edit, old, now any) (before, after any) {
+func applyToBoth(edits []merge.Edit, old, now any) (before, after any) {
 	before, oldConflicts := merge.Apply(edits, old)
 	after, newConflicts := merge.Apply(edits, now)
 	if !merge.AreDecidable(oldConflicts) || !merge.AreDecidable(newConflicts) {
@@ -150,102 +160,137 @@ func withEdits(edits []merge.Edit, old, now any) (before, after any) {
 
 // caughtUp is an override that has been given the changes of the platform that it lacked.
 type caughtUp struct {
-	value any
-	// since is the oldest managed value that the override was behind with. It is valid if the value has changed.
-	since     any
+	override any
+	// stuckAt is the oldest managed value whose change the override lacked. It is valid if the override has changed.
+	stuckAt   any
 	isInDoubt bool
 }
 
-// catchUp brings an override up to date with the platform's changes. For example, it adds a list item that the platform has
-// added since. It applies the change from each earlier managed value to the given one.
-func (l *lineage) catchUp(value, managed any) caughtUp {
-	result := caughtUp{value: value}
-	seen := []any{managed}
-	for i, version := range l.older {
-		if slices.ContainsFunc(seen, func(other any) bool { return same(other, version.Managed) }) {
+// catchUp gives an override the platform's changes that it has missed, such as a new list item.
+func (l *lineage) catchUp(override, managed any) caughtUp {
+	result := caughtUp{override: override}
+	for _, change := range l.changesLeadingTo(managed) {
+		updated, isInDoubt := change.applyTo(result.override)
+		if same(updated, result.override) {
 			continue
 		}
-		seen = append(seen, version.Managed)
-		backToVersion := l.older[:i+1] // Newest first.
-		change := step{lineage: l, since: backToVersion}
-		change.old, change.now = withEdits(l.recorded, l.base(version.Managed), l.base(managed))
-		if next := change.apply(result.value); !same(next, result.value) {
-			result.value = next
-			result.since = version.Managed // Ends as the oldest value that the override was stuck at.
-			if change.isInDoubt && l.isFollowed {
-				result.isInDoubt = true
-			}
+		result.override = updated
+		result.stuckAt = change.oldestVersion().Managed
+		if isInDoubt && l.isFollowed {
+			result.isInDoubt = true
 		}
 	}
 	return result
 }
 
-// step is the change from an earlier managed value to the one that an override is compared with.
-type step struct {
+// changesLeadingTo returns the change from each distinct earlier managed value to the given one, newest first.
+func (l *lineage) changesLeadingTo(managed any) (changes []platformChange) {
+	seen := []any{managed}
+	for i, version := range l.olderVersions {
+		isRepeated := slices.ContainsFunc(seen, func(other any) bool { return same(other, version.Managed) })
+		if isRepeated {
+			continue
+		}
+		seen = append(seen, version.Managed)
+		before, after := applyToBoth(l.recordedEdits, l.base(version.Managed), l.base(managed))
+		changes = append(changes, platformChange{lineage: l, before: before, after: after, versions: l.olderVersions[:i+1]})
+	}
+	return changes
+}
+
+// platformChange is the change from an earlier managed value to the one that an override is compared with.
+type platformChange struct {
 	*lineage
-	// old and now have the recorded edits.
-	old, now any
-	// since holds the versions back to the earlier managed value.
-	since     []Version
+	// before and after are the two managed values, with the recorded edits applied.
+	before, after any
+	// versions is sorted newest first, and ends with the version that has the earlier managed value.
+	versions []Version
+}
+
+func (c platformChange) oldestVersion() Version { return c.versions[len(c.versions)-1] }
+
+// applyTo updates an override with the platform's change. isInDoubt is true if a person may have left the change out on purpose.
+func (c platformChange) applyTo(override any) (updated any, isInDoubt bool) {
+	if merge.IsBehind(override, c.before, c.after) {
+		// The override still has something that the platform has changed or removed, so it gets the whole change.
+		isInDoubt = c.wasOnceApplied()
+		return merge.CatchUp(override, c.before, c.after, everyAddition), isInDoubt
+	}
+	// The override can lack only additions, which are decided one by one.
+	updated = merge.CatchUp(override, c.before, c.after, func(addition merge.Addition) bool {
+		decided := c.decideOn(addition)
+		isInDoubt = isInDoubt || decided.isInDoubt
+		return decided.shouldAdd
+	})
+	return updated, isInDoubt
+}
+
+// everyAddition makes merge.CatchUp copy all that the platform has added.
+func everyAddition(merge.Addition) bool { return true }
+
+// wasOnceApplied reports whether an earlier version of the override was up to date with the platform's change.
+func (c platformChange) wasOnceApplied() bool {
+	versionsAfterChange := c.versions[:len(c.versions)-1]
+	return slices.ContainsFunc(versionsAfterChange, func(v Version) bool {
+		return IsMergeable(v.Override) && !merge.IsBehind(v.Override, c.before, c.after)
+	})
+}
+
+// decision says what to do about an addition of the platform that an override lacks.
+type decision struct {
+	shouldAdd bool
+	// isInDoubt is true if the history does not tell whether a person has left the addition out on purpose.
 	isInDoubt bool
 }
 
-// apply updates an override with the platform's change from s.old to s.now.
-func (s *step) apply(value any) any {
-	if !merge.IsBehind(value, s.old, s.now) {
-		// The override can lack only additions, and s.takes decides on each.
-		return merge.CatchUp(value, s.old, s.now, s.takes)
+// decideOn decides whether to copy an addition of the platform, such as a new list item, into an override that lacks it.
+func (c platformChange) decideOn(addition merge.Addition) decision {
+	newestWithAddition := slices.IndexFunc(c.versions, func(v Version) bool { return addition.IsIn(v.Override) })
+	if newestWithAddition >= 0 {
+		versionsSinceRemoval := c.versions[:newestWithAddition]
+		return c.decideOnRemoved(versionsSinceRemoval)
 	}
-	// The override still has something that the platform has changed or removed, so it gets the whole change.
-	// But if an earlier override was up to date, a person may have gone back on purpose.
-	wasCurrent := func(v Version) bool { return IsMergeable(v.Override) && !merge.IsBehind(v.Override, s.old, s.now) }
-	afterChange := s.since[:len(s.since)-1] // The versions are newest first, and the last one is from before the change.
-	s.isInDoubt = slices.ContainsFunc(afterChange, wasCurrent)
-	return merge.CatchUp(value, s.old, s.now, func(merge.Addition) bool { return true })
-}
-
-// takes decides whether the override gets something that the platform has added, such as a list item.
-// The override gets it if it is missing by accident. If the history is unclear, takes sets s.isInDoubt.
-// Only a key that follows the platform gets an addition in doubt.
-func (s *step) takes(addition merge.Addition) bool {
-	// s.since lists the key's versions, newest first, back to the one before the platform's change.
-	lastWithAddition := slices.IndexFunc(s.since, func(v Version) bool { return addition.IsIn(v.Override) })
-	if lastWithAddition >= 0 {
-		// The override once had the addition, so a person has removed it. But a commit that also changes overrides.yaml
-		// can be a squash or a merge, which may have lost the addition by accident.
-		laterVersions := s.since[:lastWithAddition]
-		changesOverridesFile := func(v Version) bool { return v.IsWithChoices }
-		mayBeAccident := s.isWithChoices || slices.ContainsFunc(laterVersions, changesOverridesFile)
-		s.isInDoubt = s.isInDoubt || mayBeAccident
-		return mayBeAccident && s.isFollowed
+	if c.isNewerThanOverride() { // The override's author never saw the addition.
+		return decision{shouldAdd: true}
 	}
-	// A version without an override shows that the override was created later.
-	isNewerThanAddition := slices.ContainsFunc(s.since, func(v Version) bool { return merge.IsAbsent(v.Override) })
-	if !isNewerThanAddition { // The override is older than the addition, so its author never saw the addition.
-		return true
-	}
-	if !s.isFollowed {
-		return false
+	if !c.isFollowed {
+		return decision{shouldAdd: false}
 	}
 	// The author may have left the addition out on purpose. After a rebase, though, they never saw it.
-	s.isInDoubt = s.isInDoubt || !s.isRebased()
-	return true
+	return decision{shouldAdd: true, isInDoubt: !c.isRebased()}
+}
+
+// decideOnRemoved decides whether to put back an addition of the platform that the override once had. Its removal counts as
+// deliberate, unless a commit since then also changes overrides.yaml: that can be a squash or a merge, which may have lost it.
+func (c platformChange) decideOnRemoved(versionsSinceRemoval []Version) decision {
+	changesChoices := func(v Version) bool { return v.IsWithChoices }
+	mayBeAccident := c.commitChangesChoices || slices.ContainsFunc(versionsSinceRemoval, changesChoices)
+	if mayBeAccident {
+		return decision{shouldAdd: c.isFollowed, isInDoubt: true}
+	}
+	return decision{shouldAdd: false}
+}
+
+// isNewerThanOverride reports whether the key has had an override ever since before the platform's change.
+func (c platformChange) isNewerThanOverride() bool {
+	lacksOverride := func(v Version) bool { return merge.IsAbsent(v.Override) }
+	return !slices.ContainsFunc(c.versions, lacksOverride)
 }
 
 // isRebased reports whether the override seems to have been rebased onto the platform's change. The sign is an author date
 // before the commit date of that change. A squash cannot be detected this way.
-func (s *step) isRebased() bool {
-	if len(s.since) < 2 {
+func (c platformChange) isRebased() bool {
+	if len(c.versions) < 2 {
 		return false
 	}
-	// s.since lists the key's versions, newest first. The last has the old managed value, so the second to last made the change.
-	changedAt := s.since[len(s.since)-2].Committed
+	// The versions are newest first. The last has the old managed value, so the second to last made the change.
+	changedAt := c.versions[len(c.versions)-2].Committed
 	predatesChange := func(v Version) bool {
 		wasWrittenBefore := !v.Written.IsZero() && v.Written.Before(changedAt)
-		return wasWrittenBefore && same(v.Override, s.old) // s.old is the old managed value with the user's edits.
+		return wasWrittenBefore && same(v.Override, c.before)
 	}
-	current := Version{Override: s.override, Written: s.written}
-	return predatesChange(current) || slices.ContainsFunc(s.since, predatesChange)
+	current := Version{Override: c.override, Written: c.authorDate}
+	return predatesChange(current) || slices.ContainsFunc(c.versions, predatesChange)
 }
 
 // hiddenSince reports whether an override hides a change that the platform made before the override was last edited.
@@ -253,25 +298,32 @@ func (s *step) isRebased() bool {
 // It also returns the managed value from before that change. The key must not be one that follows the platform.
 func (a App) hiddenSince(key values.Path, origin Origin) (managed any, hides bool) {
 	l := a.lineageOf(key)
-	l.read(origin)
+	l.loadHistory(origin)
 	updated := l.catchUp(l.override, origin.Managed)
-	if !same(updated.value, l.override) {
-		return updated.since, true // since is the managed value that the override is stuck at.
+	if !same(updated.override, l.override) {
+		return updated.stuckAt, true
 	}
-	// Catching up skips a place that both sides have changed. Check the platform's previous change for such a conflict.
-	for _, v := range l.older {
+	// Catching up skips a place that both sides have changed, so look for such a conflict too.
+	return l.unresolvedConflict(origin)
+}
+
+// unresolvedConflict reports whether the platform's last change before the override was written conflicts with the user's
+// earlier edits, and the override leaves that conflict open. It also returns the managed value from before that change.
+func (l *lineage) unresolvedConflict(origin Origin) (managed any, isOpen bool) {
+	for _, v := range l.olderVersions {
 		if !IsMergeable(v.Override) {
 			break
 		}
-		if !same(v.Managed, origin.Managed) {
-			old := l.base(v.Managed)
-			if isUnset(origin.Managed) {
-				return v.Managed, false
-			}
-			earlierEdits := merge.Diff(old, v.Override)
-			isResolved := merge.Answers(earlierEdits, old, origin.Managed, l.override)
-			return v.Managed, !isResolved
+		if same(v.Managed, origin.Managed) {
+			continue
 		}
+		if isUnset(origin.Managed) {
+			return v.Managed, false
+		}
+		old := l.base(v.Managed)
+		earlierEdits := merge.Diff(old, v.Override)
+		isResolved := merge.Answers(earlierEdits, old, origin.Managed, l.override)
+		return v.Managed, !isResolved
 	}
 	return nil, false
 }

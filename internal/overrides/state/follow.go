@@ -61,20 +61,28 @@ type Merged struct {
 	edits []merge.Edit
 }
 
-// Merge finds the user's edits in the override of key, and applies them to managed. The only error is ErrNoHistory. With
-// that error, the result uses the recorded edits, but lacks the changes made by hand.
+// Merge finds the user's edits in the override of key, and applies them to the given managed value.
+// The only error is ErrNoHistory. The result is still usable then, but it has only the edits recorded in overrides.yaml.
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := tree.At(a.Custom.Values, key)
-	found, err := a.edits(ctx, key)
-	m := Merged{Managed: baseFor(managed, override), Base: baseFor(found.base, override), edits: found.edits}
-	// Last is the override as it was on the older managed value, Base.
-	m.Last, _ = merge.Apply(m.edits, m.Base)
-	m.Value, m.Conflicts = replay(m.edits, managed, override)
-	// The override lacks a change of the platform. If a person may have meant that, report a conflict instead of applying it.
-	if found.isInDoubt && !same(m.Value, override) {
-		m.Conflicts = append(m.Conflicts, merge.Conflict{Cause: merge.Undone})
+	found, historyErr := a.edits(ctx, key)
+	return found.mergeInto(managed, override), historyErr
+}
+
+// mergeInto applies the user's edits, which were found in the given override, to a new managed value.
+func (f foundEdits) mergeInto(managed, override any) Merged {
+	oldManaged := baseFor(f.base, override)
+	editedOld, _ := merge.Apply(f.edits, oldManaged)
+	editedNew, conflicts := replay(f.edits, managed, override)
+	// If a person may have undone a change of the platform on purpose, report a conflict instead of making it again.
+	if f.isInDoubt && !same(editedNew, override) {
+		conflicts = append(conflicts, merge.Conflict{Cause: merge.Undone})
 	}
-	return m, err
+	return Merged{
+		Base: oldManaged, Last: editedOld,
+		Managed: baseFor(managed, override), Value: editedNew,
+		Conflicts: conflicts, edits: f.edits,
+	}
 }
 
 // Recording returns a copy of c in which key follows the platform with all edits of m, including the edits made by hand. If
@@ -130,9 +138,8 @@ func (m Merged) Settled(edited any) (value any, isAnswer bool) {
 	if isUnanswerable || !merge.Answers(m.edits, m.Base, m.Managed, edited) {
 		return nil, false
 	}
-	old, now := withEdits(m.edits, m.Base, m.Managed)
-	takeEveryAddition := func(merge.Addition) bool { return true }
-	return merge.CatchUp(edited, old, now, takeEveryAddition), true
+	old, now := applyToBoth(m.edits, m.Base, m.Managed)
+	return merge.CatchUp(edited, old, now, everyAddition), true
 }
 
 // Follow applies the edits of each followed key to the new managed values. It returns the overrides that change, and the

@@ -116,23 +116,28 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 		return nil, err
 	}
 	computed := omitted.Computed(doc)
-	want := computed
-	var leaves []values.Leaf
-	for _, key := range c.Removed() {
-		if value, isSet := values.Lookup(want, key); isSet {
-			leaves = append(leaves, values.Leaf{Path: key, Value: value})
-			want = tree.Without(want, key)
-		}
-	}
+	remaining, leaves := c.splitRemoved(computed)
 	isAtKey := func(leaf values.Leaf, key values.Path) bool { return slices.Equal(leaf.Path, key) }
 	if slices.EqualFunc(leaves, before, isAtKey) { // The body omits these keys already.
 		return body, nil
 	}
-	text, err := editedTo(doc.Name, []byte(omitted.Strip(string(body))), computed, want, leaves)
+	text, err := removeInPlace(doc.Name, []byte(omitted.Strip(string(body))), computed, remaining, leaves)
 	if err != nil { // The text cannot be edited in place, for example because the key is behind a YAML alias.
-		text, err = values.Marshal(want)
+		text, err = values.Marshal(remaining)
 	}
 	return append([]byte(omitted.Text(leaves)), text...), err
+}
+
+// splitRemoved splits the platform's values into those that remain and those that c removes.
+func (c Choices) splitRemoved(allValues map[string]any) (remaining map[string]any, removed []values.Leaf) {
+	remaining = allValues
+	for _, key := range c.Removed() {
+		if value, isSet := values.Lookup(remaining, key); isSet {
+			removed = append(removed, values.Leaf{Path: key, Value: value})
+			remaining = tree.Without(remaining, key)
+		}
+	}
+	return remaining, removed
 }
 
 // Computed returns the platform's full values for a managed file. It puts back the keys that were removed from the file.
@@ -145,15 +150,29 @@ func Computed(file []byte) ([]byte, error) {
 	return noRemovals.ManagedBody(body)
 }
 
-// editedTo edits a YAML text in place so that it holds the values in want. The name is the file name for errors.
-// computed holds all of the platform's values, and want is computed without the removed keys.
-func editedTo(name string, text []byte, computed, want map[string]any, removed []values.Leaf) ([]byte, error) {
-	text, err := values.Revise(name, text, computed)
+// removeInPlace rewrites a YAML text to hold all of the platform's values except the removed keys, and keeps its layout.
+// remainingValues is the result in parsed form.
+func removeInPlace(fileName string, text []byte, allValues, remainingValues map[string]any, removed []values.Leaf) ([]byte, error) {
+	// The text may lack keys that were removed earlier, so complete it first.
+	complete, err := values.Revise(fileName, text, allValues)
 	if err != nil {
 		return nil, err
 	}
-	for _, leaf := range removed {
-		doc, err := values.Parse(name, text)
+	pruned, err := deleteKeys(fileName, complete, removed)
+	if err != nil {
+		return nil, err
+	}
+	if len(remainingValues) == 0 {
+		return values.Marshal(remainingValues)
+	}
+	// Deleting the last key of a map deletes the map too, so put such empty maps back.
+	return values.Revise(fileName, pruned, remainingValues)
+}
+
+// deleteKeys deletes the key of each leaf from a YAML text. It also deletes the maps that become empty.
+func deleteKeys(fileName string, text []byte, leaves []values.Leaf) ([]byte, error) {
+	for _, leaf := range leaves {
+		doc, err := values.Parse(fileName, text)
 		if err != nil {
 			return nil, err
 		}
@@ -162,10 +181,7 @@ func editedTo(name string, text []byte, computed, want map[string]any, removed [
 			return nil, err
 		}
 	}
-	if len(want) == 0 {
-		return values.Marshal(want)
-	}
-	return values.Revise(name, text, want) // Put back the maps that Remove deleted because they became empty.
+	return text, nil
 }
 
 // removal returns the state of a key that overrides.yaml removes.

@@ -182,13 +182,21 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 
 // withoutHistory returns the state Unknown, for an override whose git history is missing.
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
-	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
-	// A severity leads to a finding. That is useful only where the history could reveal a warning:
-	// for a list or a multi-line text that replaces a managed value.
-	if IsMergeable(leaf.Value) && !merge.IsAbsent(tree.At(j.Managed.Values, leaf.Path)) {
-		o.Severity = finding.Info
+	o := Override{
+		State: Unknown,
+		Why:   "it may hide a change of the platform: " + ErrNoHistory.Error(),
+		Next:  "use a clone with the whole history: git fetch --unshallow",
+	}
+	if j.isListOrTextOverManaged(leaf) {
+		o.Severity = finding.Info // Only such an override is worth reporting, because its history could reveal a warning.
 	}
 	return o
+}
+
+// isListOrTextOverManaged reports whether an override is a list or a multi-line text for a key that the platform sets too.
+func (a App) isListOrTextOverManaged(leaf values.Leaf) bool {
+	managed := tree.At(a.Managed.Values, leaf.Path)
+	return IsMergeable(leaf.Value) && !merge.IsAbsent(managed)
 }
 
 // dead reports whether key is at or below a key that the chart does not read. If so, it also returns the state Dead.
