@@ -47,36 +47,38 @@ func (r Request) editsFollowedInPart(key values.Path) bool {
 	return r.Choices.Follows(key) && isInPart && !isKept
 }
 
-// catchUpKey adds the platform's missing changes to the edited override of one key, and records the key's edits in the
-// choices. before is the app without the edit.
-func (e *editor) catchUpKey(ctx context.Context, before state.App, key values.Path) error {
-	old := tree.At(before.Custom.Values, key)
-	edited := tree.At(e.App.Custom.Values, key)
-	if !state.IsMergeable(edited) {
+// catchUpKey adds to one key's edited override the platform's changes that it lacks, and records the result in the choices.
+func (e *editor) catchUpKey(ctx context.Context, appBeforeEdit state.App, key values.Path) error {
+	oldOverride := tree.At(appBeforeEdit.Custom.Values, key)
+	editedOverride := tree.At(e.App.Custom.Values, key)
+	if !state.IsMergeable(editedOverride) { // Only a list or a multi-line text can follow.
 		return nil
 	}
-	value, isCurrent, err := e.withPlatformChanges(ctx, before, key, old, edited)
-	if err != nil || !isCurrent {
+	caughtUp, isMerged, err := e.withPlatformChanges(ctx, appBeforeEdit, key, oldOverride, editedOverride)
+	if err != nil {
 		return err
 	}
-	e.record(key, value)
-	if isSame(value, edited) {
+	if !isMerged { // A file saved in an editor stays as the user wrote it.
+		return nil
+	}
+	e.recordFollowing(key, caughtUp)
+	if isSame(caughtUp, editedOverride) {
 		return nil
 	}
 	e.Clauses.Add("follow", e.name(key))
-	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
+	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: caughtUp})
 	return err
 }
 
 // withPlatformChanges brings the edited override of a key up to date: it adds the platform's changes that the old override
-// lacked. isCurrent reports whether that succeeded.
-func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key values.Path, old, edited any) (value any, isCurrent bool, err error) {
+// lacked. isMerged reports whether that succeeded.
+func (e *editor) withPlatformChanges(ctx context.Context, before state.App, key values.Path, old, edited any) (value any, isMerged bool, err error) {
 	if !state.IsMergeable(old) {
 		return edited, true, nil
 	}
 	// A file saved in an editor is accepted despite a failed merge or an open conflict. An edit by a flag is not.
 	isSavedFile := e.request.Text != nil
-	m, err := e.merge(ctx, before, key)
+	m, err := e.mergeAndCache(ctx, before, key)
 	switch {
 	case err != nil && isSavedFile:
 		return nil, false, nil

@@ -143,7 +143,7 @@ func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit
 		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: cmp.Or(r.File, layout.CustomFile(a.ID)), detector: secret.New(),
 	}
 	e.App.Custom = nil
-	e.merged = map[string]state.Merged{}
+	e.cachedMerges = map[string]state.Merged{}
 	if err := e.replaceText(); err != nil {
 		return nil, err
 	}
@@ -187,8 +187,8 @@ type editor struct {
 	parser   valuesinput.For
 	file     string
 	detector *secret.Detector
-	// merged holds the last merge of each key, whose edits a further edit adds to.
-	merged map[string]state.Merged
+	// cachedMerges holds the last merge of each key, whose edits a further edit adds to.
+	cachedMerges map[string]state.Merged
 }
 
 // unsetAndSet applies the request's Unset paths, and then its Set assignments.

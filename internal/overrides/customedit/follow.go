@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -18,14 +17,14 @@ import (
 // ruleCopied is the rule of the note that an edit copies a list or a text, which then does not follow.
 const ruleCopied = "override-copies"
 
-// current returns the app with the edits so far.
-func (e *editor) current() (state.App, error) {
+// currentApp returns the app with the edits so far.
+func (e *editor) currentApp() (state.App, error) {
 	custom, err := e.parser.Parse(e.file, e.Text)
 	return state.App{ID: e.App.ID, Managed: e.managed, Custom: custom, Choices: e.Choices, Past: e.request.Past}, err
 }
 
-// leaves returns the overrides at or below a path. It is an error if there are none.
-func (e *editor) leaves(a state.App, flag string, path values.Path) ([]values.Leaf, error) {
+// overridesUnder returns the overrides at or below a path. It is an error if there are none.
+func (e *editor) overridesUnder(a state.App, flag string, path values.Path) ([]values.Leaf, error) {
 	value, found := values.Lookup(a.Custom.Values, path)
 	if !found {
 		return nil, fmt.Errorf("%s %s: the custom file does not set this; kubectl apl get --overrides %s lists its keys", flag, path, a.ID)
@@ -33,134 +32,53 @@ func (e *editor) leaves(a state.App, flag string, path values.Path) ([]values.Le
 	return values.Leaves(value, path), nil
 }
 
-// editItems applies edits, which all concern the list or text at key, and writes the result as the key's override. The edits
-// start from the present value with the platform's latest changes.
-func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdit) error {
-	a, err := e.current()
-	if err != nil {
-		return err
-	}
-	first := edits[0]
-	isFollowed := a.Choices.Follows(key)
-	replacesWhole := first.Operation == Replace && len(first.Path) == len(key)
-	if replacesWhole && isFollowed {
-		return e.replaceFollowed(ctx, a, key, first.Value)
-	}
-	if first.Operation == Replace && !isFollowed {
-		if err := e.requireCurrent(ctx, a, key); err != nil {
-			return err
-		}
-	}
-	start, conflicts, err := e.start(ctx, a, key)
-	if err != nil {
-		return err
-	}
-	edited := values.Merge(a.Managed.Values, a.Custom.Values)
-	if !merge.IsAbsent(start) {
-		edited = tree.With(edited, key, start)
-	}
-	before := edited
-	var done []ItemEdit
-	for _, edit := range joinOptions(edited, edits) {
-		if isFollowed && edit.isRepeatedRemoval(a.Managed.Values, edited) {
-			continue
-		}
-		edit.app = a.ID.String()
-		var changed values.Path
-		edited, changed, err = edit.apply(edited)
-		if err != nil {
-			return err
-		}
-		if changed != nil {
-			e.Shown = append(e.Shown, changed)
-		}
-		if changed != nil || len(conflicts) > 0 {
-			done = append(done, edit)
-		}
-	}
-	if err := e.requireAnswers(a, key, conflicts, edits, before, edited); err != nil {
-		return err
-	}
-	if len(done) == 0 {
-		e.Shown = append(e.Shown, key)
-		isBehind := isFollowed && !isSame(start, tree.At(a.Custom.Values, key))
-		if !isBehind {
-			return nil
-		}
-		e.Clauses.Add("follow", e.name(key))
-	}
-	for _, edit := range done {
-		e.Clauses.Add(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))
-	}
-	return e.write(key, tree.At(edited, key))
-}
-
-// replaceFollowed replaces the whole value of a key that follows the platform. It checks for no conflict, because the user
-// wrote the value in a text editor that showed the platform's changes and each conflict.
-func (e *editor) replaceFollowed(ctx context.Context, a state.App, key values.Path, value any) error {
-	e.Shown = append(e.Shown, key)
-	e.Clauses.Add(string(Replace), e.name(key))
-	if _, err := e.merge(ctx, a, key); err != nil { // It caches its result in e.merged, which e.write needs.
-		return errWithoutHistory(key, err)
-	}
-	return e.write(key, value)
-}
-
-// start returns the list that an edit of items starts from: the app's present list, with the platform's changes.
-func (e *editor) start(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
-	override, managed := tree.At(a.Custom.Values, key), tree.At(a.Managed.Values, key)
-	switch {
-	case merge.IsAbsent(override) && merge.IsAbsent(managed):
-		return e.defaultList(key), nil, nil
-	case merge.IsAbsent(override):
-		return managed, nil, nil
-	case !state.IsMergeable(override):
-		return override, nil, nil
-	case merge.IsAbsent(managed) && !a.Choices.Follows(key):
-		return override, nil, nil
-	}
-	return e.rebase(ctx, a, key)
-}
-
-// merge applies the user's edits of a key, which its override holds, to the current managed value. It also stores the result
-// in e.merged, for the method record.
-func (e *editor) merge(ctx context.Context, a state.App, key values.Path) (state.Merged, error) {
+// mergeAndCache applies the user's edits of a key to the current managed value, and caches the result for recordFollowing.
+func (e *editor) mergeAndCache(ctx context.Context, a state.App, key values.Path) (state.Merged, error) {
 	m, err := a.Merge(ctx, key, tree.At(a.Managed.Values, key))
-	e.merged[key.String()] = m
+	e.cachedMerges[key.String()] = m
 	return m, err
 }
 
-// record notes for overrides.yaml that a key follows the platform. It stores how the given value differs from the managed
-// one. The given value must already have all changes of the platform.
-func (e *editor) record(key values.Path, value any) {
-	if m, isMerged := e.merged[key.String()]; isMerged { // First save the user's older edits, which e.merge has found.
-		e.Choices = e.Choices.Recording(key, m)
-		delete(e.merged, key.String())
+// recordFollowing notes for overrides.yaml that a key follows the platform, and how its override differs from the managed
+// value. The override must already have all changes of the platform.
+func (e *editor) recordFollowing(key values.Path, override any) {
+	// A cached merge holds the user's earlier edits, which are recorded first.
+	if merged, found := e.cachedMerges[key.String()]; found {
+		e.Choices = e.Choices.Recording(key, merged)
+		delete(e.cachedMerges, key.String())
 	}
-	e.Choices = e.Choices.Following(key, tree.At(e.managed.Values, key), value)
+	managed := tree.At(e.managed.Values, key)
+	e.Choices = e.Choices.Following(key, managed, override)
 }
 
 // rebase returns the override of a key with the platform's latest changes, and the conflicts between the two. The user's
 // edit wins a conflict, with a warning. A conflict that only a person can resolve is an error.
 func (e *editor) rebase(ctx context.Context, a state.App, key values.Path) (any, []merge.Conflict, error) {
-	m, err := e.merge(ctx, a, key)
+	merged, err := e.mergeAndCache(ctx, a, key)
 	if err != nil {
 		return nil, nil, errWithoutHistory(key, err)
 	}
-	value, isDecided := m.Decided()
-	conflicts := m.Conflicts
+	value, isDecided := merged.Decided()
 	if !isDecided {
-		const format = "the override cannot follow, because %s; merge both by hand with kubectl apl edit %s --path %s"
-		needsPerson := func(c merge.Conflict) bool { return !c.Cause.Decidable() }
-		first := conflicts[slices.IndexFunc(conflicts, needsPerson)]
-		return nil, nil, fmt.Errorf(format, state.DescribeConflict(key, first, e.detector.MaskPath), a.ID, phrase.ShellQuote(e.name(key)))
+		return nil, nil, e.errMergeByHand(a, key, merged.Conflicts)
 	}
-	for _, c := range conflicts {
-		if c.Cause != merge.Undone {
-			e.note(finding.Warning, state.RuleConflict, key, "your edit wins where it can: "+state.DescribeConflict(key, c, e.detector.MaskPath), "")
+	for _, conflict := range merged.Conflicts {
+		if conflict.Cause == merge.Undone { // The user has reverted the platform's change.
+			continue
 		}
+		description := state.DescribeConflict(key, conflict, e.detector.MaskPath)
+		e.note(finding.Warning, state.RuleConflict, key, "your edit wins where it can: "+description, "")
 	}
-	return value, conflicts, nil
+	return value, merged.Conflicts, nil
+}
+
+// errMergeByHand describes the first conflict that only a person can resolve. There must be one.
+func (e *editor) errMergeByHand(a state.App, key values.Path, conflicts []merge.Conflict) error {
+	const format = "the override cannot follow, because %s; merge both by hand with kubectl apl edit %s --path %s"
+	needsPerson := func(c merge.Conflict) bool { return !c.Cause.Decidable() }
+	first := conflicts[slices.IndexFunc(conflicts, needsPerson)]
+	description := state.DescribeConflict(key, first, e.detector.MaskPath)
+	return fmt.Errorf(format, description, a.ID, phrase.ShellQuote(e.name(key)))
 }
 
 func errWithoutHistory(key values.Path, cause error) error {
@@ -172,104 +90,52 @@ func (e *editor) errUnanswered(key values.Path, c merge.Conflict) error {
 	return fmt.Errorf(format, state.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(e.name(key)))
 }
 
-// requireAnswers returns an error if the edits leave a conflict with the platform open, because the user may not know of it.
-// The parameters before and after are the app's values around the edits.
-func (e *editor) requireAnswers(a state.App, key values.Path, conflicts []merge.Conflict, edits []ItemEdit, before, after map[string]any) error {
-	lastGoodValues := values.Merge(a.Managed.Values, a.Custom.Values) // What the files give now, without a merge.
-	for _, c := range conflicts {
-		path := slices.Concat(itempath.Of(key), c.Path)
-		conflictPath, valueBefore := valueAt(before, path)
-		_, valueAfter := valueAt(after, path)
-		_, lastGood := valueAt(lastGoodValues, path)
-		overwritesValue := func(edit ItemEdit) bool {
-			editPath, _ := valueAt(before, edit.Path)
-			bothExist := conflictPath != nil && editPath != nil
-			return edit.Operation == Set && bothExist && conflictPath.HasPrefix(editPath)
-		}
-		isValueRemoved := conflictPath != nil && merge.IsAbsent(valueAfter)
-		isAnswered := isValueRemoved || slices.ContainsFunc(edits, overwritesValue)
-		if items, isList := valueBefore.([]any); isList {
-			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
-		}
-		if c.Cause == merge.Undone { // The override reverts a change of the platform. Edits that end at its value confirm that.
-			isAnswered = isSame(valueAfter, lastGood)
-		}
-		if !isAnswered {
-			return e.errUnanswered(key, c)
-		}
-	}
-	return nil
-}
-
-// valueAt looks up a path that can select list items by identity, such as by name. It returns the same path with indexes for
-// the items, and the value there or merge.Absent. The returned path is nil if a selected item is missing.
-func valueAt(root map[string]any, path merge.Path) (values.Path, any) {
-	at, err := itempath.Resolve(root, path)
-	if err != nil {
-		return nil, merge.Absent{}
-	}
-	return at, tree.At(root, at)
-}
-
-// decidesNewItems reports whether the edits mention every new item of a list. An item is new if the earlier list lastGood
-// lacks it. The result is false if no item is new.
-func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
-	old, _ := lastGood.([]any)
-	decided := 0
-	for i, oldIndex := range merge.Pair(old, items) {
-		if oldIndex != merge.None { // The old list has this item too.
-			continue
-		}
-		namesItem := func(edit ItemEdit) bool {
-			lastStep := edit.Path[len(edit.Path)-1]
-			selector := lastStep.Item // It picks an item by its fields, such as its name.
-			byPath := selector != nil && slices.Contains(selector.Find(items), i)
-			byValue := values.Equal(edit.Value, items[i]) || edit.names(items[i])
-			return byPath || byValue
-		}
-		if !slices.ContainsFunc(edits, namesItem) {
-			return false
-		}
-		decided++
-	}
-	return decided > 0
-}
-
-// defaultList returns the chart's default for a key. It returns merge.Absent if the platform sets the key, or if the default
+// chartDefault returns the chart's default for a key. It returns merge.Absent if the platform sets the key, or if the default
 // is missing or an empty list.
-func (e *editor) defaultList(key values.Path) any {
-	if e.request.Chart == nil || !merge.IsAbsent(tree.At(e.managed.Values, key)) {
+func (e *editor) chartDefault(key values.Path) any {
+	if e.request.Chart == nil || e.isManaged(key) {
 		return merge.Absent{}
 	}
-	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
-	// Without the key in the value files, the chart's default shows.
-	stripped, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
-	withoutKey, _ := stripped.(map[string]any)
-	effective, _ := e.request.Chart.Effective(withoutKey) // The checks of the edit report this error.
+	effective, _ := e.request.Chart.Effective(e.valuesWithout(key)) // The checks of the edit report this error.
 	value := tree.At(effective, key)
-	items, isList := value.([]any)
-	isUnset := value == nil || merge.IsAbsent(value)
-	isEmpty := isList && len(items) == 0
-	if isUnset || isEmpty {
+	if value == nil || merge.IsAbsent(value) {
+		return merge.Absent{}
+	}
+	if items, isList := value.([]any); isList && len(items) == 0 {
 		return merge.Absent{}
 	}
 	return tree.AsInFile(value)
 }
 
-// write sets the override of a key to value, and records that the key follows the platform. If the override is a copy of the
-// chart's default and does not follow yet, write only adds a note about the copy.
-func (e *editor) write(key values.Path, value any) (err error) {
-	isDefault := !merge.IsAbsent(e.defaultList(key))
+func (e *editor) hasChartDefault(key values.Path) bool { return !merge.IsAbsent(e.chartDefault(key)) }
+
+// isManaged reports whether the platform sets a key.
+func (e *editor) isManaged(key values.Path) bool {
+	return !merge.IsAbsent(tree.At(e.managed.Values, key))
+}
+
+// valuesWithout returns the merged managed and custom values, with one key removed.
+func (e *editor) valuesWithout(key values.Path) map[string]any {
+	custom, _ := e.parser.Parse(e.file, e.Text) // An earlier step has parsed this text without an error.
+	merged := values.Merge(e.managed.Values, custom.Values)
+	withoutKey, _ := withValue(merged, key, merge.Absent{})
+	return withoutKey
+}
+
+// writeOverride sets the override of a key, and records that the key follows the platform. A copy of the chart's default does
+// not start to follow, and gets a note instead.
+func (e *editor) writeOverride(key values.Path, value any) (err error) {
+	copiesDefault := e.hasChartDefault(key)
 	e.Text, err = state.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
 	if err != nil {
 		return err
 	}
 	e.Set = append(e.Set, key)
-	if isDefault && !e.Choices.Follows(key) {
+	if copiesDefault && !e.Choices.Follows(key) {
 		e.noteCopyOfDefault(key)
 		return nil
 	}
-	e.record(key, value)
+	e.recordFollowing(key, value)
 	return nil
 }
 
@@ -281,11 +147,11 @@ func (e *editor) noteCopyOfDefault(key values.Path) {
 // follow implements --follow: each overridden list or multi-line text at or below path gets the platform's changes, now and
 // in future.
 func (e *editor) follow(ctx context.Context, path values.Path) error {
-	a, err := e.current()
+	a, err := e.currentApp()
 	if err != nil {
 		return err
 	}
-	leaves, err := e.leaves(a, "--follow", path)
+	leaves, err := e.overridesUnder(a, "--follow", path)
 	if err != nil {
 		return err
 	}
@@ -294,34 +160,49 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 		return fmt.Errorf("--follow %s: only a list or a text of several lines can follow; use --keep, or --unset", path)
 	}
 	for _, leaf := range leaves {
-		_, isText := leaf.Value.(string)
-		isUnmanaged := merge.IsAbsent(tree.At(e.managed.Values, leaf.Path))
-		mayHaveDefault := isText || !merge.IsAbsent(e.defaultList(leaf.Path))
-		replacesDefault := isUnmanaged && mayHaveDefault
-		if replacesDefault && !e.Choices.Follows(leaf.Path) {
-			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
-		}
-		value, _, err := e.rebase(ctx, a, leaf.Path)
-		if err != nil {
+		if err := e.followOverride(ctx, a, leaf); err != nil {
 			return err
 		}
-		if err := e.write(leaf.Path, value); err != nil {
-			return err
-		}
-		e.Shown = append(e.Shown, leaf.Path)
-		e.Clauses.Add("follow", e.name(leaf.Path))
 	}
 	return nil
+}
+
+// followOverride adds the platform's changes to one overridden list or text, and records that it follows the platform.
+func (e *editor) followOverride(ctx context.Context, a state.App, override values.Leaf) error {
+	key := override.Path
+	if e.mayReplaceChartDefault(override) && !e.Choices.Follows(key) {
+		return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", key)
+	}
+	value, _, err := e.rebase(ctx, a, key)
+	if err != nil {
+		return err
+	}
+	if err := e.writeOverride(key, value); err != nil {
+		return err
+	}
+	e.Shown = append(e.Shown, key)
+	e.Clauses.Add("follow", e.name(key))
+	return nil
+}
+
+// mayReplaceChartDefault reports whether an override may replace a default of the chart rather than a value of the platform.
+// A text is always assumed to have a default.
+func (e *editor) mayReplaceChartDefault(override values.Leaf) bool {
+	if e.isManaged(override.Path) {
+		return false
+	}
+	_, isText := override.Value.(string)
+	return isText || e.hasChartDefault(override.Path)
 }
 
 // keep implements --keep: it records that each override at or below path is meant to stay as it is, given the current
 // managed value.
 func (e *editor) keep(path values.Path) error {
-	a, err := e.current()
+	a, err := e.currentApp()
 	if err != nil {
 		return err
 	}
-	leaves, err := e.leaves(a, "--keep", path)
+	leaves, err := e.overridesUnder(a, "--keep", path)
 	if err != nil {
 		return err
 	}
@@ -333,29 +214,43 @@ func (e *editor) keep(path values.Path) error {
 	return nil
 }
 
-// afterSet does the bookkeeping for lists and multi-line texts that have just been set. If such a key follows the platform,
-// afterSet records the user's edits. If a new override hides a managed value or copies a default, it adds a note.
-// The parameter before is the old text of the custom file.
-func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
-	old := sync.OnceValue(func() map[string]any {
-		custom, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
+// afterSet handles the lists and multi-line texts among the keys that have just been set. It records the user's edits of a
+// key that follows the platform, and adds a note about a new override that hides a managed value or copies a default.
+func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []values.Assignment) {
+	oldOverrides := sync.OnceValue(func() map[string]any {
+		custom, _ := values.DecodeObject(e.file, oldText) // An earlier step has parsed this text without an error.
 		return custom
 	})
-	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)
 	for _, key := range keys {
-		value, managed := tree.At(e.App.Custom.Values, key), tree.At(e.managed.Values, key)
-		isNewOverride := state.IsMergeable(value) && merge.IsAbsent(tree.At(old(), key))
-		switch {
-		case !state.IsMergeable(value): // Only a list or a multi-line text can follow.
-		case e.request.editsFollowedInPart(key): // catchUp records it.
-		case e.Choices.Follows(key):
-			e.Choices = e.Choices.Following(key, managed, value)
-		case isNewOverride && state.IsMergeable(managed):
-			e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
-				"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
-		case isNewOverride && setsItem && !merge.IsAbsent(e.defaultList(key)):
-			e.noteCopyOfDefault(key)
+		override := tree.At(e.App.Custom.Values, key)
+		if !state.IsMergeable(override) { // Only a list or a multi-line text can follow.
+			continue
 		}
+		if e.request.editsFollowedInPart(key) { // catchUp records this edit later.
+			continue
+		}
+		if e.Choices.Follows(key) {
+			e.Choices = e.Choices.Following(key, tree.At(e.managed.Values, key), override)
+			continue
+		}
+		isNewOverride := merge.IsAbsent(tree.At(oldOverrides(), key))
+		if isNewOverride {
+			e.noteNewOverride(key, assignments)
+		}
+	}
+}
+
+// noteNewOverride adds a note if a new override hides a list or a text of the platform, or if setting an item by its index
+// has copied the chart's default.
+func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignment) {
+	if state.IsMergeable(tree.At(e.managed.Values, key)) {
+		e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
+			"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
+		return
+	}
+	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)
+	if setsItem && e.hasChartDefault(key) {
+		e.noteCopyOfDefault(key)
 	}
 }
 

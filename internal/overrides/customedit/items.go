@@ -3,7 +3,6 @@ package customedit
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
@@ -38,19 +37,22 @@ type ItemEdit struct {
 	Value     any
 	// Typed is the text that Value was read from, unless that was JSON. A list of strings gets the text.
 	Typed string
-	// following holds the appends that belong to this one: the values of a flag.
-	following []ItemEdit
-	// app is the name that the advice in an error gives to its command.
-	app string
+	// flagValues holds the appends of the flag's values, if this edit appends a command-line flag.
+	flagValues []ItemEdit
+	// appName is the name that the advice in an error gives to its command.
+	appName string
 }
 
-// joinOptions joins an edit that appends a command-line flag with the next edits that append the flag's values, such as
-// "--port" and "80". The joined option is added as a whole, even if the list has the flag or the value elsewhere.
-func joinOptions(root map[string]any, edits []ItemEdit) (joined []ItemEdit) {
+// joinFlagsWithValues joins the append of a command-line flag with the appends of its values, such as "--port" and "80".
+// They are then added together, even if the list has the flag or the value elsewhere.
+func joinFlagsWithValues(root map[string]any, edits []ItemEdit) (joined []ItemEdit) {
 	for _, edit := range edits {
-		if last := len(joined) - 1; last >= 0 && joined[last].takesValue(root, edit) {
-			joined[last].following = append(joined[last].following, edit)
-			continue
+		if len(joined) > 0 {
+			previous := &joined[len(joined)-1]
+			if previous.takesValue(root, edit) {
+				previous.flagValues = append(previous.flagValues, edit)
+				continue
+			}
 		}
 		joined = append(joined, edit)
 	}
@@ -71,64 +73,83 @@ func (e ItemEdit) Apply(root map[string]any) (map[string]any, error) {
 	return edited, err
 }
 
-// apply returns a copy of the values in root with the edit applied, and the path of what has changed. The path is nil if
-// root has the wanted result already.
+// apply returns a copy of root with the edit applied, and the path of what has changed. The path is nil if root has the
+// wanted result already.
 func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed values.Path, err error) {
 	key := itempath.Key(e.Path)
-	isOfList := e.Operation == Append || e.Operation == Remove
-	isInside := isOfList || len(key) < len(e.Path)
-	if text, isText := tree.At(root, key).(string); isText && isInside {
+	editsItems := e.needsList() || len(e.Path) > len(key)
+	if text, isText := tree.At(root, key).(string); isText && editsItems {
 		return e.applyInText(root, key, text)
 	}
-	at, err := itempath.Resolve(root, e.Path)
+	path, err := itempath.Resolve(root, e.Path)
 	if err != nil {
 		return nil, nil, missingError{err}
 	}
-	old, found := values.Lookup(root, at)
-	items, isList := old.([]any)
-	if isOfList && !isList && old != nil {
+	if e.Operation == Delete {
+		return e.deleteAt(root, path)
+	}
+	return e.changeAt(root, path)
+}
+
+// needsList reports whether the edit's path must name a list.
+func (e ItemEdit) needsList() bool { return e.Operation == Append || e.Operation == Remove }
+
+// deleteAt returns a copy of root without the item or field at path, and the path of the list or map that held it.
+func (e ItemEdit) deleteAt(root map[string]any, path values.Path) (edited map[string]any, parent values.Path, err error) {
+	if _, found := values.Lookup(root, path); !found {
+		listCommand := e.command("values", itempath.Key(e.Path))
+		return root, nil, missingError{fmt.Errorf("%s does not exist; see what does: %s", itempath.String(e.Path), listCommand)}
+	}
+	edited, err = withValue(root, path, merge.Absent{})
+	return edited, path[:len(path)-1], err
+}
+
+// changeAt returns a copy of root with the edit applied to the value at path, and the path of what has changed, if anything.
+func (e ItemEdit) changeAt(root map[string]any, path values.Path) (edited map[string]any, changed values.Path, err error) {
+	old, found := values.Lookup(root, path)
+	oldItems, isList := old.([]any)
+	canHoldItems := isList || old == nil
+	if e.needsList() && !canHoldItems {
 		const format = "%s is %s and not a list; change it with --set, or with %s"
-		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old), e.command("edit", key))
+		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old), e.command("edit", itempath.Key(e.Path)))
 	}
-	value := e.Value
-	changed = at
-	switch e.Operation {
-	case Append:
-		value, err = e.appendTo(items)
-		changed = at.Index(len(items))
-		if len(e.following) > 0 {
-			changed = at
-		}
-	case Remove:
-		value, err = e.removeFrom(items)
-	case Set:
-		// A string stays a string if a template would print the typed number with other digits.
-		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) {
-			value = e.Typed
-		}
-	case Replace: // e.Value is written as it is.
-	case Delete:
-		value = merge.Absent{}
-		changed = at[:len(at)-1]
-		if !found {
-			err = missingError{fmt.Errorf("%s does not exist; see what does: %s", itempath.String(e.Path), e.command("values", key))}
-		}
-	}
+	value, err := e.newValue(old)
 	if err != nil {
 		return root, nil, err
 	}
-	if found && e.Operation != Delete && values.Equal(old, value) {
+	if found && values.Equal(old, value) {
 		return root, nil, nil
 	}
-	result, err := with(root, at, 0, value)
-	edited, _ = result.(map[string]any)
-	return edited, changed, err
+	edited, err = withValue(root, path, value)
+	appendsOneItem := e.Operation == Append && len(e.flagValues) == 0
+	if appendsOneItem {
+		return edited, path.Index(len(oldItems)), err
+	}
+	return edited, path, err
+}
+
+// newValue returns what the edit makes of the old value at its path.
+func (e ItemEdit) newValue(old any) (any, error) {
+	items, _ := old.([]any)
+	switch e.Operation {
+	case Append:
+		return e.appendTo(items)
+	case Remove:
+		return e.removeFrom(items)
+	case Set:
+		// A string stays a string if a template would print the typed number with other digits.
+		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) {
+			return e.Typed, nil
+		}
+	case Replace, Delete: // Neither depends on the old value.
+	}
+	return e.Value, nil
 }
 
 // command returns the command line "kubectl apl NAME APP --path KEY", for the advice in an error. name is "values" or
 // "edit".
 func (e ItemEdit) command(name string, key values.Path) string {
-	return phrase.Join(" ", "kubectl apl", name, e.app, "--path", phrase.ShellQuote(itempath.String(itempath.Of(key))))
+	return phrase.Join(" ", "kubectl apl", name, e.appName, "--path", phrase.ShellQuote(itempath.String(itempath.Of(key))))
 }
 
 // isRepeatedRemoval reports whether the edit removes something that was removed before: the managed values have it, but the
@@ -162,107 +183,122 @@ func hasOnly(items []any, passes func(any) bool) bool {
 	return len(items) > 0 && !slices.ContainsFunc(items, fails)
 }
 
-// appendTo returns items with the edit's value appended, and after it the values in e.following. It returns items unchanged
-// if they have that sequence already. It is an error if another item has the new item's identity, such as its name.
+// appendTo returns the list with the edit's value appended, followed by the flag's values if it is a flag. A list that has
+// that sequence already stays unchanged.
 func (e ItemEdit) appendTo(items []any) ([]any, error) {
 	if e.Typed != "" && hasOnly(items, isMap) {
 		return nil, fmt.Errorf("the items of %s are maps; use --append-json", itempath.String(e.Path))
 	}
 	item := e.itemFor(items)
-	appended := append(slices.Clip(items), item)
+	withItem := append(slices.Clip(items), item)
 	added := []any{item}
-	for _, value := range e.following {
-		added = append(added, value.itemFor(appended))
+	for _, flagValue := range e.flagValues {
+		added = append(added, flagValue.itemFor(withItem))
 	}
-	// Look for the added sequence at each index of the list.
-	for start := range len(items) - len(added) + 1 {
-		if values.Equal(items[start:start+len(added)], added) {
-			return items, nil
-		}
+	if containsSequence(items, added) {
+		return items, nil
 	}
-	if len(added) > 1 {
+	if len(e.flagValues) > 0 {
 		return slices.Concat(items, added), nil
 	}
-	// A path step selects an item by its identity (Item) if that is unique in the list, or else by its index.
-	stepIfAlone := merge.Steps([]any{item})[0]
-	isIdentityTaken := stepIfAlone.Item != nil && merge.Steps(appended)[len(items)].IsIndex // Only an index would tell the two apart.
-	if isIdentityTaken {
-		name := itempath.String(slices.Concat(e.Path, merge.Path{stepIfAlone}))
-		return nil, fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
+	if err := e.requireUniqueLastItem(withItem); err != nil {
+		return nil, err
 	}
-	return appended, nil
+	return withItem, nil
 }
 
-// removeFrom returns a list without the items that equal the value, or else without the one item that the value names.
+// containsSequence reports whether a list has the items of a sequence in a row.
+func containsSequence(list, sequence []any) bool {
+	for start := 0; start+len(sequence) <= len(list); start++ {
+		if values.Equal(list[start:start+len(sequence)], sequence) {
+			return true
+		}
+	}
+	return false
+}
+
+// requireUniqueLastItem returns an error if the last item of a list shares its identity, such as its name, with another.
+func (e ItemEdit) requireUniqueLastItem(items []any) error {
+	last := len(items) - 1
+	identity := merge.Steps(items[last:])[0] // The path step that would select the item if it were alone.
+	if identity.Item == nil {                // The item has no identity.
+		return nil
+	}
+	// merge.Steps falls back to the index for an item whose identity is not unique.
+	if merge.Steps(items)[last].IsIndex {
+		name := itempath.String(slices.Concat(e.Path, merge.Path{identity}))
+		return fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
+	}
+	return nil
+}
+
+// removeFrom returns a list without the items that equal the edit's value. If none does, it takes the value as a name.
 func (e ItemEdit) removeFrom(items []any) ([]any, error) {
-	isEqual := func(item any) bool {
-		isAsTyped := e.Typed != "" && item == any(e.Typed)
-		return isAsTyped || values.Equal(item, e.Value)
+	remaining := slices.DeleteFunc(slices.Clone(items), e.equals)
+	removed := len(items) - len(remaining)
+	if removed == 0 {
+		return e.removeByName(items)
 	}
-	left := slices.DeleteFunc(slices.Clone(items), isEqual)
-	switch removed := len(items) - len(left); {
-	case removed > 1 && merge.IsCommandLine(items):
+	if removed > 1 && merge.IsCommandLine(items) {
 		const format = "the value stands %d times in the command line %s; name one by its index, as in --remove %s"
-		first := slices.Concat(e.Path, merge.Path{{Index: slices.IndexFunc(items, isEqual), IsIndex: true}})
-		return nil, fmt.Errorf(format, removed, itempath.String(e.Path), phrase.ShellQuote(itempath.String(first)))
-	case removed > 0:
-		return left, nil
+		firstIndex := slices.IndexFunc(items, e.equals)
+		firstPath := slices.Concat(e.Path, merge.Path{{Index: firstIndex, IsIndex: true}})
+		return nil, fmt.Errorf(format, removed, itempath.String(e.Path), phrase.ShellQuote(itempath.String(firstPath)))
 	}
-	// No item equals the value. Try it as a name, such as web for {name: web, port: 80}.
-	left = slices.DeleteFunc(left, e.names)
-	switch len(items) - len(left) {
-	case 0:
-		return nil, missingError{fmt.Errorf("%s has no such item; list the items: %s", itempath.String(e.Path), e.command("values", itempath.Key(e.Path)))}
-	case 1:
-		return left, nil
-	}
-	return nil, fmt.Errorf("the value names %d items of %s; name one in full", len(items)-len(left), itempath.String(e.Path))
+	return remaining, nil
 }
 
-// names reports whether the edit's value identifies the given list item. For example, both {name: web} and the plain text
-// web identify the item {name: web, port: 80}. A flag's name identifies that flag in a command line.
-func (e ItemEdit) names(item any) bool {
-	fields, _ := item.(map[string]any)
-	if wanted, _ := e.Value.(map[string]any); len(wanted) > 0 {
-		// The item has all wanted fields if merging them in changes nothing.
-		return fields != nil && values.Equal(values.Merge(fields, wanted), fields)
+// equals reports whether a list item equals the edit's value, either as typed or as parsed.
+func (e ItemEdit) equals(item any) bool {
+	isAsTyped := e.Typed != "" && item == any(e.Typed)
+	return isAsTyped || values.Equal(item, e.Value)
+}
+
+// removeByName returns a list without the one item that the edit's value names, such as web for {name: web, port: 80}.
+func (e ItemEdit) removeByName(items []any) ([]any, error) {
+	remaining := slices.DeleteFunc(slices.Clone(items), e.identifies)
+	removed := len(items) - len(remaining)
+	if removed == 0 {
+		listCommand := e.command("values", itempath.Key(e.Path))
+		return nil, missingError{fmt.Errorf("%s has no such item; list the items: %s", itempath.String(e.Path), listCommand)}
 	}
-	// A kind or a namespace can be part of an identity, but is no name.
-	isTypedName := func(f merge.Field) bool { return f.Name != "kind" && f.Name != "namespace" && f.Value == e.Typed }
+	if removed > 1 {
+		return nil, fmt.Errorf("the value names %d items of %s; name one in full", removed, itempath.String(e.Path))
+	}
+	return remaining, nil
+}
+
+// identifies reports whether the edit's value names a list item. Both {name: web} and the plain text web identify the item
+// {name: web, port: 80}. A flag's name identifies that flag in a command line.
+func (e ItemEdit) identifies(item any) bool {
+	if wanted, _ := e.Value.(map[string]any); len(wanted) > 0 {
+		return hasFields(item, wanted)
+	}
 	isFlagName := e.Typed != "" && merge.FlagName(item) == e.Typed
+	return isFlagName || hasName(item, e.Typed)
+}
+
+// hasFields reports whether an item is a map with all the wanted fields, so that merging them in changes nothing.
+func hasFields(item any, wanted map[string]any) bool {
+	fields, _ := item.(map[string]any)
+	return fields != nil && values.Equal(values.Merge(fields, wanted), fields)
+}
+
+// hasName reports whether one of the fields that identify a list item has the given name as its value.
+func hasName(item any, name string) bool {
 	identityFields := merge.Steps([]any{item})[0].Item
-	return isFlagName || slices.ContainsFunc(identityFields, isTypedName)
+	for _, field := range identityFields {
+		if field.Name == "kind" || field.Name == "namespace" { // These are part of an identity, but are no names.
+			continue
+		}
+		if field.Value == name {
+			return true
+		}
+	}
+	return false
 }
 
 func isMap(value any) bool {
 	_, ok := value.(map[string]any)
 	return ok
-}
-
-// with returns a copy of parent in which path[depth:] has the given value. It creates missing maps. Pass merge.Absent to
-// remove what is there. The steps path[:depth] lead to parent, and appear only in error messages.
-func with(parent any, path values.Path, depth int, value any) (_ any, err error) {
-	if depth == len(path) {
-		return value, nil
-	}
-	step := path[depth]
-	items, _ := parent.([]any)
-	fields, _ := parent.(map[string]any)
-	switch {
-	case step.IsIndex && step.Index >= len(items):
-		return nil, errors.New(path[:depth+1].String() + " does not exist; add an item with --append")
-	case step.IsIndex:
-		items = slices.Clone(items)
-		items[step.Index], err = with(items[step.Index], path, depth+1, value)
-		return slices.DeleteFunc(items, merge.IsAbsent), err
-	case fields == nil && parent != nil:
-		return nil, fmt.Errorf("cannot set %s, because %s is %s and not a map", path, path[:depth], phrase.Type(parent))
-	}
-	copied := map[string]any{}
-	maps.Copy(copied, fields)
-	copied[step.Key], err = with(fields[step.Key], path, depth+1, value)
-	if merge.IsAbsent(copied[step.Key]) {
-		delete(copied, step.Key)
-	}
-	return copied, err
 }

@@ -21,11 +21,11 @@ type Rename struct{ From, To values.Path }
 // rename implements --rename: it moves the overrides from r.From to r.To, together with the edits of the keys that follow
 // the platform.
 func (e *editor) rename(ctx context.Context, r Rename) error {
-	a, err := e.current()
+	a, err := e.currentApp()
 	if err != nil {
 		return err
 	}
-	leaves, err := e.leaves(a, "--rename", r.From)
+	leaves, err := e.overridesUnder(a, "--rename", r.From)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
 			return nil, fmt.Errorf("--rename: the custom file sets %s already; remove one of the two with --unset", e.name(leaf.Path))
 		}
 	}
-	if _, err := with(rest.Values, r.To, 0, value); err != nil {
+	if _, err := withValue(rest.Values, r.To, value); err != nil {
 		return nil, err
 	}
 	want := tree.With(rest.Values, r.To, value)
@@ -105,5 +105,5 @@ func (e *editor) moveEdits(ctx context.Context, before state.App, from, to value
 			"once the platform sets that key, check the override and use --follow "+phrase.ShellQuote(e.name(to)))
 		return nil
 	}
-	return e.write(to, value)
+	return e.writeOverride(to, value)
 }
