@@ -77,7 +77,7 @@ func (r Repo) changeObjects(ctx context.Context, request changeRequest) (*Edits,
 // editFound checks and previews the edits that the search has found. If some wanted field cannot be set, it returns an empty
 // result, unless request.keepGoing is set and another object can be changed.
 func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRequest) (*Edits, error) {
-	isMissed := len(request.missed) > 0 || slices.ContainsFunc(apps, func(a *appChange) bool { return len(a.found.Missed) > 0 })
+	isMissed := len(request.missed) > 0 || slices.ContainsFunc(apps, func(a *appChange) bool { return len(a.outcome.Missed) > 0 })
 	changing := slices.DeleteFunc(slices.Clone(apps), func(a *appChange) bool { return len(a.reached) == 0 })
 	mayEditRest := request.keepGoing && len(changing) > 0
 	if isMissed && !mayEditRest {
@@ -140,19 +140,19 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 
 // leaveOutRefused drops the edits of each app whose checks have found an error, and records the app's objects as missed. It
 // reports whether it dropped the edits of any app.
-func leaveOutRefused(apps []*appChange, edits *Edits) (found bool) {
+func leaveOutRefused(apps []*appChange, edits *Edits) (hasDropped bool) {
 	for _, a := range apps {
 		edited := edits.resultOf(a.App)
 		if edited == nil || len(a.reached) == 0 {
 			continue
 		}
-		i := slices.IndexFunc(edited.Change.Findings, func(f finding.Finding) bool { return f.Severity == finding.Error })
-		if i >= 0 {
-			a.giveUp("the app's edit is refused: " + edited.Change.Findings[i].Message)
-			found = true
+		firstError := slices.IndexFunc(edited.Change.Findings, func(f finding.Finding) bool { return f.Severity == finding.Error })
+		if firstError >= 0 {
+			a.giveUp("the app's edit is refused: " + edited.Change.Findings[firstError].Message)
+			hasDropped = true
 		}
 	}
-	return found
+	return hasDropped
 }
 
 // describeChange joins what the search has found in each app.
@@ -162,9 +162,9 @@ func describeChange(apps []*appChange, edits *Edits, missed []MissedField) *Obje
 		for _, w := range a.reached {
 			all.Changed = append(all.Changed, w.objectName())
 		}
-		all.Unchanged = append(all.Unchanged, a.found.Unchanged...)
-		all.Missed = append(all.Missed, a.found.Missed...)
-		all.Others = append(all.Others, a.found.Others...)
+		all.Unchanged = append(all.Unchanged, a.outcome.Unchanged...)
+		all.Missed = append(all.Missed, a.outcome.Missed...)
+		all.Others = append(all.Others, a.outcome.Others...)
 		if edited := edits.resultOf(a.App); edited != nil && !edits.Refused() { // A refused edit can have a secret.
 			all.Commands = append(all.Commands, a.commands(edited)...)
 		}

@@ -19,7 +19,7 @@ type appChange struct {
 	// reached holds the objects that get their wanted fields from the edits.
 	reached []wantedObject
 	edits   []customedit.ItemEdit
-	found   ObjectChange
+	outcome ObjectChange
 }
 
 // searchApps finds the edits for some wanted objects, app by app.
@@ -53,7 +53,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 	for _, w := range allowed {
 		wants = append(wants, w.want)
 		if len(w.want.Fields()) == 0 {
-			a.found.Unchanged = append(a.found.Unchanged, w.objectName())
+			a.outcome.Unchanged = append(a.outcome.Unchanged, w.objectName())
 		} else {
 			changing = append(changing, w)
 		}
@@ -82,10 +82,10 @@ func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (all
 		case err != nil:
 			return nil, err
 		case w.refusal != "":
-			a.found.Missed = append(a.found.Missed, MissedField{ObjectName: w.objectName(), Reason: w.refusal})
+			a.outcome.Missed = append(a.outcome.Missed, MissedField{ObjectName: w.objectName(), Reason: w.refusal})
 		case masked != nil:
 			const reason = "its value is a secret, or is random; refer to a Secret instead"
-			a.found.Missed = append(a.found.Missed, MissedField{ObjectName: w.objectName(), Field: a.shownPath(masked), Reason: reason})
+			a.outcome.Missed = append(a.outcome.Missed, MissedField{ObjectName: w.objectName(), Field: a.shownPath(masked), Reason: reason})
 		default:
 			allowed = append(allowed, w)
 		}
@@ -98,26 +98,26 @@ func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (all
 func (a *appChange) record(result keysearch.Result, searched []wantedObject) {
 	a.edits = result.Edits
 	for _, miss := range result.Misses {
-		a.found.Missed = append(a.found.Missed, a.describeMiss(miss))
+		a.outcome.Missed = append(a.outcome.Missed, a.describeMiss(miss))
 	}
-	a.found.Missed = slices.Compact(a.found.Missed) // A removed list item and the item that takes its index have the same path.
+	a.outcome.Missed = slices.Compact(a.outcome.Missed) // A removed list item and the item that takes its index have the same path.
 	hasMiss := func(w wantedObject) bool {
 		return slices.ContainsFunc(result.Misses, func(miss keysearch.Miss) bool { return miss.Object == w.Object.ID })
 	}
 	a.reached = slices.DeleteFunc(searched, hasMiss)
 	for _, id := range result.Others {
-		a.found.Others = append(a.found.Others, ObjectName{App: a.Name, Object: a.objectName(id)})
+		a.outcome.Others = append(a.outcome.Others, ObjectName{App: a.Name, Object: a.objectName(id)})
 	}
 }
 
 // giveUp drops the app's edits, and records a miss for each object that they had reached.
 func (a *appChange) giveUp(reason string) {
 	for _, w := range a.reached {
-		a.found.Missed = append(a.found.Missed, MissedField{ObjectName: w.objectName(), Reason: reason})
+		a.outcome.Missed = append(a.outcome.Missed, MissedField{ObjectName: w.objectName(), Reason: reason})
 	}
 	a.reached = nil
 	a.edits = nil
-	a.found.Others = nil
+	a.outcome.Others = nil
 }
 
 // describeMiss explains to the user why the search found no edit for a field.

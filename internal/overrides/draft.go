@@ -87,7 +87,7 @@ func readDraft(ctx context.Context, repo Repo, name string, path merge.Path) (Ap
 // effective value. A key that follows the platform is shown with the platform's latest changes, and a conflict is shown
 // between git's conflict markers.
 func valueText(ctx context.Context, a App, path merge.Path) ([]byte, error) {
-	layers, conflicts, err := caughtUp(ctx, a, path)
+	layers, conflicts, err := withPlatformChanges(ctx, a, path)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +131,7 @@ func editFromSaved(ctx context.Context, a App, path merge.Path, saved []byte) (c
 	if err != nil {
 		return customedit.Request{}, err
 	}
-	layers, conflicts, err := caughtUp(ctx, a, path)
+	layers, conflicts, err := withPlatformChanges(ctx, a, path)
 	if err != nil {
 		return customedit.Request{}, err
 	}
@@ -186,9 +186,9 @@ func encodedLike(text, other []byte) []byte {
 	return text
 }
 
-// caughtUp returns an app's values with the platform's latest changes merged in. Only a key that follows the platform and
-// overlaps the given path gets those changes. caughtUp also returns the merge conflicts at or below that path.
-func caughtUp(ctx context.Context, a App, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
+// withPlatformChanges returns an app's values with the platform's latest changes merged in. Only a key that follows the platform and
+// overlaps the given path gets those changes. It also returns the merge conflicts at or below that path.
+func withPlatformChanges(ctx context.Context, a App, path merge.Path) (layers customedit.Layers, conflicts []keyInConflict, err error) {
 	supplied, conflicts, err := followAt(ctx, a, path)
 	if err != nil {
 		return layers, nil, err

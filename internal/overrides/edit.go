@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -52,50 +53,70 @@ type EditResult struct {
 	before, after App
 	files         appFiles
 	hidden        hider
-	// written holds the keys that the edit writes to the editable layer.
-	written []values.Path
-	clauses []customedit.Clause
-	choices state.Choices
+	// writtenKeys holds the keys that the edit writes to the editable layer.
+	writtenKeys []values.Path
+	clauses     []customedit.Clause
+	choices     state.Choices
 	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
 	isValid bool
-	// checkFindings counts the findings of the checks, which come first in Change. The later findings only describe the edit.
-	checkFindings int
+	// checkFindingCount counts the findings of the checks, which come first in Change. The later findings only describe the edit.
+	checkFindingCount int
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
 }
 
 // edit makes an edit of an app's editable layer in memory, and checks the values that it leads to.
 func edit(ctx context.Context, before App, request EditRequest) (*EditResult, error) {
-	layer := before.editable()
-	hasMoreDocuments := layer.Document != nil && layer.MoreDocuments
-	if hasMoreDocuments && request.Writes() && request.Helm.Is4() {
-		return nil, fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layer.File)
+	if err := checkSingleDocument(before.editable(), request); err != nil {
+		return nil, err
 	}
-	// hidden masks the secrets in all output about this edit.
-	hidden := hideBeforeEdit(ctx, before, request.Request)
-	generatedBefore := generatedTexts(before) // The values that look like generated secrets, before the edit.
-	before = before.withValues(nil)           // A large file does not fit in memory twice, so validate parses it again.
+	hidden := hiderBeforeEdit(ctx, before, request.Request)
+	suspectsBefore := suspectedSecretTexts(before)
+	before = before.withValues(nil) // A large file does not fit in memory twice, so validate parses it again.
 	after, applied, err := apply(ctx, before, request.Request)
 	if err != nil {
 		return nil, err
 	}
-	hidden, newSecrets := hideAfterEdit(ctx, hidden, after, slices.Concat(applied.Paths, applied.Shown, request.Paths()), generatedBefore)
-	if workflow.HasSecret(before.Detector, request.Reason) || hidden.texts.In(request.Reason) {
-		return nil, errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+
+	editedKeys := slices.Concat(applied.Paths, applied.Shown, request.Paths())
+	hidden, newSecrets := hiderAfterEdit(ctx, hidden, after, editedKeys, suspectsBefore)
+	if err := checkReason(request.Reason, before.Detector, hidden.texts); err != nil {
+		return nil, err
 	}
+
 	edited := &EditResult{
 		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0,
 		before: before, after: after, files: filesOf(before, after), hidden: hidden,
-		written: applied.Set, clauses: applied.Clauses, choices: applied.Choices,
+		writtenKeys: applied.Set, clauses: applied.Clauses, choices: applied.Choices,
 	}
 	if err := edited.check(ctx, request.Request, applied); err != nil {
 		return nil, err
 	}
-	edited.Changes = !edited.Change.Refused && slices.ContainsFunc(edited.files.all(), file.differs)
-	if edited.Changes {
+	if !edited.Change.Refused && edited.changesAnyFile() {
+		edited.Changes = true
 		edited.NewSecrets = newSecrets
 	}
 	return edited, nil
+}
+
+// changesAnyFile reports whether a file of the app differs after the edit.
+func (e *EditResult) changesAnyFile() bool { return slices.ContainsFunc(e.files.all(), file.differs) }
+
+// checkSingleDocument returns an error if, with Helm 4, the request writes to a file that has several YAML documents.
+func checkSingleDocument(layer Layer, request EditRequest) error {
+	hasMoreDocuments := layer.Document != nil && layer.MoreDocuments
+	if hasMoreDocuments && request.Writes() && request.Helm.Is4() {
+		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layer.File)
+	}
+	return nil
+}
+
+// checkReason returns an error if the user's part of the commit message holds a secret.
+func checkReason(reason string, detector *secret.Detector, knownSecrets secret.Texts) error {
+	if workflow.HasSecret(detector, reason) || knownSecrets.In(reason) {
+		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+	}
+	return nil
 }
 
 // apply applies a request to the app in memory. It returns the edited app, and the record of what the request did. It does

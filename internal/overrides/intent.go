@@ -112,7 +112,7 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 	if len(removed) == 0 {
 		return nil
 	}
-	kind, field := firstGap(changedObjects(ctx, i.before, i.after))
+	kind, field := firstEmptiedField(changedObjects(ctx, i.before, i.after))
 	if field == nil {
 		return nil
 	}
@@ -125,11 +125,11 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 	return []finding.Finding{refusal}
 }
 
-// firstGap returns the first field that a change of objects leaves empty, and the kind of its object. The field is nil if there is none.
-func firstGap(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
+// firstEmptiedField returns the first field that a change of objects leaves empty, and the kind of its object. The field is nil if there is none.
+func firstEmptiedField(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
 	for _, id := range slices.SortedFunc(maps.Keys(now), assess.CompareIDs) {
 		for _, changed := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
-			if leavesGap(tree.At(old[id].Tree, changed), tree.At(now[id].Tree, changed)) {
+			if losesValue(tree.At(old[id].Tree, changed), tree.At(now[id].Tree, changed)) {
 				return id.Kind, changed
 			}
 		}
@@ -140,9 +140,9 @@ func firstGap(old, now map[manifest.ID]manifest.Object) (kind string, field valu
 // emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
 var emptySetting = regexp.MustCompile(`[:=] *(""|''|null|<nil>)?,?$`)
 
-// leavesGap reports whether a scalar field has lost its value. That is so if the new value is null or "", or if it gains a
+// losesValue reports whether a scalar field has lost its value. That is so if the new value is null or "", or if it gains a
 // line without a value, such as "limit:".
-func leavesGap(before, after any) bool {
+func losesValue(before, after any) bool {
 	switch before.(type) {
 	case nil, merge.Absent, map[string]any, []any:
 		return false // A null in place of these is the same as no field.

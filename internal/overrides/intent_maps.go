@@ -38,7 +38,7 @@ func (i *intent) newMaps(ctx context.Context) []finding.Finding {
 // splitKeys refuses a path that spells a key with dots as several keys: grafana.ini.server for "grafana.ini".server.
 func (i *intent) splitKeys(effective map[string]any, leaves []values.Leaf) (found []finding.Finding) {
 	for _, leaf := range leaves[:min(len(leaves), maxTried)] {
-		meant := withDots(effective, leaf.Path)
+		meant := findDottedKey(effective, leaf.Path)
 		// A path of the same length has joined no keys, so nothing was split.
 		if meant == nil || len(meant) == len(leaf.Path) {
 			continue
@@ -73,9 +73,9 @@ func addsMap(root map[string]any, leaf values.Leaf) bool {
 	return isInNewMap || addsMapsToList
 }
 
-// withDots finds the existing key that the user probably meant by a path. For a.b.c, that can be "a.b".c, whose first key
+// findDottedKey finds the existing key that the user probably meant by a path. For a.b.c, that can be "a.b".c, whose first key
 // has a dot in its name. It returns nil if root has no such key.
-func withDots(root map[string]any, path values.Path) values.Path {
+func findDottedKey(root map[string]any, path values.Path) values.Path {
 	var names []string
 	for i, step := range path {
 		names = append(names, step.Key)
@@ -88,7 +88,7 @@ func withDots(root map[string]any, path values.Path) values.Path {
 		if inner == nil {
 			continue
 		}
-		if below := withDots(inner, path[i+1:]); below != nil {
+		if below := findDottedKey(inner, path[i+1:]); below != nil {
 			return slices.Concat(values.Path{}.Key(name), below)
 		}
 	}

@@ -236,25 +236,33 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 	return a.withLayer(managedLayer, body, managed), err
 }
 
-// awaitedVersion returns the platform version from the settings if the app's chart is still to be upgraded to that
-// version. Otherwise it returns "".
+// awaitedVersion returns the platform version that the app's chart is still to be upgraded to, or "" if no upgrade is pending.
 func (r Repo) awaitedVersion(a App) string {
-	text, _ := r.Tree.Read(layout.SettingsFile) // The file is optional.
-	settings, _ := values.DecodeObject(layout.SettingsFile, text)
-	wanted := kube.NestedString(settings, "spec", "version")
+	wanted := r.wantedPlatformVersion()
 	isChartFromGit := a.Chart != nil && a.Source.Path != ""
-	if wanted == "" || !isChartFromGit || argo.SameRevision(wanted, a.Source.TargetRevision) {
+	if wanted == "" || !isChartFromGit {
 		return ""
 	}
-	text, _ = r.Tree.Read(layout.ManagedFile(a.ID)) // A missing file has no header.
-	_, computedFor, _ := valuefile.ReadManaged(text)
-	// The header names the platform version that the values were computed for. A chart at another revision is versioned
-	// apart from the platform, so it does not wait.
-	hasOwnVersion := computedFor.Version != "" && !argo.SameRevision(computedFor.Version, a.Source.TargetRevision)
-	if hasOwnVersion {
+	isUpgraded := argo.SameRevision(wanted, a.Source.TargetRevision)
+	if isUpgraded || r.hasOwnChartVersion(a) {
 		return ""
 	}
 	return wanted
+}
+
+// wantedPlatformVersion returns the platform version that the settings file asks for, or "".
+func (r Repo) wantedPlatformVersion() string {
+	text, _ := r.Tree.Read(layout.SettingsFile) // The file is optional.
+	settings, _ := values.DecodeObject(layout.SettingsFile, text)
+	return kube.NestedString(settings, "spec", "version")
+}
+
+// hasOwnChartVersion reports whether the app's chart is versioned apart from the platform. That is so if the chart's
+// revision differs from the platform version in the header of the app's managed file.
+func (r Repo) hasOwnChartVersion(a App) bool {
+	text, _ := r.Tree.Read(layout.ManagedFile(a.ID)) // A missing file has no header.
+	_, header, _ := valuefile.ReadManaged(text)
+	return header.Version != "" && !argo.SameRevision(header.Version, a.Source.TargetRevision)
 }
 
 // withChartAt returns the app with its chart at the version that it waits for.

@@ -69,14 +69,14 @@ func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
 	return secrets.Words(ctx, a.split(), a.Release().Input, keys)
 }
 
-// hideAll returns the hider for a report that can show any value of an app.
-func hideAll(ctx context.Context, a App) hider {
+// hiderForAll returns the hider for a report that can show any value of an app.
+func hiderForAll(ctx context.Context, a App) hider {
 	generated, _ := generatedSecrets(ctx, a, everyKey())
 	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()))
 }
 
-// hideBeforeEdit returns a hider for the secrets that an edit is about to replace.
-func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
+// hiderBeforeEdit returns a hider for the secrets that an edit is about to replace.
+func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()))
 	if parsed := a.editable().Document; parsed != nil {
@@ -86,11 +86,11 @@ func hideBeforeEdit(ctx context.Context, a App, request customedit.Request) hide
 	return hidden
 }
 
-// hideAfterEdit looks for secrets among the edited values, and returns two things.
+// hiderAfterEdit looks for secrets among the edited values, and returns two things.
 // The hider also masks the edited values that end up in a Secret.
 // newSecrets has the keys of the secrets that are not in git yet and that the detector misses. The caller must warn about
 // them, because nothing else keeps their values out of git.
-func hideAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
+func hiderAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)
 	hidden = hidden.with(words, secretvalues.Texts(generated))
@@ -106,8 +106,8 @@ func hideAfterEdit(ctx context.Context, hidden hider, after App, edited []values
 	return hidden, newSecrets
 }
 
-// generatedTexts returns the set of the values in an app's layers that look generated.
-func generatedTexts(a App) map[string]bool {
+// suspectedSecretTexts returns the set of the values in an app's layers that look generated, such as random passwords.
+func suspectedSecretTexts(a App) map[string]bool {
 	texts := map[string]bool{}
 	for _, parsed := range documentsOf(a.Layers) {
 		for _, value := range secretvalues.Generated(parsed.Values) {

@@ -51,7 +51,7 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 		return nil, err
 	}
 	edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
-	edits.Objects.PassedOver = passedOver(request.Change, targets, edits.Objects.Others)
+	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
 	return edits, nil
 }
 
@@ -77,7 +77,7 @@ func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, 
 		switch {
 		case err == nil:
 			wanted = append(wanted, changed)
-		case t.isOfApp: // The user has named only the app, so skip this workload and keep the reason.
+		case t.isImplied: // The user has named only the app, so skip this workload and keep the reason.
 			whyNone = err
 		default:
 			return nil, err
@@ -109,17 +109,23 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 }
 
 // isSparedBy reports whether change leaves the target alone. A target that the user has named directly is never spared.
-func (t Target) isSparedBy(change workload.Change) bool { return t.isOfApp && change.Spares(t.Object) }
+func (t Target) isSparedBy(change workload.Change) bool {
+	return t.isImplied && change.Spares(t.Object)
+}
 
-// passedOver returns the names of the targets that were deliberately left unchanged. A target in changedAnyway does not count:
-// it shares a values key with a changed workload.
-func passedOver(change workload.Change, targets []Target, changedAnyway []ObjectName) (names []ObjectName) {
-	for _, t := range targets {
-		if t.isSparedBy(change) && !slices.Contains(changedAnyway, t.objectName()) {
-			names = append(names, t.objectName())
+// sparedTargets returns the names of the targets that the change deliberately skips, such as a DaemonSet that belongs on
+// every node. It leaves out those that still change, because they share a values key with another workload.
+func sparedTargets(change workload.Change, targets []Target, changedAsSideEffect []ObjectName) (spared []ObjectName) {
+	for _, target := range targets {
+		if !target.isSparedBy(change) {
+			continue
+		}
+		name := target.objectName()
+		if !slices.Contains(changedAsSideEffect, name) {
+			spared = append(spared, name)
 		}
 	}
-	return names
+	return spared
 }
 
 // platformSettings lists the platform settings that could make the same change as the subcommand. The setting for all apps

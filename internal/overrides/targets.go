@@ -20,10 +20,10 @@ import (
 // Target is a rendered object of an app.
 type Target struct {
 	Object manifest.Object
-	// isOfApp is true if the user has named only its app.
-	isOfApp  bool
-	app      *renderedApp
-	template string
+	// isImplied is true if the user has not named the object itself, but only its app.
+	isImplied bool
+	app       *renderedApp
+	template  string
 }
 
 // Name returns the object's KIND/NAME.
@@ -227,7 +227,7 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []M
 func (f *finder) workloadsOf(apps []app.ID) []Target {
 	targets := f.objects(apps, workload.Is)
 	for i := range targets {
-		targets[i].isOfApp = true
+		targets[i].isImplied = true
 	}
 	return targets
 }

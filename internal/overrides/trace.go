@@ -49,32 +49,43 @@ func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding)
 	return report, nil
 }
 
-// traceLarge is traceAt for a large file of overrides. To save memory, it traces a pruned copy of the file, with only the
-// values that can affect the given keys.
+// traceLarge reports the values at or below some keys, for an app with a large file of overrides. To save memory, it
+// traces a copy of the file that has only the values that can affect those keys.
 func traceLarge(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
-	needed := keys
-	if a.Chart != nil {
-		needed = slices.Concat(keys, a.Chart.Switches()) // Switches turn subcharts on and off.
-	}
-	part := prunedTo(a, needed)
-	// The report points to the pruned document. Empty it in place at the end, to free its large table of line numbers.
-	defer func() { *part.editable().Document = values.Document{} }()
-	// Look for secrets in the unpruned values, because a pruned key can mark its sibling as secret.
-	scanned := mask.Find(a.Detector, a.Supplied())
+	prunedApp := prunedTo(a, withSubchartSwitches(a, keys))
+	// The report keeps the pruned document alive. Emptying the document frees its large table of line numbers.
+	defer func() { *prunedApp.editable().Document = values.Document{} }()
+
+	// Look for secrets in the whole app, because a dropped key can mark its sibling as secret.
+	secrets := mask.Find(a.Detector, a.Supplied())
 	secretTexts := a.Detector.Texts(a.editable().Values)
-	report, err := trace(part, hidden.with(secretTexts), unknown)
+
+	report, err := trace(prunedApp, hidden.with(secretTexts), unknown)
 	if err != nil {
 		return nil, err
 	}
 	report.Below(keys...)
 	report.Removable = nil // Only the whole file can show that a key is removable.
+	maskSecretValues(report, secrets)
+	return report, nil
+}
+
+// withSubchartSwitches returns the given keys, and the keys that turn the app's subcharts on and off.
+func withSubchartSwitches(a App, keys []values.Path) []values.Path {
+	if a.Chart == nil {
+		return keys
+	}
+	return slices.Concat(keys, a.Chart.Switches())
+}
+
+// maskSecretValues masks each value of a report that is at the path of a secret, and drops the values that it overrides.
+func maskSecretValues(report *origin.Report, secrets mask.Secrets) {
 	for i, leaf := range report.Values {
-		if scanned.Hides(leaf.Shown, nil) {
+		if secrets.Hides(leaf.Shown, nil) {
 			report.Values[i].Value = redact.Mask
 			report.Values[i].Overrides = nil
 		}
 	}
-	return report, nil
 }
 
 // prunedTo returns the app with a copy of its editable layer that has only the values at or below some keys.

@@ -44,17 +44,17 @@ func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error)
 	masksOf := func(value any) int { return strings.Count(phrase.JSON(value), redact.Mask) }
 	switch {
 	case keysearch.HasMask(draft) && !values.Equal(draft, rendered):
-		u.replace(at)
+		u.recordReplaced(at)
 	case masksOf(saved) > masksOf(draft):
 		return nil, fmt.Errorf("%s has the mask %s, which stands for no value there; keep a masked field as it is, or refer to a Secret", itempath.String(at), redact.Mask)
 	}
 	return saved, nil
 }
 
-// replace records that the user has changed the masked field at the path at. Only the first such field is recorded.
-func (u *unmasker) replace(at merge.Path) {
+// recordReplaced records that the user has changed a masked field. Only the first such field is recorded.
+func (u *unmasker) recordReplaced(field merge.Path) {
 	if u.replaced == nil {
-		u.replaced = at
+		u.replaced = field
 	}
 }
 
@@ -74,7 +74,7 @@ func (u *unmasker) fields(at merge.Path, saved, draft, rendered map[string]any) 
 		switch {
 		case isMaskedKey: // The loop above has kept the real entry.
 			if !isSaved || !values.Equal(value, draft[key]) {
-				u.replace(path) // records that the user tried to delete or change it
+				u.recordReplaced(path)
 			}
 		case isSaved:
 			plain, err := u.value(path, value, merge.FieldOf(draft, key), merge.FieldOf(rendered, key))
@@ -117,7 +117,7 @@ func (u *unmasker) recordDeletedMasks(at merge.Path, draft, rendered []any, draf
 		hasName := isMap && !draftSteps[i].IsIndex && !keysearch.HasMask(itempath.String(draftSteps[i:i+1]))
 		isMasked := keysearch.HasMask(item) && !keysearch.HasMask(rendered[i])
 		if isMasked && !hasName && !slices.Contains(keptIndexes, i) {
-			u.replace(slices.Concat(at, merge.Path{{Index: i, IsIndex: true}}))
+			u.recordReplaced(slices.Concat(at, merge.Path{{Index: i, IsIndex: true}}))
 		}
 	}
 }

@@ -39,7 +39,7 @@ func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	}
 	e.Change.Refused = finding.HasError(found)
 	e.Change.Findings = withoutNotes(found)
-	e.checkFindings = len(e.Change.Findings) // add inserts the findings about objects here.
+	e.checkFindingCount = len(e.Change.Findings) // add inserts the findings about objects here.
 	e.isValid = isParsed && !e.Change.Refused
 }
 

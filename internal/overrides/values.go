@@ -79,7 +79,7 @@ func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (select
 	if err != nil {
 		return selection{}, fmt.Errorf("--path: %w", err)
 	}
-	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return traceAll(ctx, a, hideAll(ctx, a)) })
+	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return traceAll(ctx, a, hiderForAll(ctx, a)) })
 	if err != nil {
 		return selection{}, err
 	}

@@ -43,21 +43,29 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 	e.warnOfIdleKeys(ctx, hasEarlierCommits)
 }
 
-// warnOfIdleKeys warns of the edited keys that affect no object, in each app whose edit has passed the checks.
+// warnOfIdleKeys warns of the edited keys that affect no object. It skips an app whose edit is invalid, or is meant for
+// the chart of a pending upgrade.
 func (e *Edits) warnOfIdleKeys(ctx context.Context, hasEarlierCommits bool) {
 	for _, edited := range e.Apps {
-		entry := e.entryOf(edited)
-		changesObjects := entry != nil && len(entry.Objects) > 0
-		if edited.isValid && !edited.isForUpgrade {
-			edited.warnOfIdle(ctx, changesObjects && !hasEarlierCommits)
+		if !edited.isValid || edited.isForUpgrade {
+			continue
 		}
+		// The preview includes earlier commits, so with those a changed object proves nothing about this edit.
+		editChangesObjects := !hasEarlierCommits && e.changesObjectsOf(edited)
+		edited.warnOfIdle(ctx, editChangesObjects)
 	}
+}
+
+// changesObjectsOf reports whether the preview shows a changed object in an edited app.
+func (e *Edits) changesObjectsOf(edited *EditResult) bool {
+	entry := e.effectOn(edited)
+	return entry != nil && len(entry.Objects) > 0
 }
 
 // judgeObjects records what the edit does to the objects of an app. It takes the answer from e.Effect, the preview of
 // the whole edit, where it can. Otherwise it renders the app again.
 func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmutable bool) {
-	entry := e.entryOf(edited)
+	entry := e.effectOn(edited)
 	mayBeLeftOut := entry == nil && e.Effect.Uncertain()
 	needsKeyOfProblem := entry != nil && hasProblem(*entry) // The preview does not say which key causes a problem.
 	usesUpcomingChart := edited.isForUpgrade                // The edit was checked against the chart of a pending upgrade.
@@ -73,7 +81,7 @@ func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmut
 // changesObjects says whether the edit as a whole is known to change an object.
 func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	var keys []values.Path
-	knownKeys := slices.DeleteFunc(slices.Clone(e.written), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
+	knownKeys := slices.DeleteFunc(slices.Clone(e.writtenKeys), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
 	for _, leaf := range leavesAt(e.after, knownKeys) {
 		keys = append(keys, leaf.Path)
 	}
@@ -87,8 +95,8 @@ func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	}
 }
 
-// entryOf returns the effect on an edited app, or nil.
-func (e *Edits) entryOf(edited *EditResult) *result.App {
+// effectOn returns the effect on an edited app, or nil.
+func (e *Edits) effectOn(edited *EditResult) *result.App {
 	for i, entry := range e.Effect.Apps {
 		if entry.Name == edited.App || entry.Application == edited.before.applicationName() {
 			return &e.Effect.Apps[i]
@@ -123,11 +131,11 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 // add records findings about the app's objects. An error among them refuses the edit.
 func (e *EditResult) add(found []finding.Finding) {
 	e.hidden.findings(found) // masks the secrets in them
-	// The list starts with the results of checks, and e.checkFindings counts those. The rest only describes the edit.
-	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindings, found...)
-	e.checkFindings += len(found)
+	// The findings of the checks come first. The rest only describes the edit.
+	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindingCount, found...)
+	e.checkFindingCount += len(found)
 	if finding.HasError(found) {
-		e.Change.Findings = e.Change.Findings[:e.checkFindings] // A refused edit needs no description.
+		e.Change.Findings = e.Change.Findings[:e.checkFindingCount] // A refused edit needs no description.
 		e.Change.Refused = true
 		e.Changes = false
 		e.NewSecrets = nil
@@ -149,7 +157,7 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 	for i, entry := range e.Effect.Apps {
 		blamed := valid[0] // It takes the blame for an app that was not edited.
 		for _, edited := range valid {
-			isSameApp := e.entryOf(edited) == &e.Effect.Apps[i]
+			isSameApp := e.effectOn(edited) == &e.Effect.Apps[i]
 			if isSameApp {
 				blamed = edited
 			}

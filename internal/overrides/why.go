@@ -82,15 +82,15 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 	if err != nil {
 		return nil, err
 	}
-	hidden := hideAll(ctx, t.app.App)
-	all, err := traceAll(ctx, t.app.App, hidden)
+	hidden := hiderForAll(ctx, t.app.App)
+	report, err := traceAll(ctx, t.app.App, hidden)
 	if err != nil {
 		return nil, err
 	}
-	d := keyDescriber{Target: t, masked: masked, effective: searcher.Effective, all: all, hidden: hidden, past: past}
+	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
 	result := &FieldOrigin{
 		APIVersion: "kubectl-apl/v1", Kind: "FieldOrigin", ObjectName: t.objectName(), Field: hidden.path(field), Template: t.template,
-		Keys: d.describeAll(sources), Incomplete: !isComplete, Hint: missingStep(masked, field),
+		Keys: d.describeAll(sources), Incomplete: !isComplete, Hint: suggestMissingKey(masked, field),
 	}
 	if value := merge.At(masked, field); !merge.IsAbsent(value) {
 		result.Value = value
@@ -157,9 +157,9 @@ func byIdentity(tree map[string]any, path merge.Path) merge.Path {
 	return path
 }
 
-// missingStep finds the first key of path that tree lacks, and returns a "did you mean" hint to append to a message. It
+// suggestMissingKey finds the first key of path that tree lacks, and returns a "did you mean" hint to append to a message. It
 // returns "" if no key is missing, or if tree has no similar key there.
-func missingStep(tree map[string]any, path merge.Path) string {
+func suggestMissingKey(tree map[string]any, path merge.Path) string {
 	for i, step := range path {
 		fields, isMap := merge.At(tree, path[:i]).(map[string]any)
 		if isMap && merge.IsAbsent(merge.FieldOf(fields, step.Key)) {

@@ -19,12 +19,11 @@ import (
 // keyDescriber describes the keys that reach the fields of an object.
 type keyDescriber struct {
 	Target
-	// masked is the object with its masks.
-	masked map[string]any
-	// effective holds the values that the templates see, and all reports them with their files.
-	effective map[string]any
-	all       *origin.Report
-	hidden    hider
+	maskedObject map[string]any
+	// effectiveValues holds the values that the templates see, and valuesReport lists them with their files.
+	effectiveValues map[string]any
+	valuesReport    *origin.Report
+	hidden          hider
 	// past can be nil.
 	past *history.History
 }
@@ -40,7 +39,7 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 			keys = append(keys, d.describe(source))
 		}
 		if source.IsSet {
-			keys[i].Value = d.valueInField(source, keys[i].Value)
+			keys[i].Value = d.shownValue(source, keys[i].Value)
 		}
 		keys[i].Fields = append(keys[i].Fields, d.hidden.path(source.Field))
 	}
@@ -51,9 +50,9 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 // the value, the file and, if the history is known, the last commit.
 func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
-	listed := *d.all // Copy the report of all values, and narrow the copy to this key.
+	listed := *d.valuesReport // Copy the report of all values, and narrow the copy to this key.
 	listed.Removable, listed.Unknown, listed.Removed = nil, nil, nil
-	listed.Below(d.placeOf(source.Key))
+	listed.Below(d.effectivePath(source.Key))
 	if len(listed.Values) == 0 {
 		return key
 	}
@@ -70,41 +69,61 @@ func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	return key
 }
 
-// placeOf returns the path at which the effective values hold key. Some charts keep their defaults below a private
-// top-level key, such as "_defaults", and merge them into the top level when they render. So if key is not set at the top
-// level, placeOf puts the private key in front of it.
-func (d keyDescriber) placeOf(key merge.Path) values.Path {
-	at, err := itempath.Resolve(d.effective, key)
-	if err != nil { // The key selects an item of a list that is written inside a string.
-		at = itempath.Key(key)
-	}
-	for _, private := range keysearch.PrivateKeys(d.effective) {
-		if _, isSet := values.Lookup(d.effective, at); !isSet {
-			at = slices.Concat(values.Path{}.Key(private), at)
+// effectivePath returns the path at which the effective values hold a key. Some charts keep their defaults in a private
+// top-level map, so the key "replicas" can be found at "_defaults.replicas".
+func (d keyDescriber) effectivePath(key merge.Path) values.Path {
+	path := d.plainPath(key)
+	for _, privateMap := range keysearch.PrivateKeys(d.effectiveValues) {
+		if _, isSet := values.Lookup(d.effectiveValues, path); isSet {
+			return path
 		}
+		path = slices.Concat(values.Path{}.Key(privateMap), path)
 	}
-	return at
+	return path
 }
 
-// valueInField returns the value to show for a key that sets a field of the object. That is usually the given value.
-// If the value is masked in the field, it is masked here too, so that the key does not reveal it.
-func (d keyDescriber) valueInField(source keysearch.Source, value any) any {
-	if _, err := itempath.Resolve(d.effective, source.Key); err != nil {
-		// The key selects one item of a list that is written inside a string. Show that item's field, not the whole string.
-		value = merge.At(d.masked, source.Field)
-	}
-	at, err := itempath.Resolve(d.Object.Tree, source.Field) // The masked object may hide the name of an item.
+// plainPath returns a key with an index in place of each selector: env[name=A] becomes env[2]. If the item cannot be
+// found, as in a list that is written inside a string, it returns the path of the list.
+func (d keyDescriber) plainPath(key merge.Path) values.Path {
+	path, err := itempath.Resolve(d.effectiveValues, key)
 	if err != nil {
-		return value
+		return itempath.Key(key)
 	}
-	shownField := tree.At(d.masked, at)
-	fieldHasMask := !values.Equal(tree.At(d.Object.Tree, at), shownField)
-	spellings := secret.Texts(mask.Spellings(value))
-	valueIsMaskedInField := len(spellings) > 0 && !spellings.In(shownField)
-	if fieldHasMask && valueIsMaskedInField {
+	return path
+}
+
+// shownValue returns what to show as the value of a values key that sets a field of the object. It returns a mask if the
+// value would reveal a secret that the field hides.
+func (d keyDescriber) shownValue(source keysearch.Source, keyValue any) any {
+	shown := keyValue
+	if d.pointsIntoString(source.Key) {
+		shown = merge.At(d.maskedObject, source.Field) // Show only the field, not the whole string.
+	}
+	if d.isMaskedInField(shown, source.Field) {
 		return redact.Mask
 	}
-	return value
+	return shown
+}
+
+// pointsIntoString reports whether a key selects an item of a list that is written inside a string. The parsed values
+// have no such item.
+func (d keyDescriber) pointsIntoString(key merge.Path) bool {
+	_, err := itempath.Resolve(d.effectiveValues, key)
+	return err != nil
+}
+
+// isMaskedInField reports whether a field of the object has a mask, and does not show the given value.
+func (d keyDescriber) isMaskedInField(value any, field merge.Path) bool {
+	path, err := itempath.Resolve(d.Object.Tree, field) // The masked object may hide the name of an item.
+	if err != nil {
+		return false
+	}
+	plainField := tree.At(d.Object.Tree, path)
+	shownField := tree.At(d.maskedObject, path)
+	hasMask := !values.Equal(plainField, shownField)
+	spellings := secret.Texts(mask.Spellings(value))
+	lacksValue := len(spellings) > 0 && !spellings.In(shownField)
+	return hasMask && lacksValue
 }
 
 // commandFor returns the command that changes a key, with a placeholder in capitals for what the user fills in.
