@@ -44,9 +44,11 @@ func wrap(text string, room int, commands bool) (lines []string) {
 	line, continuation := "", ""
 	for _, w := range word.FindAllString(text, -1) {
 		broken := line + continuation
-		if commands && (w == "kubectl" || w == "git" && (line == "" || strings.HasSuffix(line, ":"))) {
+		startsClause := line == "" || strings.HasSuffix(line, ":")
+		startsCommand := w == "kubectl" || (w == "git" && startsClause)
+		if commands && startsCommand {
 			continuation = ` \`
-		} else if strings.ContainsAny(w[len(w)-1:], ",;") {
+		} else if endsClause(w) {
 			continuation = ""
 		}
 		if line != "" && width(line+" "+w+continuation) > room {
@@ -58,4 +60,10 @@ func wrap(text string, room int, commands bool) (lines []string) {
 		lines = append(lines, line)
 	}
 	return lines
+}
+
+// endsClause reports whether a word ends in a comma or a semicolon of the sentence. An escaped comma belongs to a value of --set.
+func endsClause(word string) bool {
+	hasPunctuation := strings.HasSuffix(word, ",") || strings.HasSuffix(word, ";")
+	return hasPunctuation && !strings.HasSuffix(word, `\,`)
 }

@@ -24,3 +24,14 @@ func TestWrappedCommandsCanBePasted(t *testing.T) {
 		}
 	}
 }
+
+// A comma within a long value of --set does not end the command, so the flags after it still belong to it.
+func TestWrappedCommandGoesOnAfterAnEscapedComma(t *testing.T) {
+	const command = `kubectl apl values a/b --set-string "options=\{ ignoreAggregatedRoles: true\, ignoreResourceStatusField: none }" --context=prod`
+	lines := wrap(command, 40, true)
+	for _, line := range lines[:len(lines)-1] {
+		if !strings.HasSuffix(line, ` \`) {
+			t.Errorf("the command ends at %q", line)
+		}
+	}
+}
