@@ -384,7 +384,12 @@ func TestEachRule(t *testing.T) {
 			tc.edit(t, r)
 			var added []finding.Finding
 			for _, f := range r.validate(t, tc.args...) {
-				if !slices.Contains(before, f) && (f.Severity != finding.Info || tc.want == finding.Info) {
+				isOld := slices.ContainsFunc(before, func(old finding.Finding) bool {
+					old.Next = f.Next // Advice names the folder of its own repo.
+					return old == f
+				})
+				isLookedAt := f.Severity != finding.Info || tc.want == finding.Info
+				if !isOld && isLookedAt {
 					added = append(added, f)
 				}
 			}
