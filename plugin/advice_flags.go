@@ -115,16 +115,12 @@ func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 		wanted = append(wanted, "--repo="+phrase.ShellQuote(a.repo.dir))
 	}
 	wanted = append(wanted, a.environments...)
-	if readsPlatformCharts(s.cmd) && !s.setsMarked(excludesCharts) {
+	needsNoChartFlags := s.sets("--fetch") || s.setsMarked(excludesCharts)
+	if readsPlatformCharts(s.cmd) && !needsNoChartFlags {
 		wanted = append(wanted, a.charts...)
 	}
-	choosesNetwork := s.sets("--fetch") || s.sets("--offline") // The two exclude each other.
-	wanted = slices.DeleteFunc(wanted, func(word string) bool {
-		name := flagName(word)
-		isNetwork := name == "fetch" || name == "offline"
-		isUnknown := s.cmd.Flags().Lookup(name) == nil
-		return isUnknown || (isNetwork && choosesNetwork)
-	})
+	isUnknown := func(word string) bool { return s.cmd.Flags().Lookup(flagName(word)) == nil }
+	wanted = slices.DeleteFunc(wanted, isUnknown)
 	if s.cmd.Annotations[usesCluster] != "" {
 		wanted = append(wanted, a.cluster...)
 	}

@@ -83,7 +83,7 @@ func TestAdviceGetsTheFlagsThatItTakes(t *testing.T) {
 		"Charts":         {"get --charts core --charts-cache c --fetch", "kubectl apl values a/b", " --charts=core --charts-cache=c --fetch"},
 		"Helmfile":       {"reconcile --helmfile core --offline", "kubectl apl values a/b", " --charts=core --offline"},
 		"NoCharts":       {"get --charts core --offline", "kubectl apl status", ""},
-		"OtherNetwork":   {"validate --charts core --offline", "kubectl apl validate --fetch", " --charts=core"},
+		"FetchesItself":  {"validate --charts core --offline", "kubectl apl validate --fetch", ""},
 		"Handover":       {"migrate --charts core --offline", "kubectl apl migrate --artifacts --hold", ""},
 		"OtherFolder":    {"schema diff --charts old", "kubectl apl validate", ""},
 		"OtherOffline":   {"chart set --offline", "kubectl apl validate", ""},
