@@ -160,8 +160,10 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
 		store, err := o.charts.store()
-		err = cmp.Or(err, o.excludes("canary", "finish"), target.validate())
 		if err != nil {
+			return err
+		}
+		if err := cmp.Or(o.excludes("canary", "finish"), target.validate()); err != nil {
 			return err
 		}
 		schemas, err := schemaCache(o.schemaDir)

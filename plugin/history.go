@@ -134,7 +134,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	}
 	names := []string{name}
 	if len(appname.Matches(name, repo.Apps())) == 0 {
-		// It is no app, so try it as a workload or a pod.
+		// The name does not match an app, so try it as a workload or a pod.
 		finder := &valuesOptions{command: o.command, charts: o.charts}
 		names, err = finder.appsFor(ctx, tree, names)
 		if err != nil {

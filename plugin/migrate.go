@@ -172,8 +172,11 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if o.artifacts {
 		return o.handOver(ctx, apps)
 	}
+	if err := o.complete(apps); err != nil {
+		return err
+	}
 	rawArgs, _ := ctx.Value(commandLine{}).([]string) // the command line before its flags were parsed
-	if err := cmp.Or(o.complete(apps), o.checkAcceptIntroduced(rawArgs, apps)); err != nil {
+	if err := o.checkAcceptIntroduced(rawArgs, apps); err != nil {
 		return err
 	}
 	if o.backupPlace() == "" {

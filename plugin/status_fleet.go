@@ -38,8 +38,10 @@ func (o *statusOptions) checkFleetFlags() (err error) {
 
 // runFleet prints a row for each context. It reads no values repo, because each cluster has its own.
 func (o *statusOptions) runFleet(ctx context.Context) error {
+	if err := o.checkFleetFlags(); err != nil {
+		return err
+	}
 	config, names, err := o.connection.contexts(o.contexts, o.allContexts)
-	err = cmp.Or(o.checkFleetFlags(), err)
 	if err != nil {
 		return err
 	}

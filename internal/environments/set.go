@@ -44,10 +44,11 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 		}
 		for _, e := range affected {
 			editsRequest := b == e.request
+			bypassesFlightRequest := e.Tier == flight && !editsRequest && e.declared != nil
 			switch {
 			case editsRequest && !maps.Equal(e.wanted(want, false), want):
 				p.warn(e, e.declared.node, "cicd.yaml names another chart, so chart sync will undo this", "change it there too")
-			case e.Tier == flight && !editsRequest && e.declared != nil && !maps.Equal(want, b.own):
+			case bypassesFlightRequest && !maps.Equal(want, b.own):
 				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync, with --prune to drop a pin")
 			}
 		}

@@ -1,6 +1,8 @@
 // Package group splits lists into groups.
 package group
 
+import "slices"
+
 // By splits a list by a key. Groups and items keep the order in which they first appear.
 func By[T any](list []T, key func(T) string) (groups [][]T) {
 	indexOf := map[string]int{}
@@ -15,4 +17,9 @@ func By[T any](list []T, key func(T) string) (groups [][]T) {
 		groups[index] = append(groups[index], item)
 	}
 	return groups
+}
+
+// Where returns a copy of the list with only the items for which keep returns true.
+func Where[T any](list []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !keep(item) })
 }

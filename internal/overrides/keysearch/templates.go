@@ -105,7 +105,7 @@ func mentionsIn(template string) (m mentions) {
 			names := strings.Split(word, ".")[1:]
 			i := slices.Index(names, "Values")
 			switch {
-			case slices.Contains(names, ""): // It is no key, such as a lone dot.
+			case slices.Contains(names, ""): // A lone dot, for example, does not name a key.
 			case i >= 0:
 				m.absolute = append(m.absolute, names[i+1:])
 			case word[0] == '.' || word[0] == '$':

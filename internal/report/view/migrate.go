@@ -206,7 +206,7 @@ func planCounts(plan *migrate.Plan, isSynced bool) string {
 
 // changeCauses names what makes the moving apps differ from the live ones.
 func changeCauses(plan *migrate.Plan) string {
-	moving := filter(plan.Apps, func(a migrate.App) bool { return a.Action == migrate.Migrate })
+	moving := group.Where(plan.Apps, func(a migrate.App) bool { return a.Action == migrate.Migrate })
 	switch {
 	case !slices.ContainsFunc(moving, restoresOverrides):
 		return "Accepted keys"

@@ -77,8 +77,8 @@ const maxFieldValue = 120
 // FieldOrigin reports the keys that set a field.
 func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	subject := o.Field + " of " + o.Object
-	set := filter(o.Keys, func(k overrides.FieldKey) bool { return k.Set })
-	unset := filter(o.Keys, func(k overrides.FieldKey) bool { return !k.Set })
+	set := group.Where(o.Keys, func(k overrides.FieldKey) bool { return k.Set })
+	unset := group.Where(o.Keys, func(k overrides.FieldKey) bool { return !k.Set })
 	names := func(keys []overrides.FieldKey) string {
 		return v.list(report.Distinct(keys, func(k overrides.FieldKey) string { return k.Key }))
 	}

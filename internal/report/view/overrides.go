@@ -3,7 +3,6 @@ package view
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -20,8 +19,8 @@ func (v View) Overrides(list *overrides.OverrideList) *report.Report {
 	if len(list.Items) == 0 && len(list.Findings) == 0 {
 		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
 	}
-	urgent := filter(list.Items, func(o overrides.ListedOverride) bool { return o.NeedsAttention })
-	notes := filter(list.Items, func(o overrides.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
+	urgent := group.Where(list.Items, func(o overrides.ListedOverride) bool { return o.NeedsAttention })
+	notes := group.Where(list.Items, func(o overrides.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
 	byState := tally(list.Items, "override", func(o overrides.ListedOverride) string { return string(o.State) })
 	verdict := phrase.Join(" ", byState, attention(len(urgent)))
 	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
@@ -82,9 +81,4 @@ func (v View) answers(title string, items []overrides.ListedOverride) report.Gro
 		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}
 	return g
-}
-
-// filter returns a copy of the list with only the items for which keep returns true.
-func filter[T any](list []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !keep(item) })
 }

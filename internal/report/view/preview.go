@@ -249,7 +249,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES", Folded: true}
 	}
 	g.Header = []string{"App", "Reason"}
-	apps = filter(apps, func(a result.App) bool {
+	apps = group.Where(apps, func(a result.App) bool {
 		isInChangedFiles := a.IsFile() && !untouched // changedFiles lists this entry.
 		return a.Reason != "" && a.Untouched == untouched && !isInChangedFiles
 	})
@@ -268,7 +268,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 // changedFiles lists, by reason, the changed files whose effect is unknown.
 func (v View) changedFiles(apps []result.App) report.Group {
 	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths, Header: []string{"Path", "Reason"}}
-	files := filter(apps, func(a result.App) bool { return a.IsFile() && !a.Untouched })
+	files := group.Where(apps, func(a result.App) bool { return a.IsFile() && !a.Untouched })
 	for _, same := range group.By(files, func(a result.App) string { return a.Reason }) {
 		v.addReason(&g, report.Distinct(same, func(a result.App) string { return a.Name }), same[0].Reason)
 	}

@@ -98,7 +98,10 @@ func (s *Server) create(t testing.TB) {
 	s.Git(t, "config", "receive.autogc", "false")
 	s.Git(t, "config", "core.looseCompression", "0") // A client hears nothing while git compresses a large push.
 	hooks := filepath.Join(s.Dir, "hooks")
-	if err := cmp.Or(os.MkdirAll(hooks, 0o755), os.WriteFile(hooks+"/pre-receive", []byte(preReceive), 0o755)); err != nil {
+	if err := os.MkdirAll(hooks, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(hooks+"/pre-receive", []byte(preReceive), 0o755); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // registryDir holds the cluster Secrets. An Application of its own applies them.
@@ -51,7 +53,7 @@ func (g *clustersGenerator) tune(_ *repo, member *app) { g.retired = toggle(g.re
 
 // clusterSecrets returns the files of the registry.
 func (f Files) clusterSecrets() []string {
-	return where(sortedKeys(f), func(name string) bool { return isIn(name, registryDir) && path.Ext(name) == ".yaml" })
+	return group.Where(sortedKeys(f), func(name string) bool { return isIn(name, registryDir) && path.Ext(name) == ".yaml" })
 }
 
 // keepClusters leaves the present Secrets in git. A set that switches to another generator would otherwise lose its apps

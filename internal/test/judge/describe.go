@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/aymanbagabas/go-udiff"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // String returns the root, every file of the base, and the change as a patch.
@@ -36,7 +38,7 @@ func (r *Record) String() string {
 		fmt.Fprintf(&text, "%s of %s\n", e.what, e.key)
 	}
 	text.WriteString("== when it was quiet\n")
-	for _, key := range where(sortedKeys(r.After), isDeclaration) {
+	for _, key := range group.Where(sortedKeys(r.After), isDeclaration) {
 		fmt.Fprintf(&text, "%s: %s\n", key, r.After[key].Status)
 	}
 	return text.String()

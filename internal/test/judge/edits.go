@@ -4,6 +4,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // edit is one kind of change to a repository.
@@ -79,31 +81,31 @@ func on[T any](candidates func(*repo) []T, apply func(*repo, T)) func(*repo) boo
 }
 
 func statefulSets(r *repo) []placed[*object] {
-	return where(find[*object](r), func(o placed[*object]) bool { return o.item.kind == kindStatefulSet })
+	return group.Where(find[*object](r), func(o placed[*object]) bool { return o.item.kind == kindStatefulSet })
 }
 
 func objectsWithOptions(r *repo) []placed[*object] {
-	return where(find[*object](r), func(o placed[*object]) bool { return len(o.item.annotations) > 0 })
+	return group.Where(find[*object](r), func(o placed[*object]) bool { return len(o.item.annotations) > 0 })
 }
 
-func parents(r *repo) []*app { return where(r.apps(), func(a *app) bool { return a.parent }) }
+func parents(r *repo) []*app { return group.Where(r.apps(), func(a *app) bool { return a.parent }) }
 
 // children returns the Applications that a parent declares, without a root that declares itself.
 func children(r *repo) []placed[*app] {
-	return where(find[*app](r), func(a placed[*app]) bool { return a.item != r.root })
+	return group.Where(find[*app](r), func(a placed[*app]) bool { return a.item != r.root })
 }
 
 func filledSets(r *repo) []placed[*set] {
-	return where(find[*set](r), func(s placed[*set]) bool { return len(s.item.members) > 0 })
+	return group.Where(find[*set](r), func(s placed[*set]) bool { return len(s.item.members) > 0 })
 }
 
 func deployedFiles(r *repo) []string {
-	return where(sortedKeys(r.files()), func(name string) bool { return r.loose[name] == "" && path.Base(name) != ".gitkeep" })
+	return group.Where(sortedKeys(r.files()), func(name string) bool { return r.loose[name] == "" && path.Base(name) != ".gitkeep" })
 }
 
 func applicationFiles(r *repo) []string {
 	files := r.files()
-	return where(deployedFiles(r), func(name string) bool { return strings.Contains(files[name], argoAPI) })
+	return group.Where(deployedFiles(r), func(name string) bool { return strings.Contains(files[name], argoAPI) })
 }
 
 func changeOptions(r *repo, o placed[*object]) {

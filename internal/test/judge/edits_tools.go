@@ -1,5 +1,7 @@
 package judge
 
+import "github.com/kubectl-apl/kubectl-apl/internal/group"
+
 // The edits in this file need a certain tool or generator.
 
 // sourced is an app with its source, as the type of its tool.
@@ -22,7 +24,7 @@ func editSource[S source](r *repo, a sourced[S]) { a.source.editOption(r, a.app)
 
 // declaredKustomizations returns the kustomizations whose Application is a file that Argo CD applies.
 func declaredKustomizations(r *repo) []sourced[*kustomization] {
-	return where(using[*kustomization](r), func(a sourced[*kustomization]) bool { return a.app != r.root && !a.inSet })
+	return group.Where(using[*kustomization](r), func(a sourced[*kustomization]) bool { return a.app != r.root && !a.inSet })
 }
 
 func editKustomizeOptions(r *repo, a sourced[*kustomization]) {
@@ -30,12 +32,12 @@ func editKustomizeOptions(r *repo, a sourced[*kustomization]) {
 }
 
 func withGenerated(r *repo) []sourced[*kustomization] {
-	return where(using[*kustomization](r), func(a sourced[*kustomization]) bool { return len(a.tool.generated) > 0 })
+	return group.Where(using[*kustomization](r), func(a sourced[*kustomization]) bool { return len(a.tool.generated) > 0 })
 }
 
 // kustomizedDeclarations returns the Applications and sets that a kustomization can patch.
 func kustomizedDeclarations(r *repo) []placed[item] {
-	return where(find[item](r), func(it placed[item]) bool {
+	return group.Where(find[item](r), func(it placed[item]) bool {
 		_, isObject := it.item.(*object)
 		_, isKustomized := it.owner.source.(*kustomization)
 		return isKustomized && !isObject

@@ -3,6 +3,8 @@ package judge
 import (
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // What can happen to an object. One that is created again has a deletion and a creation.
@@ -52,7 +54,7 @@ func (r *Record) lineage(key string) []string {
 	keys := []string{key}
 	for i := 0; i < len(keys); i++ {
 		for _, state := range r.states(keys[i]) {
-			keys = append(keys, where(state.Owners, func(owner string) bool { return !slices.Contains(keys, owner) })...)
+			keys = append(keys, group.Where(state.Owners, func(owner string) bool { return !slices.Contains(keys, owner) })...)
 		}
 	}
 	return keys

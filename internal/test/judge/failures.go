@@ -1,6 +1,10 @@
 package judge
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+)
 
 // The kinds of fault about whether an Application syncs.
 const (
@@ -14,7 +18,7 @@ func (c *comparison) checkFailures() {
 		if !isKind(key, kindApplication) || c.Before[key].Fails || c.After[key].Deleting {
 			continue
 		}
-		entries := where(c.report.Apps, func(e entry) bool { return e.isAbout(key) && !c.isAssumedRoot(e) })
+		entries := group.Where(c.report.Apps, func(e entry) bool { return e.isAbout(key) && !c.isAssumedRoot(e) })
 		fails := c.After[key].Fails || c.Confirmed[key].Fails
 		switch {
 		case fails && !slices.ContainsFunc(entries, entry.admitsFailure) && c.excuse(key) == nil:
@@ -31,7 +35,7 @@ func (e entry) refusals() []risk {
 	for _, l := range e.Objects {
 		risks = append(risks, l.Risks...)
 	}
-	return where(risks, func(r risk) bool { return r.Kind == "refused" || r.Kind == "immutable" })
+	return group.Where(risks, func(r risk) bool { return r.Kind == "refused" || r.Kind == "immutable" })
 }
 
 // predictsFailure reports whether an entry says without a condition that its app fails.

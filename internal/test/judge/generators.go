@@ -1,6 +1,10 @@
 package judge
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+)
 
 // generator is how a set learns of its members. A new generator implements it, and gets a line in randomGenerator.
 type generator interface {
@@ -134,7 +138,7 @@ func notIn(key string, values ...string) tree {
 // toggle returns the list without the name if it has it, and otherwise with it.
 func toggle(names []string, name string) []string {
 	if slices.Contains(names, name) {
-		return where(names, func(other string) bool { return other != name })
+		return group.Where(names, func(other string) bool { return other != name })
 	}
 	return append(names, name)
 }

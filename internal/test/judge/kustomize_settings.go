@@ -3,6 +3,8 @@ package judge
 import (
 	"fmt"
 	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // settings are the transformations that both a kustomization and spec.source.kustomize can express. Labels stay out of
@@ -134,7 +136,7 @@ func (s *settings) shared(a *app) tree {
 }
 
 func (s *settings) patchesOf(a *app) []patch {
-	return where(s.patches, func(p patch) bool { return p.item != item(a) && slices.Contains(a.items, p.item) })
+	return group.Where(s.patches, func(p patch) bool { return p.item != item(a) && slices.Contains(a.items, p.item) })
 }
 
 // asKustomization returns the fields of a kustomization file in dir, and writes its patches. The settings may be nil.

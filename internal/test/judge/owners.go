@@ -1,5 +1,7 @@
 package judge
 
+import "github.com/kubectl-apl/kubectl-apl/internal/group"
+
 // The edits in this file give an object or an Application another owner.
 
 func passObject(r *repo) bool {
@@ -27,7 +29,7 @@ func passBetweenParents(r *repo) bool {
 	child := pick(r, candidates)
 	// The child leaves first, so that it cannot pass to one of its own children.
 	child.remove()
-	takers := where(parents(r), func(a *app) bool { return a != child.owner })
+	takers := group.Where(parents(r), func(a *app) bool { return a != child.owner })
 	if len(takers) == 0 {
 		return false
 	}
@@ -55,7 +57,7 @@ func passToParent(r *repo, s placed[*set]) {
 }
 
 func passToSet(r *repo) bool {
-	leaves := where(children(r), func(a placed[*app]) bool { return !a.item.parent })
+	leaves := group.Where(children(r), func(a placed[*app]) bool { return !a.item.parent })
 	sets := find[*set](r)
 	if len(leaves) == 0 || len(sets) == 0 {
 		return false

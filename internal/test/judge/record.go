@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
@@ -113,7 +114,7 @@ func digest(o *unstructured.Unstructured) string {
 	if len(annotations) == 0 {
 		annotations = nil
 	}
-	finalizers := where(o.GetFinalizers(), func(name string) bool { return strings.HasPrefix(name, resourcesFinalizer) })
+	finalizers := group.Where(o.GetFinalizers(), func(name string) bool { return strings.HasPrefix(name, resourcesFinalizer) })
 	content := []any{o.GetLabels(), annotations, strings.Join(finalizers, " "), o.Object["spec"], o.Object["data"]}
 	// Argo CD adds this empty field to a folder's options when it first syncs the Application.
 	text := strings.NewReplacer(`,"jsonnet":{}`, "", `"jsonnet":{},`, "").Replace(toJSON(content))
@@ -162,7 +163,7 @@ func Status(o *unstructured.Unstructured) string {
 			parts = append(parts, kube.NestedString(condition, "message"))
 		}
 	}
-	return strings.Join(where(parts, func(part string) bool { return part != "" }), "; ")
+	return strings.Join(group.Where(parts, func(part string) bool { return part != "" }), "; ")
 }
 
 // fails reports whether an Application shows an error. Argo CD also calls it one when it does not start a sync that would
@@ -179,5 +180,5 @@ func fails(o *unstructured.Unstructured) bool {
 
 // Deleted returns the sorted keys of the objects that lost their uid without a confirmation.
 func (r *Record) Deleted() []string {
-	return where(sortedKeys(r.Before), func(key string) bool { return r.Before[key].UID != r.After[key].UID })
+	return group.Where(sortedKeys(r.Before), func(key string) bool { return r.Before[key].UID != r.After[key].UID })
 }

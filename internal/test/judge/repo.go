@@ -131,10 +131,6 @@ func pick[T any](r *repo, list []T) T { return list[r.random.IntN(len(list))] }
 
 func oneOf[T any](r *repo, list ...T) T { return pick(r, list) }
 
-func where[T any](list []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(list), func(v T) bool { return !keep(v) })
-}
-
 // toYAML and toJSON get only maps, lists and scalars, which always have an encoding.
 func toYAML(v any) string {
 	data, _ := yaml.Marshal(v)

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 )
 
 // Fault is one way in which a report is wrong.
@@ -51,7 +53,7 @@ func (r *Record) Judge(output []byte, exitCode int) Verdict {
 		return c.verdict
 	}
 	// An Application with a new spec and the same objects has deployed nothing.
-	deployed := where(events, func(e event) bool { return e.what != modification || !isDeclaration(e.key) })
+	deployed := group.Where(events, func(e event) bool { return e.what != modification || !isDeclaration(e.key) })
 	if exitCode == 0 && len(deployed) > 0 {
 		c.fault(faultExitZero, deployed[0].key)
 	}
@@ -162,7 +164,7 @@ func (c *comparison) isAssumedRoot(e entry) bool {
 	if !inBase || c.exists(e) {
 		return false
 	}
-	for _, key := range where(sortedKeys(c.Before), isDeclaration) {
+	for _, key := range group.Where(sortedKeys(c.Before), isDeclaration) {
 		_, name, _ := strings.Cut(key, "/")
 		declaredThere := strings.Contains(content, "name: "+name+"\n") || strings.Contains(content, `"name":"`+name+`"`)
 		// Git does not tell that an owner which fails in the base has never rendered.
