@@ -137,8 +137,8 @@ var (
 	function      = regexp.MustCompile(`error calling ([A-Za-z0-9]+)`)
 )
 
-// redactTemplateError reduces a template error to its location and the function that failed. It keeps the message of
-// `fail` or `required` only if that is a literal in the chart, because others often contain values.
+// redactTemplateError reduces a template error to its location and the function that failed. Of the message of
+// `fail` or `required`, it keeps only the chart's own words, because the rest often contains values.
 func redactTemplateError(c *chart.Chart, err error) error {
 	text := err.Error()
 	where := "a template"
@@ -156,8 +156,9 @@ func redactTemplateError(c *chart.Chart, err error) error {
 	case wrongType.MatchString(text):
 		what = "a value has the wrong type"
 	case strings.HasPrefix(text, "execution error at"):
-		if _, message, _ := strings.Cut(text, "): "); hasMessage(c, message) {
-			return fmt.Errorf("%s: the chart rejects the values: %q", where, message)
+		_, message, _ := strings.Cut(text, "): ")
+		if own := ownWords(c, message); own != "" {
+			return fmt.Errorf("%s: the chart rejects the values: %q", where, own)
 		}
 		what = "the chart rejects the values (fail or required)"
 	case strings.Contains(text, "parse error"):

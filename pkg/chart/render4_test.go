@@ -53,8 +53,9 @@ func TestRenderIsHelm4(t *testing.T) {
 
 func TestHelm4ErrorsHaveAPlaceAndNoValue(t *testing.T) {
 	for template, want := range map[string]string{
-		"{{ .Values.a.b }}":          "web/templates/t.yaml:1:10: a referenced value is missing",
-		"{{ fail .Values.key }}":     "web/templates/t.yaml:1:3: the chart rejects the values",
+		"{{ .Values.a.b }}":      "web/templates/t.yaml:1:10: a referenced value is missing",
+		"{{ fail .Values.key }}": "web/templates/t.yaml:1:3: the chart rejects the values",
+		`{{ fail (printf "the key %s is not allowed here.\nSet \"other\" instead" .Values.key) }}`: `the values: "... is not allowed here. Set \"other\" instead"`,
 		"{{ semver .Values.key }}":   "web/templates/t.yaml:1:3: function semver failed",
 		"{{ include .Values.key .}}": "web/templates/t.yaml:1:3: ",
 		"{{ if }}":                   "web/templates/t.yaml:1: parse error",

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"helm.sh/helm/v3/pkg/chart"
 )
@@ -53,15 +51,6 @@ func askedVersions(c *chart.Chart) (out []string) {
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
-}
-
-// hasMessage reports whether a template passes the message as a literal to fail or required. It then holds no value.
-// A single word does not count: it explains little, and may be a secret that was typed into the chart.
-func hasMessage(c *chart.Chart, message string) bool {
-	quoted := strconv.Quote(message)
-	return strings.Contains(message, " ") && slices.ContainsFunc(templates(c), func(t *chart.File) bool {
-		return bytes.Contains(t.Data, []byte("fail "+quoted)) || bytes.Contains(t.Data, []byte("required "+quoted))
-	})
 }
 
 func templates(c *chart.Chart) []*chart.File {
