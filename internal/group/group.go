@@ -20,6 +20,6 @@ func By[T any](list []T, key func(T) string) (groups [][]T) {
 }
 
 // Where returns a copy of the list with only the items for which keep returns true.
-func Where[T any](list []T, keep func(T) bool) []T {
+func Where[List ~[]T, T any](list List, keep func(T) bool) List {
 	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !keep(item) })
 }

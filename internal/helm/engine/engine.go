@@ -21,6 +21,8 @@ type File struct {
 	Text string
 	// Scope returns what the template sees as ".". It is called just before the template runs, and never for a partial.
 	Scope func() any
+	// ChartFile returns another file of the template's chart, as .Files.Get does. It may be nil.
+	ChartFile func(name string) string
 }
 
 // Result is the output of Render.

@@ -21,7 +21,9 @@ type Parsed struct {
 type parsedSet struct {
 	major helm.Major // Each version has its own functions, and a call of an unknown one does not parse.
 	texts map[string]string
-	set   *template.Template
+	// chartFiles holds File.ChartFile for each template.
+	chartFiles map[string]func(name string) string
+	set        *template.Template
 }
 
 func (p *Parsed) find(major helm.Major, texts map[string]string) *template.Template {
@@ -92,6 +94,10 @@ func (r *render) templates(major helm.Major, files map[string]File, options Opti
 	if err != nil {
 		return nil, err
 	}
-	options.Parsed.keep(parsedSet{major: major, texts: texts, set: set})
+	chartFiles := make(map[string]func(string) string, len(files))
+	for name, file := range files {
+		chartFiles[name] = file.ChartFile
+	}
+	options.Parsed.keep(parsedSet{major: major, texts: texts, chartFiles: chartFiles, set: set})
 	return set, nil
 }

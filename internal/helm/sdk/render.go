@@ -32,7 +32,7 @@ func render(ctx context.Context, l library, c *chart.Chart, coalesced map[string
 				continue
 			}
 			name := path.Join(folder, t.Name)
-			files[name] = engine.File{Text: string(t.Data), Scope: func() any {
+			files[name] = engine.File{Text: string(t.Data), ChartFile: fileReader(part.Files), Scope: func() any {
 				scope["Template"] = l.table(map[string]any{"Name": name, "BasePath": path.Join(folder, "templates")})
 				return l.table(scope)
 			}}
@@ -40,6 +40,18 @@ func render(ctx context.Context, l library, c *chart.Chart, coalesced map[string
 	}
 	result, err := engine.Render(ctx, l.major(), files, r.Engine)
 	return Rendered{Documents: splitAll(result.Files, l.split), Variance: varianceOf(result.Called)}, err
+}
+
+// fileReader returns a function that gives the text of one of the files, or "" for another name.
+func fileReader(files []*chart.File) func(name string) string {
+	return func(name string) string {
+		for _, file := range files {
+			if file != nil && file.Name == name {
+				return string(file.Data)
+			}
+		}
+		return ""
+	}
 }
 
 // scopesOf lists the subcharts of c and then c, and returns what their templates see as ".". Helm's engine builds that,
