@@ -92,5 +92,5 @@ func parseSavedObject(text []byte, shown map[string]any) (map[string]any, error)
 			return nil, errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
 		}
 	}
-	return saved.Values, nil
+	return withQuotes(saved, shown)
 }
