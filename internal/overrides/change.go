@@ -131,8 +131,8 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
 	for _, w := range a.reached {
-		if field := w.want.Lacks(documents); field != nil {
-			return fmt.Errorf("%s would not get %s, and nothing was written; commit or discard the changes of its files", w.Name(), a.shownPath(field))
+		if lacking := w.want.Lacks(documents); lacking != nil {
+			return fmt.Errorf("%s would not get %s, and nothing was written; commit or discard the changes of its files", w.Name(), a.shownPath(lacking[0]))
 		}
 	}
 	return nil

@@ -68,7 +68,8 @@ func (t Target) wantedAs(shownText, savedText []byte) (wantedObject, error) {
 	if err != nil {
 		return wantedObject{}, err
 	}
-	want := keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after, Shown: shown.Values}
+	want := t.wantAs(after)
+	want.Shown = shown.Values
 	if changed := len(want.Fields()); changed > keysearch.MaxFields {
 		return wantedObject{}, fmt.Errorf("the text changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
 	}

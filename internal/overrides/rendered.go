@@ -16,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -134,28 +133,19 @@ func (r *renderedApp) markers() (marker.Release, error) {
 // searcher returns the input of a search for keys.
 func (r *renderedApp) searcher() (keysearch.Release, error) {
 	release, err := r.markers()
-	return keysearch.Release{Release: release, Templates: r.Chart.FilesWith, Subcharts: subchartKeys(r.Chart, release.Effective), Edited: r.valuesWith}, err
+	return keysearch.Release{Release: release, Trees: r.trees, Edited: r.valuesWith}, err
 }
 
-// subchartKeys returns the keys of a chart's subcharts, at any depth.
-func subchartKeys(loaded *chart.Chart, effective map[string]any) []values.Path {
-	// The parts of a chart are its subcharts.
-	if len(loaded.Whole().Parts) == 0 {
-		return nil
+// trees returns the parsed templates of the app's chart. If they were dropped to save memory, a render parses them again.
+func (r *renderedApp) trees(ctx context.Context, template string) (engine.Trees, bool) {
+	parsed := r.input.Engine.Parsed
+	if trees, isKept := parsed.TreesWith(template); isKept {
+		return trees, true
 	}
-	return keysWithGlobals(effective, nil)
-}
-
-// keysWithGlobals returns the path of each nested map that has the key "global". Helm adds that key to the values of each subchart.
-func keysWithGlobals(tree map[string]any, at values.Path) (keys []values.Path) {
-	for _, name := range values.Keys(tree, nil) {
-		inner, _ := tree[name].(map[string]any)
-		if inner["global"] != nil && name != "global" {
-			keys = append(keys, at.Key(name))
-			keys = append(keys, keysWithGlobals(inner, at.Key(name))...)
-		}
+	if _, err := r.input.Render(ctx, r.input.Values); err != nil {
+		return engine.Trees{}, false
 	}
-	return keys
+	return parsed.TreesWith(template)
 }
 
 // valuesWith returns the user-supplied values that the app would have with some edits. It returns an error if they break the

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -101,7 +100,7 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 	if err != nil {
 		return wantedObject{}, fmt.Errorf("%s: %w", t.Name(), err)
 	}
-	wanted := wantedObject{Target: t, want: keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after}}
+	wanted := wantedObject{Target: t, want: t.wantAs(after)}
 	if name := secretAmong(t.app.Detector, change.Literals); name != "" {
 		wanted.refusal = name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY"
 	}

@@ -22,6 +22,11 @@ type wantedObject struct {
 
 const ofSecret = "a Secret's data does not belong in git; give the chart the name of an existing Secret, with kubectl apl values"
 
+// wantAs returns the search's input for the object as it should be.
+func (t Target) wantAs(after map[string]any) keysearch.Want {
+	return keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after, Template: t.template}
+}
+
 // isSecret reports whether the object is a Secret, which no command shows or changes.
 func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Object.ID.Group == "" }
 

@@ -26,8 +26,12 @@ type FieldOrigin struct {
 	Value any    `json:"value"`
 	Hint  string `json:"-"`
 	// Template is the chart's file that renders the object.
-	Template string     `json:"template"`
-	Keys     []FieldKey `json:"keys"`
+	Template string `json:"template"`
+	// Place names the line of the template that has the field, with the keys that it reads there. IsConstant is true if
+	// the line has the field's value itself.
+	Place      string     `json:"-"`
+	IsConstant bool       `json:"-"`
+	Keys       []FieldKey `json:"keys"`
 	// Incomplete is true if the search has stopped at a limit.
 	Incomplete bool `json:"incomplete,omitempty"`
 }
@@ -78,7 +82,7 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 	if err != nil {
 		return nil, err
 	}
-	sources, isComplete, err := searcher.Trace(ctx, t.Object, byIdentity(t.Object.Tree, field))
+	traced, err := searcher.Trace(ctx, t.wantAs(nil), byIdentity(t.Object.Tree, field))
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +94,12 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
 	result := &FieldOrigin{
 		APIVersion: "kubectl-apl/v1", Kind: "FieldOrigin", ObjectName: t.objectName(), Field: hidden.path(field), Template: t.template,
-		Keys: d.describeAll(sources), Incomplete: !isComplete, Hint: suggestMissingKey(masked, field),
+		Keys: d.describeAll(traced.Sources), Incomplete: !traced.IsComplete, Hint: suggestMissingKey(masked, field),
+	}
+	result.Place = t.app.describePlace(traced.Place)
+	if traced.Place.IsConstant {
+		result.Place = traced.Place.String()
+		result.IsConstant = true
 	}
 	if value := merge.At(masked, field); !merge.IsAbsent(value) {
 		result.Value = value

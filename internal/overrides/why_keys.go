@@ -73,11 +73,14 @@ func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 // top-level map, so the key "replicas" can be found at "_defaults.replicas".
 func (d keyDescriber) effectivePath(key merge.Path) values.Path {
 	path := d.plainPath(key)
+	candidates := []values.Path{path}
 	for _, privateMap := range keysearch.PrivateKeys(d.effectiveValues) {
-		if _, isSet := values.Lookup(d.effectiveValues, path); isSet {
-			return path
+		candidates = append(candidates, slices.Concat(tree.Path(privateMap), path))
+	}
+	for _, candidate := range candidates {
+		if _, isSet := values.Lookup(d.effectiveValues, candidate); isSet {
+			return candidate
 		}
-		path = slices.Concat(values.Path{}.Key(privateMap), path)
 	}
 	return path
 }

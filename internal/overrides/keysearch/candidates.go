@@ -76,21 +76,22 @@ func (s *search) isCopyOfGlobal(key values.Path) bool {
 func synonyms(field string) []string {
 	switch field {
 	case "env":
-		return []string{"envs", "envVars", "envVariables", "environment", "environmentVariables", "envValueFrom"}
+		return []string{"envs", "envVars"}
 	case "replicas", "instances":
 		return []string{"replicas", "replicaCount", "instances"}
 	case "image", "imageName":
-		return []string{"image", "repository", "tag", "version"}
-	case "args":
-		return []string{"arguments", "flags"}
-	case "imagePullPolicy":
-		return []string{"pullPolicy"}
-	case "imagePullSecrets":
-		return []string{"pullSecrets"}
-	case "containers":
-		return []string{"sidecars"}
+		return []string{"image", "repository", "tag"}
 	}
 	return nil
+}
+
+// fitsByName reports whether a key is named like the field that it stands for, which has the first depth steps of the goal's.
+func (g *goal) fitsByName(key merge.Path, depth int) bool {
+	if depth == 0 {
+		return false
+	}
+	field := g.Path[depth-1].Key
+	return fitting(append(synonyms(field), field)...)(key[len(key)-1].Key)
 }
 
 // fitting returns a function that reports whether the name of a key ends in one of words. The word must be the whole name,
@@ -112,8 +113,8 @@ func fitting(words ...string) func(name string) bool {
 	}
 }
 
-// keysNamed returns the keys of the values and of the templates whose last name fits the name of a field. The name of a list
-// may also begin with the field's name, as envFrom does with env.
+// keysNamed returns the keys of the values whose last name fits the name of a field. The name of a list may also
+// begin with the field's name, as envFrom does with env.
 func (s *search) keysNamed(field string) []node {
 	found, isKnown := s.named[field]
 	if isKnown {
@@ -127,9 +128,6 @@ func (s *search) keysNamed(field string) []node {
 			found = append(found, n)
 		}
 	}
-	for _, key := range s.onlyInTemplates(fits) {
-		found = append(found, node{key: key, value: merge.Absent{}})
-	}
 	s.named[field] = slices.Clip(found[:min(len(found), maxCandidates)])
 	return s.named[field]
 }
@@ -142,12 +140,7 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 		if step.Key == "" {
 			continue
 		}
-		named := s.keysNamed(step.Key)
-		if g.isImage() && i == len(g.Path)-1 {
-			// A helper template can read image.repository or image.tag even if the values lack them.
-			named = append(named, s.partsForHelpers(named, fitting("repository", "tag"))...)
-		}
-		for _, n := range named {
+		for _, n := range s.keysNamed(step.Key) {
 			for _, form := range shapes(n.value, step.Key, g.Path[i+1:]) {
 				// The key stands for the first i+1 steps of the field's path.
 				routes = append(routes, route{valuesPath: itempath.Of(n.key), depth: i + 1, shape: form})
@@ -157,18 +150,20 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 	return routes
 }
 
-// byName guesses the keys for a field from the field's name. It adds a probe for each such key, and returns the new probes.
-func (s *search) byName(g *goal) []*probe {
-	routes := s.routesByName(g, presentShape)
+// guessedRoutes returns the routes of the keys that resemble the goal's field, by their name or by their value.
+func (s *search) guessedRoutes(g *goal) []route {
+	if isScalar(g.Before) {
+		return append(s.routesByName(g, presentShape), s.routesByValue(g)...)
+	}
+	// For a field that has no scalar yet, try the keys that share content with the map or list around it.
 	around := merge.At(g.objectBefore, parentOf(g.Path))
-	// For a field that has no scalar yet, also try the keys that share content with the map or list around it.
 	var neighbours []route
 	for _, n := range s.nodes {
-		if !isScalar(g.Before) && sharesContent(n.value, around) {
+		if sharesContent(n.value, around) {
 			neighbours = append(neighbours, route{valuesPath: itempath.Of(n.key), depth: len(g.Path) - 1})
 		}
 	}
-	return s.addProbes(g, append(routes, neighbours[:min(len(neighbours), maxCandidates)]...))
+	return append(s.routesByName(g, presentShape), neighbours[:min(len(neighbours), maxCandidates)]...)
 }
 
 // sharesContent reports whether two maps have an equal scalar entry, or two lists an equal item.
@@ -186,40 +181,57 @@ func sharesContent(value, field any) bool {
 	return slices.ContainsFunc(others, func(other any) bool { return count(items, other) > 0 })
 }
 
-// byValue guesses the key for a scalar field from the field's current value. For example, the image nginx:v1 suggests a key
-// with the value v1. It adds a probe for each such key, and returns the new probes.
-func (s *search) byValue(g *goal) []*probe {
-	whole := fmt.Sprint(g.Before)
-	changed := strings.Join(changedLines(g.Change), "\n")
-	aroundChange := itempath.String(lastKeys(g.Path)) + changed
-	// equal is for the keys that hold the field's whole value. parts is for those that hold a piece of it, such as a tag.
-	var equal, parts []route
+// routesByValue guesses the keys for a scalar field from the field's current value. For example, the image nginx:v1 suggests
+// a key with the value v1.
+func (s *search) routesByValue(g *goal) []route {
 	if s.leaves == nil {
 		s.leaves = itempath.Leaves(s.effective, nil)
 	}
+	byShare := map[share][]route{}
 	for _, leaf := range s.leaves {
-		if !isScalar(leaf.Value) || isEmpty(leaf.Value) || s.isCopyOfGlobal(leaf.At) {
-			continue
-		}
-		r := route{valuesPath: leaf.Path, depth: len(g.Path)} // The key stands for the whole field.
-		text := fmt.Sprint(leaf.Value)
-		_, isSwitch := leaf.Value.(bool)
-		isMultiline := state.IsMergeable(leaf.Value)
-		switch {
-		case isMultiline:
-			if _, shares := indentOf(text, whole); shares {
-				r.shape = asLines
-				equal = append(equal, r)
-			}
-		case isSwitch && !mentionsKey(aroundChange, leaf.At): // Skip an unrelated switch, since a marker would turn it on.
-		case text == whole:
-			equal = append(equal, r)
-		case indexOfToken(changed, text) >= 0:
-			parts = append(parts, r)
+		if form, held := g.shareOf(leaf.At, leaf.Value, false); held != noShare && !s.isCopyOfGlobal(leaf.At) {
+			byShare[held] = append(byShare[held], route{valuesPath: leaf.Path, depth: len(g.Path), shape: form})
 		}
 	}
-	routes := append(equal, parts...)
-	return s.addProbes(g, routes[:min(len(routes), maxCandidates)])
+	routes := append(byShare[wholeField], byShare[pieceOfField]...)
+	return routes[:min(len(routes), maxCandidates)]
+}
+
+// share says how much of a field's present value a key holds.
+type share int
+
+const (
+	noShare share = iota
+	// pieceOfField is a part of a changed line, such as the tag of an image.
+	pieceOfField
+	wholeField
+)
+
+// shareOf compares the value of a key with the goal's scalar. isRead is true if the template prints the key in the field.
+func (g *goal) shareOf(key values.Path, value any, isRead bool) (shape, share) {
+	if !isScalar(value) || isEmpty(value) {
+		return asInObject, noShare
+	}
+	if g.changedText == "" {
+		g.text = fmt.Sprint(g.Before)
+		g.changedText = strings.Join(changedLines(g.Change), "\n")
+	}
+	text := fmt.Sprint(value)
+	_, isSwitch := value.(bool)
+	isCertain := isRead && !state.IsMergeable(g.Before) // A text of several lines can print many switches.
+	switch {
+	case state.IsMergeable(value):
+		if _, shares := indentOf(text, g.text); shares {
+			return asLines, wholeField
+		}
+	case isSwitch && !isCertain && !mentionsKey(itempath.String(lastKeys(g.Path))+g.changedText, key):
+		// A marker would turn an unrelated switch on.
+	case text == g.text:
+		return asInObject, wholeField
+	case indexOfToken(g.changedText, text) >= 0:
+		return asInObject, pieceOfField
+	}
+	return asInObject, noShare
 }
 
 // mentionsKey reports whether a text has the last name of a key, in any case and with any separators.
@@ -244,24 +256,6 @@ func changedLines(c merge.Change) []string {
 	return lines
 }
 
-// lastResorts returns the probes to try last. Their markers are more likely to hide another key, or to break the chart.
-func (s *search) lastResorts(g *goal) []*probe {
-	if g.isImage() {
-		accepted := g.probesWith(isAccepted)
-		return slices.Concat(accepted, s.addRegistryProbes(g))
-	}
-	return s.addProbesInOtherShapes(g)
-}
-
-// addRegistryProbes adds a probe for each key that may hold the registry of the goal's image, and returns the new probes.
-func (s *search) addRegistryProbes(g *goal) []*probe {
-	var routes []route
-	for _, n := range s.keysNamed("registry") {
-		routes = append(routes, route{valuesPath: itempath.Of(n.key), depth: len(g.Path)})
-	}
-	return s.addProbes(g, routes)
-}
-
 // addProbesInOtherShapes adds probes that try the empty keys in other shapes, such as a list in place of {}, and returns
 // the new probes. It skips the keys that work in their present shape.
 func (s *search) addProbesInOtherShapes(g *goal) []*probe {
@@ -271,12 +265,19 @@ func (s *search) addProbesInOtherShapes(g *goal) []*probe {
 			workingKeys[itempath.String(p.valuesPath)] = true
 		}
 	}
-	routes := s.routesByName(g, otherShapes)
+	var routes []route
+	for _, key := range slices.Concat(g.read.Printed, g.read.Ranged) {
+		if key.Depth == 0 {
+			continue
+		}
+		for _, form := range otherShapes(merge.At(s.effective, key.Path), g.Path[key.Depth-1].Key, g.Path[key.Depth:]) {
+			routes = append(routes, route{valuesPath: key.Path, depth: key.Depth, shape: form, isRead: true, guards: key.Guards})
+		}
+	}
+	routes = append(routes, s.routesByName(g, otherShapes)...)
 	routes = slices.DeleteFunc(routes, func(r route) bool { return workingKeys[itempath.String(r.valuesPath)] })
 	return s.addProbes(g, routes)
 }
-
-func (g *goal) isImage() bool { return isScalar(g.Before) && g.Path[len(g.Path)-1].Key == "image" }
 
 // HasMask reports whether a value, or a part of it, has the placeholder that an editor shows for a secret.
 func HasMask(value any) bool { return secret.Texts{redact.Mask}.In(value) }

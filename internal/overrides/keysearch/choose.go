@@ -3,149 +3,73 @@ package keysearch
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
-
-// maxOptions limits the options that are tried for one field.
-const maxOptions = 6
 
 var errLosesFields = errors.New("it would take other fields away")
 
-// option is a way to reach a goal.
-type option struct {
-	steps []step
-	// sideEffects counts the places outside the goals that its markers have reached.
-	sideEffects  int
-	goalsReached int
-	// isUntested is true if no marker has shown that it works.
-	isUntested bool
-}
-
-// step is a change that is made on the route of a probe.
-type step struct {
-	*probe
-	change merge.Change
-}
-
-// optionsFor returns the ways to set the goal's field, judging by one rendered object (tree). The given probes are those
-// whose markers appear in that field.
-func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []option) {
-	var parts []*probe
-	marked := fmt.Sprint(merge.At(tree, g.Path))
-	for _, p := range arrived {
-		isWhole := slices.ContainsFunc(valuesAt(tree, g.Path), func(value any) bool { return fmt.Sprint(value) == p.Text() })
-		setsFieldAlone := isWhole || !g.isOfScalar() || p.shape == asLines
-		if setsFieldAlone {
-			options = append(options, option{steps: []step{{probe: p, change: g.Change}}})
-		} else {
-			parts = append(parts, p)
-		}
-	}
-	if len(parts) == 0 || merge.IsAbsent(g.After) {
-		return options
-	}
-	// Keys that each hold a piece of the field, such as an image's repository and tag, form one option together.
-	if steps := g.stepsForParts(parts, marked); len(steps) > 0 {
-		options = append(options, option{steps: steps})
-	}
-	return options
-}
-
-// addUntestedOptions adds an option for each key that a marker cannot test: either the chart has refused the marker, or
-// the field is a boolean, whose key a template may check without printing it.
-func (g *goal) addUntestedOptions() {
-	_, wasBoolean := g.Before.(bool)
-	_, becomesBoolean := g.After.(bool)
-	isBoolean := wasBoolean || becomesBoolean
-	for _, p := range g.probes {
-		mayBeCondition := isBoolean && !p.wasRenderedAsValue
-		if p.refused || mayBeCondition {
-			g.options = append(g.options, option{steps: []step{{probe: p, change: g.Change}}, isUntested: true})
-		}
-	}
-}
-
-// keepBestOptions sorts the goal's options, best first, drops duplicates, and keeps at most maxOptions.
-func (g *goal) keepBestOptions() {
-	slices.SortStableFunc(g.options, func(a, b option) int { return slices.Compare(g.rank(a), g.rank(b)) })
-	var distinct []option
-	for _, duplicates := range group.By(g.options, option.id) {
-		distinct = append(distinct, duplicates[0])
-	}
-	g.options = distinct[:min(len(distinct), maxOptions)]
-}
-
-// rank returns the sort key of an option, most important criterion first. A lower rank is better.
-func (g *goal) rank(o option) []int {
-	const tested, untested = 0, 1
-	if o.isUntested {
-		nameMatch := affinity(o.steps[0].valuesPath, g.object.Name)
-		return []int{untested, -nameMatch}
-	}
-	editsSetKey := slices.ContainsFunc(o.steps, func(s step) bool { return s.isSet })
-	return []int{tested, o.sideEffects, -o.goalsReached, len(o.steps), oneIf(!editsSetKey)}
-}
-
-// id returns a text that is equal for two options that write the same values at the same places.
-func (o option) id() (id string) {
-	for _, s := range o.steps {
-		id += fmt.Sprint(s.Number, s.change.After) // Number identifies the marker, and so its place.
-	}
-	return id
-}
-
-func oneIf(condition bool) int {
-	if condition {
-		return 1
-	}
-	return 0
-}
-
 // plan is a list of edits that a render has shown to reach some goals.
 type plan struct {
-	edits  []customedit.ItemEdit
-	tree   map[string]any // It holds the effective values with the edits.
-	goals  []*goal
-	output *output // It is nil before the first render.
+	edits []customedit.ItemEdit
+	tree  map[string]any // It holds the effective values with the edits.
+	goals []*goal
+	// output and supplied belong to its last render. They are nil before the first.
+	output   *output
+	supplied map[string]any
 }
 
 // choose returns a plan with the edits for each object whose goals can all be reached. It sets the miss of each goal that
-// it finds unreachable, and leaves that goal's whole object out of the plan.
+// it finds unreachable, and leaves that goal's whole object out of the plan. In a bulk search, it leaves out only the goal.
 func (s *search) choose(ctx context.Context) plan {
-	var objects [][]*goal // Each entry holds the goals of one object.
-	for _, goals := range group.By(s.goals, func(g *goal) string { return g.object.String() }) {
-		for _, g := range goals {
-			if lacksOption(g) {
-				g.miss = &Miss{Object: g.object, Field: g.Path}
-			}
-		}
-		if !slices.ContainsFunc(goals, lacksOption) {
-			objects = append(objects, goals)
-		}
+	units := group.By(s.goals, func(g *goal) string { return g.object.String() }) // Each is reached wholly or not at all.
+	if s.Bulk != nil {
+		units = slices.Collect(slices.Chunk(s.goals, 1))
 	}
+	hasOptions := func(goals []*goal) bool { return !slices.ContainsFunc(goals, lacksOption) }
 	chosen := plan{tree: s.effective}
-	if all := slices.Concat(objects...); len(all) > 1 { // Shortcut: one render tests the best options of all goals.
-		if best, works := s.tryBestOptions(ctx, all); works {
-			return best
+	if easy := slices.Concat(group.Where(units, hasOptions)...); len(easy) > 1 { // One render tests the best options of all.
+		if best, works := s.tryBestOptions(ctx, easy); works {
+			chosen = best
+			units = slices.DeleteFunc(units, hasOptions)
 		}
 	}
-	for _, goals := range objects {
-		extended, reachesAll := chosen, true
-		for _, g := range goals {
-			extended = s.reach(ctx, extended, g)
-			reachesAll = reachesAll && g.miss == nil
-		}
-		if reachesAll {
+	for _, goals := range units {
+		if extended, reachesAll := s.reachAll(ctx, chosen, goals); reachesAll {
 			chosen = extended
 		}
 	}
 	return chosen
+}
+
+// reachAll extends a plan by some goals, and reports whether it has reached them all. As long as it reaches some of them, it
+// searches again for the others, on top of the edits so far.
+func (s *search) reachAll(ctx context.Context, p plan, goals []*goal) (plan, bool) {
+	for {
+		for _, g := range goals {
+			p = s.reach(ctx, p, g)
+		}
+		missed := group.Where(goals, func(g *goal) bool { return g.miss != nil })
+		if len(missed) == 0 || len(missed) == len(goals) {
+			return p, len(missed) == 0
+		}
+		// A later edit may have done the work of an earlier goal, as when a volume's new source removes its old one.
+		s.exploreOnTopOf(ctx, p, group.Where(missed, func(g *goal) bool { return !p.reaches(g) }))
+		goals = missed
+	}
+}
+
+// reaches reports whether the edits of the plan give a goal its field, and lose no other field beside it.
+func (p plan) reaches(g *goal) bool {
+	if p.output == nil || !g.isMetBy(p.output.object(g.object)) {
+		return false
+	}
+	return lacksOption(g) || len(g.restoringSteps(g.options[0], p.output)) == 0
 }
 
 // tryBestOptions returns the plan with the first option of each goal. It reports whether that reaches all goals, and loses
@@ -166,9 +90,8 @@ func (s *search) tryBestOptions(ctx context.Context, goals []*goal) (best plan, 
 // reach extends the plan p with the first option that works for the goal g. If no option works, it sets g.miss and returns
 // p unchanged.
 func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
-	holdsAlready := p.output != nil && g.isMetBy(p.output.object(g.object))
-	// An earlier edit of the plan may have set this field too. Then the goal needs no edit of its own.
-	if holdsAlready && len(g.restoringSteps(g.options[0], p.output)) == 0 {
+	g.miss = nil
+	if p.reaches(g) { // An earlier edit of the plan has set this field too.
 		return s.with(p, g, nil)
 	}
 	miss := &Miss{Object: g.object, Field: g.Path}
@@ -177,10 +100,12 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 		if err == nil {
 			return extended
 		}
-		// Report the first tested option that fails.
-		if miss.Key == nil && !o.isUntested {
+		if miss.Key == nil && g.explainsMiss(o, err) {
 			miss.Key = o.steps[0].place
 			miss.Err = err
+		}
+		if g.isSetBy(o) && errors.Is(err, chart.ErrRender) { // The chart guards this field, so no other key may go around that.
+			break
 		}
 	}
 	// A miss with a key already means that the value is not as wanted, so this error would add nothing.
@@ -189,6 +114,18 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 	}
 	g.miss = miss
 	return p
+}
+
+// explainsMiss reports whether the failure of an option says why the goal is missed. If no marker has tested the option, the
+// chart must have refused it, and the template must read its key for this very field.
+func (g *goal) explainsMiss(o option, err error) bool {
+	if errors.Is(err, errStopped) {
+		return false
+	}
+	first := o.steps[0]
+	isForField := first.depth == len(g.Path) || first.isInUse || g.fitsByName(first.valuesPath, first.depth)
+	isRefused := first.isRead && isForField && !errors.Is(err, errNotAsWanted)
+	return !o.isUntested || isRefused
 }
 
 // try adds an option to a plan. Setting a key can take away fields that the object had from a default or a global. The
@@ -279,12 +216,16 @@ func (s *search) prove(ctx context.Context, p plan) (plan, error) {
 	if err != nil {
 		return p, err
 	}
+	p.supplied = supplied
 	p.output, err = s.render(ctx, supplied)
 	if err != nil {
 		return p, err
 	}
 	if slices.ContainsFunc(p.goals, func(g *goal) bool { return !g.isMetBy(p.output.object(g.object)) }) {
 		return p, errNotAsWanted
+	}
+	if s.Bulk != nil {
+		return p, p.output.check(s.Bulk.Check)
 	}
 	return p, nil
 }

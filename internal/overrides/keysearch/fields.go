@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/reads"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -19,7 +20,13 @@ type goal struct {
 	object                    manifest.ID
 	objectBefore, objectAfter map[string]any
 	shown                     map[string]any // It is Want.Shown.
+	template                  string
+	isInBulk                  bool
 
+	// text is Before as a text, and changedText holds its lines that change. shareOf fills both on first use.
+	text, changedText string
+	// read is what the template reads for the field.
+	read reads.Field
 	// sources holds each probe whose marker has arrived.
 	probes, sources []*probe
 	options         []option
@@ -31,11 +38,28 @@ func (w Want) Fields() []merge.Change { return changesBetween(asObject(w.Before)
 
 // goalsOf returns a goal for each field or item in which w.After differs from w.Before.
 func goalsOf(w Want) (goals []*goal) {
-	before, after := asObject(w.Before), asObject(w.After)
-	for _, change := range changesBetween(before, after) {
-		goals = append(goals, &goal{Change: change, object: w.ID, objectBefore: before, objectAfter: after, shown: w.Shown})
+	blank := w.blankGoal()
+	for _, change := range changesBetween(blank.objectBefore, blank.objectAfter) {
+		goals = append(goals, blank.with(change))
 	}
 	return goals
+}
+
+// blankGoal returns a goal of the object that has no field yet.
+func (w Want) blankGoal() goal {
+	return goal{object: w.ID, objectBefore: asObject(w.Before), objectAfter: asObject(w.After), shown: w.Shown, template: w.Template}
+}
+
+// with returns a copy of a blank goal for one change.
+func (g goal) with(change merge.Change) *goal {
+	g.Change = change
+	return &g
+}
+
+func (g *goal) isBoolean() bool {
+	_, wasBoolean := g.Before.(bool)
+	_, becomesBoolean := g.After.(bool)
+	return wasBoolean || becomesBoolean
 }
 
 // changesBetween is like merge.Changes, but splits the addition of a map into one change for each entry, because a

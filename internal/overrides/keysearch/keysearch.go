@@ -1,5 +1,6 @@
 // Package keysearch finds the edits of a chart's values that give its objects some wanted fields. It knows nothing about
-// any chart: it gives each likely key another marker, looks where the markers arrive, and proves the edits by a render.
+// any chart: it asks the object's template which keys it reads at each field, gives each of these keys another marker,
+// looks where the markers arrive, and proves the edits by a render.
 package keysearch
 
 import (
@@ -7,9 +8,11 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/reads"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -28,18 +31,27 @@ var errStopped = errors.New("too many renders")
 // Release is a chart with its values.
 type Release struct {
 	marker.Release
-	// Templates returns the text of each template that contains a word.
-	Templates func(word string) []string
-	// Subcharts holds the key of each subchart, at any depth.
-	Subcharts []values.Path
+	// Trees returns the parsed templates of the chart. It reports false if they lack the named template file.
+	Trees func(ctx context.Context, template string) (engine.Trees, bool)
 	// Edited returns the supplied values after some edits. Its error means that the app does not take them.
 	Edited func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error)
+	// Bulk is nil unless one change is made to many fields, as when all images move to a mirror.
+	Bulk *Bulk
+}
+
+// Bulk makes a search set each field that it can, even if it misses others of the same object. The search then prefers one
+// key for many fields to the key that sets each field today.
+type Bulk struct {
+	// Check returns an error if the edits must not change a field in this way. It is asked about each field that they change.
+	Check func(merge.Change) error
 }
 
 // Want is an object as it is rendered, and as it should be.
 type Want struct {
 	ID            manifest.ID
 	Before, After map[string]any
+	// Template is the chart's file that renders the object.
+	Template string
 	// Shown is Before with masks for secrets and random fields, or nil. The search copies no masked field into an override.
 	Shown map[string]any
 }
@@ -53,10 +65,12 @@ type Result struct {
 	Others []manifest.ID
 }
 
-// Miss is a field that no edit was found for. If it has only Object and Field, no key reaches the field.
+// Miss is a field that no edit was found for.
 type Miss struct {
 	Object manifest.ID
 	Field  merge.Path
+	// Place is where the template has the field.
+	Place reads.Place
 	// Switch keeps the keys from the field while it is IsOn. Instead holds the keys that apply until then.
 	Switch  values.Path
 	IsOn    bool
@@ -75,24 +89,37 @@ type search struct {
 	nodes     []node
 	leaves    []itempath.Leaf   // It is nil until a key is looked for by its value.
 	named     map[string][]node // It holds the keys that fit the name of a field.
-	mentions  []mentions        // It is nil until a template-only key is looked for.
+	templates map[string]*reads.Template
 
-	goals   []*goal
-	marks   map[string]*mark // The key is the place that a mark is put at.
-	numbers marker.Numbers
-	renders int
-	parsed  map[string][]manifest.Object // The key is the text of a document.
+	goals []*goal
+	marks map[string]*mark // The key is the place that a mark is put at.
+	// rendered holds each set of marks that a render has had.
+	rendered map[string]bool
+	numbers  marker.Numbers
+	renders  int
+	parsed   map[string][]manifest.Object // The key is the text of a document.
 }
 
 func (r Release) newSearch(wants []Want) *search {
-	s := &search{Release: r, named: map[string][]node{}, marks: map[string]*mark{}, parsed: map[string][]manifest.Object{}}
-	s.effective = withoutPrivate(tree.AsInFile(r.Effective))
-	s.addNodes(s.effective, nil)
+	s := &search{Release: r, parsed: map[string][]manifest.Object{}}
+	s.startFrom(withoutPrivate(tree.AsInFile(r.Effective)))
 	for _, want := range wants {
 		// Markers are made of numbers, which must not occur in the object already.
 		s.numbers.Avoid(want.Before)
 	}
 	return s
+}
+
+// startFrom gives the search its effective values, and drops what it knows of earlier ones.
+func (s *search) startFrom(effective map[string]any) {
+	s.effective = effective
+	s.nodes = nil
+	s.leaves = nil
+	s.named = map[string][]node{}
+	s.templates = map[string]*reads.Template{}
+	s.marks = map[string]*mark{}
+	s.rendered = map[string]bool{}
+	s.addNodes(effective, nil)
 }
 
 // Find searches for the edits that give each object all its wanted fields. Its error is that of the context.
@@ -101,10 +128,13 @@ func (r Release) Find(ctx context.Context, wants []Want) (Result, error) {
 	for _, want := range wants {
 		s.goals = append(s.goals, goalsOf(want)...)
 	}
+	for _, g := range s.goals {
+		g.isInBulk = r.Bulk != nil
+	}
 	if len(s.goals) == 0 {
 		return Result{}, nil
 	}
-	s.explore(ctx, len(wants) > 1)
+	s.explore(ctx)
 	chosen := s.choose(ctx)
 	missed := slices.DeleteFunc(slices.Clone(s.goals), func(g *goal) bool { return g.miss == nil })
 	stopped := s.isOver()
@@ -112,67 +142,22 @@ func (r Release) Find(ctx context.Context, wants []Want) (Result, error) {
 	result := Result{Edits: chosen.edits, Others: s.others(chosen)}
 	for _, g := range missed {
 		g.miss.Stopped = stopped
+		g.miss.Place = g.read.Place
 		result.Misses = append(result.Misses, *g.miss)
 	}
 	return result, ctx.Err()
 }
 
-// Lacks returns the path of the first wanted change that the object in documents does not have. It returns nil if the
-// object has all wanted changes.
-func (w Want) Lacks(documents []manifest.Text) merge.Path {
+// Lacks returns the path of each wanted change that the object in documents does not have.
+func (w Want) Lacks(documents []manifest.Text) (fields []merge.Path) {
 	s := &search{parsed: map[string][]manifest.Object{}}
 	object := s.objectIn(documents, w.ID)
 	for _, g := range goalsOf(w) {
 		if !g.isMetBy(object) {
-			return g.Path
+			fields = append(fields, g.Path)
 		}
 	}
-	return nil
+	return fields
 }
 
 func (s *search) isOver() bool { return s.renders >= MaxRenders }
-
-// explore renders the chart with markers, in several rounds, to find the options of each goal. The first rounds try keys
-// by their names. The later rounds run only for the goals that still lack a good option.
-func (s *search) explore(ctx context.Context, hasSeveralObjects bool) {
-	s.markRound(ctx, s.goals, s.byName)
-	// The key of one object can hide a key that all objects share, so try the shared keys again.
-	if hasSeveralObjects {
-		s.markRound(ctx, s.goals, func(g *goal) []*probe { return g.probesWith(mayBeHidden) })
-	}
-	// Add the keys whose current value occurs in the field.
-	withValues := func(g *goal) []*probe { return slices.Concat(g.probesWith(isAccepted), s.byValue(g)) }
-	s.markRound(ctx, s.open(lacksExactPart), withValues)
-	// The marker of an empty key for all workloads can hide the marker of the workload's own key.
-	mayHideOwnKey := func(g *goal) bool { return !g.hasExactOption() && len(g.sources) > 0 }
-	s.markRound(ctx, s.open(mayHideOwnKey), func(g *goal) []*probe {
-		// So try again without the empty keys whose markers have reached a field.
-		return g.probesWith(func(m *mark) bool { return m.isSet || !m.arrived })
-	})
-	s.markRound(ctx, s.open(needsLastResort), s.lastResorts)
-	for _, g := range s.goals {
-		g.addUntestedOptions()
-		g.keepBestOptions()
-	}
-}
-
-// hasExactOption reports whether the goal has an option whose markers appeared only at wanted fields.
-func (g *goal) hasExactOption() bool {
-	return slices.ContainsFunc(g.options, func(o option) bool { return o.sideEffects == 0 })
-}
-
-// open returns the goals for which isOpen is true.
-func (s *search) open(isOpen func(*goal) bool) []*goal {
-	return slices.DeleteFunc(slices.Clone(s.goals), func(g *goal) bool { return !isOpen(g) })
-}
-
-func lacksOption(g *goal) bool { return len(g.options) == 0 }
-
-func needsLastResort(g *goal) bool {
-	isInexactImage := g.isImage() && lacksExactPart(g)
-	return lacksOption(g) || isInexactImage
-}
-
-// lacksExactPart reports whether the goal's field has a scalar now, and the goal has no option that changes only wanted
-// fields.
-func lacksExactPart(g *goal) bool { return isScalar(g.Before) && !g.hasExactOption() }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
@@ -32,16 +33,24 @@ func TestMain(m *testing.M) {
 }
 
 // shop returns the chart of testdata with a custom file, and its objects by their KIND/NAME.
-func shop(t *testing.T, custom string) (keysearch.Release, map[string]manifest.Object) {
+func shop(t *testing.T, custom string) (keysearch.Release, map[string]keysearch.Want) {
 	t.Helper()
-	loaded := fixture.Must(chart.NewFolder("testdata").Load("shop"))
+	return load(t, "testdata", "shop", custom)
+}
+
+func load(t *testing.T, folder, name, custom string) (keysearch.Release, map[string]keysearch.Want) {
+	t.Helper()
+	loaded := fixture.Must(chart.NewFolder(folder).Load(name))
 	input := helmtemplate.Input{Chart: loaded, Rendering: chart.Rendering{Release: "shop", KubeVersion: helmtemplate.Kubernetes}}
+	input.Engine.Parsed = &engine.Parsed{}
 	supplied := fixture.Must(values.Parse("", []byte(custom))).Values
 	release := keysearch.Release{
 		Release: marker.Release{
 			Supplied: supplied, Effective: fixture.Must(loaded.Effective(supplied)), Render: input.Render, Rendered: fixture.Must(input.Render(t.Context(), supplied)),
 		},
-		Templates: loaded.FilesWith, Subcharts: []values.Path{values.Path{}.Key("cache")},
+		Trees: func(_ context.Context, template string) (engine.Trees, bool) {
+			return input.Engine.Parsed.TreesWith(template)
+		},
 		Edited: func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error) {
 			request := customedit.Request{Chart: loaded}
 			request.Add(edits...)
@@ -52,17 +61,19 @@ func shop(t *testing.T, custom string) (keysearch.Release, map[string]manifest.O
 			return edit.App.User(), nil
 		},
 	}
-	objects := map[string]manifest.Object{}
-	for _, o := range fixture.Must(manifest.Objects(release.Rendered)) {
-		objects[workload.NameOf(o.ID)] = o
+	objects := map[string]keysearch.Want{}
+	for _, text := range release.Rendered {
+		for _, o := range fixture.Must(manifest.Objects([]manifest.Text{text})) {
+			objects[workload.NameOf(o.ID)] = keysearch.Want{ID: o.ID, Before: o.Tree, Template: text.Source}
+		}
 	}
 	return release, objects
 }
 
 // wanted makes a change of an object: the words of a subcommand of set, FIELD=YAML, or FIELD~OLD~NEW inside a string.
-func wanted(t *testing.T, o manifest.Object, change string) keysearch.Want {
+func wanted(t *testing.T, want keysearch.Want, change string) keysearch.Want {
 	t.Helper()
-	want := keysearch.Want{ID: o.ID, Before: o.Tree}
+	o := manifest.Object{ID: want.ID, Tree: want.Before}
 	words := strings.Fields(change)
 	if i := slices.IndexFunc(workload.Subcommands(), func(s workload.Subcommand) bool { return s.Name == words[0] }); i >= 0 {
 		flags := workload.Flags{Limits: words[1:]}
@@ -209,11 +220,11 @@ func TestFindStopsAtItsLimit(t *testing.T) {
 
 func TestTrace(t *testing.T) {
 	for _, tc := range []struct{ object, field, want string }{
-		{"deployment/web", container + ".image", "image.repository image.registry (image.tag)"},
+		{"deployment/web", container + ".image", "image.registry image.repository (image.tag)"},
 		{"deployment/web", container + ".args", "web.logLevel"},
 		{"deployment/web", container + ".livenessProbe.timeoutSeconds", "web.livenessProbe"},
 		{"deployment/web", container + ".env[name=PORT].value", ""},
-		{"deployment/web", "spec.template.spec.nodeSelector", "global.nodeSelector.os"},
+		{"deployment/web", "spec.template.spec.nodeSelector", "(web.nodeSelector.os) global.nodeSelector.os"},
 		{"deployment/web", "spec.template.spec.priorityClassName", "(web.priorityClassName)"},
 		{"deployment/mail", container + ".env", "jobs.env.MODE"},
 		{"deployment/mail", "spec.template.spec.tolerations", ""},
@@ -224,17 +235,17 @@ func TestTrace(t *testing.T) {
 		t.Run(tc.object+" "+tc.field, func(t *testing.T) {
 			t.Parallel()
 			release, objects := shop(t, "")
-			sources, isComplete, err := release.Trace(t.Context(), objects[tc.object], fixture.Must(itempath.Parse(tc.field)))
+			origin, err := release.Trace(t.Context(), objects[tc.object], fixture.Must(itempath.Parse(tc.field)))
 			var keys []string
-			for _, source := range sources {
+			for _, source := range origin.Sources {
 				key := itempath.String(source.Key)
 				if !source.IsSet {
 					key = "(" + key + ")"
 				}
 				keys = append(keys, key)
 			}
-			if got := strings.Join(keys, " "); got != tc.want || !isComplete || err != nil {
-				t.Errorf("got %q, %t, %v; want %q", got, isComplete, err, tc.want)
+			if got := strings.Join(keys, " "); got != tc.want || !origin.IsComplete || err != nil {
+				t.Errorf("got %q, %t, %v; want %q", got, origin.IsComplete, err, tc.want)
 			}
 		})
 	}

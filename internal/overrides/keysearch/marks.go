@@ -1,7 +1,6 @@
 package keysearch
 
 import (
-	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -22,27 +22,19 @@ type mark struct {
 	place   merge.Path
 	present any
 	isSet   bool
+	// isSupplied is true if a values file has set the place, and not only the chart.
+	isSupplied bool
+	// sharedBy counts the goals that have a probe with this mark.
+	sharedBy int
 
-	// refused is true if the marker breaks the render, or takes a goal's object or field away.
-	refused bool
+	// refused is true if the marker takes a goal's object or field away, or if breaksRender is true.
+	refused, breaksRender bool
 	// arrived is true once the marker has reached a goal.
 	arrived bool
 	// wasRenderedAsValue is true once the marker was the whole value of a field, in any object.
 	wasRenderedAsValue bool
-	// goalsReached is the most goals that it has reached in one render.
-	goalsReached int
 	// isElsewhere is true if it has shown up outside the goals.
 	isElsewhere bool
-}
-
-// mayBeHidden reports whether the key of m may apply to all workloads, as global.nodeSelector does. A workload's own key
-// wins over such a shared key and hides its marker, so the caller tries the shared keys again without the own keys. A key
-// outside of global counts as an own key if it has reached exactly one goal, or only places outside the goals. Marking a
-// key of the second kind would hide that the shared key changes those places too.
-func mayBeHidden(m *mark) bool {
-	isOfAnother := m.isElsewhere && !m.arrived
-	isOwnKey := m.goalsReached == 1 || isOfAnother
-	return m.place[0].Key == "global" || !isOwnKey
 }
 
 func isAccepted(m *mark) bool { return !m.refused }
@@ -52,6 +44,12 @@ type probe struct {
 	route
 	*mark
 	goal *goal
+	// isInUse is true if the route's key has any content.
+	isInUse bool
+	// holdsDefaults is true if that key is a list with the chart's own items.
+	holdsDefaults bool
+	// wasTried is true once a render has had the marker, and hasArrived once the marker has reached this goal.
+	wasTried, hasArrived bool
 }
 
 // probesWith returns the goal's probes for whose mark passes is true. It leaves out the probes that the chart has refused.
@@ -120,6 +118,9 @@ func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (cust
 		text, _ := merge.At(root, r.valuesPath).(string)
 		return newText(r.valuesPath, text, fmt.Sprintf("%s\n# %s\n", strings.TrimRight(text, "\n"), mark)), true
 	}
+	if r.shape.isOfTexts() {
+		return s.valuesEdit(root, g, r, r.entryChange(fmt.Sprint(mark), markedValue))
+	}
 	return s.valuesEdit(root, g, r, g.markerChange(mark))
 }
 
@@ -137,6 +138,7 @@ func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 		if !isDuplicate {
 			g.probes = append(g.probes, p)
 			added = append(added, p)
+			p.sharedBy++
 		}
 	}
 	return added
@@ -145,15 +147,26 @@ func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 // probeFor returns the probe that tests whether a route leads to a goal. It reports false unless the route's key can take
 // both a marker and the wanted value.
 func (s *search) probeFor(g *goal, r route) (*probe, bool) {
+	present := merge.At(s.effective, r.valuesPath)
+	// A catch-all would get a copy of a whole text, and hide each key that the text is made of.
+	isCatchAll := r.depth < len(g.Path)-1 && isEmpty(present)
+	if isCatchAll && isScalar(g.Before) && state.IsMergeable(g.Before) {
+		return nil, false
+	}
 	markerEdit, ok := s.markEdit(s.effective, g, r, placeholderMarker)
 	if !ok || !s.applies(markerEdit) {
 		return nil, false
 	}
-	wantedEdit, ok := s.valuesEdit(s.effective, g, r, g.Change)
-	if !ok || !s.applies(wantedEdit) {
-		return nil, false
+	if !r.shape.isOfTexts() { // For those shapes, only the marker shows what the wanted edit is.
+		wantedEdit, ok := s.valuesEdit(s.effective, g, r, g.Change)
+		if !ok || !s.applies(wantedEdit) {
+			return nil, false
+		}
 	}
-	return &probe{route: r, mark: s.sharedMark(g, r, markerEdit), goal: g}, true
+	_, isList := present.([]any)
+	p := &probe{route: r, mark: s.sharedMark(g, r, markerEdit), goal: g, isInUse: !isEmpty(present)}
+	p.holdsDefaults = isList && p.isInUse && !s.supplies(r.valuesPath)
+	return p, true
 }
 
 // sharedMark returns the mark for an edit that writes a marker, and creates it on first use. Probes that put the same
@@ -161,6 +174,9 @@ func (s *search) probeFor(g *goal, r route) (*probe, bool) {
 func (s *search) sharedMark(g *goal, r route, markerEdit customedit.ItemEdit) *mark {
 	change := g.markerChange(placeholderMarker)
 	id := fmt.Sprint(itempath.String(markerEdit.Path), markerEdit.Operation, change.After)
+	if r.shape.isOfTexts() {
+		id = "texts of " + itempath.String(r.valuesPath) + fmt.Sprint(r.shape)
+	}
 	if r.shape == asYAML { // One string of YAML has several places for a marker.
 		pathInString := change.Path[r.depth:]
 		id += itempath.String(pathInString)
@@ -171,6 +187,11 @@ func (s *search) sharedMark(g *goal, r route, markerEdit customedit.ItemEdit) *m
 	return s.marks[id]
 }
 
+// supplies reports whether a values file has a key, or the list that the key is in.
+func (s *search) supplies(key merge.Path) bool {
+	return !merge.IsAbsent(tree.At(s.Supplied, itempath.Key(key)))
+}
+
 func (s *search) applies(edit customedit.ItemEdit) bool {
 	_, err := edit.Apply(s.effective)
 	return err == nil
@@ -178,8 +199,12 @@ func (s *search) applies(edit customedit.ItemEdit) bool {
 
 // newMark returns a mark for a place in the values. Its marker resembles the value there, so the chart is likely to accept it.
 func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
+	if r.shape.isOfTexts() {
+		return &mark{place: r.valuesPath, present: merge.Absent{}, Distinct: s.numbers.Next(nil)}
+	}
 	m := &mark{place: place, present: merge.At(s.effective, place)}
 	m.isSet = !isEmpty(m.present)
+	m.isSupplied = s.supplies(place)
 	var imitated any // This is the value that the marker will resemble.
 	switch {
 	case r.shape == asYAML && isScalar(g.Before): // The value is inside a string of YAML.
@@ -195,144 +220,4 @@ func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	}
 	m.Distinct = s.numbers.Next(imitated)
 	return m
-}
-
-// markRound tests which keys reach the goals, by rendering the chart with markers. probesOf chooses the probes for each goal.
-// A key can have only one shape in a render, so the probes are split into at most three batches.
-func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*goal) []*probe) {
-	var batches [3][]*probe
-	seen := map[*mark]bool{}
-	shapes := map[string][]shape{}
-	for _, g := range goals {
-		for _, p := range probesOf(g) {
-			key := itempath.String(p.valuesPath)
-			if !slices.Contains(shapes[key], p.shape) {
-				shapes[key] = append(shapes[key], p.shape)
-			}
-			batch := slices.Index(shapes[key], p.shape) // Each shape of a key goes into another batch.
-			if !seen[p.mark] && batch < len(batches) {
-				batches[batch] = append(batches[batch], p)
-			}
-			seen[p.mark] = true
-		}
-	}
-	for _, batch := range batches {
-		if s.sift(ctx, batch) {
-			continue
-		}
-		// sift has split the batch, and may have separated the parts of one field, such as an image and its tag.
-		// So render the accepted probes together once more.
-		accepted := slices.DeleteFunc(slices.Clone(batch), func(p *probe) bool { return p.refused })
-		if len(accepted) > 1 && len(accepted) < len(batch) {
-			s.renderMarks(ctx, accepted)
-		}
-	}
-}
-
-// sift renders the chart with the markers of probes. If the chart refuses them, sift tries each half in turn, until it has
-// found the single probes at fault, and marks those probes as refused. It returns false only if the first render was
-// refused.
-func (s *search) sift(ctx context.Context, probes []*probe) bool {
-	mustStop := s.isOver() || ctx.Err() != nil
-	if len(probes) == 0 || mustStop {
-		return true
-	}
-	if s.renderMarks(ctx, probes) {
-		return true
-	}
-	if len(probes) == 1 {
-		probes[0].refused = true
-		return false
-	}
-	s.sift(ctx, probes[:len(probes)/2])
-	s.sift(ctx, probes[len(probes)/2:])
-	return false
-}
-
-// renderMarks renders the chart once with the markers of the given probes. A marker that reaches a goal's field gives that goal
-// an option. It returns false if the render fails, or if a goal's object or list item has disappeared.
-func (s *search) renderMarks(ctx context.Context, probes []*probe) bool {
-	out, err := s.render(ctx, s.withMarks(probes))
-	losesPlace := func(g *goal) bool { return !g.hasPlaceIn(out.object(g.object)) }
-	if err != nil || slices.ContainsFunc(s.goals, losesPlace) {
-		return false
-	}
-	inRender := map[*mark]bool{}
-	for _, p := range probes {
-		inRender[p.mark] = true
-	}
-	arrivals := make([][]*probe, len(s.goals)) // For each goal, these are the probes whose markers are in its field.
-	goalsReached := map[*mark]int{}
-	for i, g := range s.goals {
-		for _, p := range g.probes {
-			if inRender[p.mark] && p.arrivesIn(out.object(g.object)) {
-				arrivals[i] = append(arrivals[i], p)
-				goalsReached[p.mark]++
-				p.arrived = true
-				p.goalsReached = max(p.goalsReached, goalsReached[p.mark])
-			}
-		}
-	}
-	// A marker that occurs more often than it has reached goals shows that its key has side effects.
-	occurrences := out.countMarkers(inRender)
-	for m, count := range occurrences {
-		m.isElsewhere = m.isElsewhere || count > goalsReached[m]
-	}
-	for i, g := range s.goals {
-		// Score each new option by its side effects and by the number of goals that it serves.
-		for _, o := range g.optionsFor(arrivals[i], out.object(g.object)) {
-			for _, step := range o.steps {
-				outsideGoals := occurrences[step.mark] - goalsReached[step.mark]
-				o.sideEffects += max(outsideGoals, 0)
-				o.goalsReached = max(o.goalsReached, goalsReached[step.mark])
-			}
-			g.options = append(g.options, o)
-		}
-		g.sources = append(g.sources, arrivals[i]...)
-	}
-	return true
-}
-
-// hasPlaceIn reports whether a version of the object still has the items that lead to the field, such as its container.
-func (g *goal) hasPlaceIn(object map[string]any) bool {
-	path := parentOf(g.Path)
-	path = path[:len(path)-len(lastKeys(path))]
-	return object != nil && len(valuesAt(object, path)) > 0
-}
-
-// withMarks returns the supplied values with the markers of some probes. A list is copied whole, since Helm replaces it.
-func (s *search) withMarks(probes []*probe) map[string]any {
-	effective, marked := s.effective, map[string]any{}
-	for _, p := range probes {
-		edit, ok := s.markEdit(effective, p.goal, p.route, p.Value)
-		if !ok {
-			continue
-		}
-		edited, err := edit.Apply(effective)
-		if err != nil { // Another marker has renamed the item.
-			continue
-		}
-		effective = edited
-		key := itempath.Key(edit.Path)
-		values.Put(marked, key, tree.At(effective, key))
-	}
-	return values.Merge(s.Supplied, marked)
-}
-
-// arrivesIn reports whether the marker is at the goal's field in a version of the object.
-func (p *probe) arrivesIn(object map[string]any) bool {
-	change := p.goal.markerChange(p.Value) // This is the change that the marker should cause in the object.
-	if p.goal.isOfScalar() {
-		return slices.ContainsFunc(valuesAt(object, change.Path), func(value any) bool {
-			return isScalar(value) && p.Index(fmt.Sprint(value)) >= 0
-		})
-	}
-	if !isItem(change.Path) { // The marker is a new key of a map.
-		return len(valuesAt(object, change.Path)) > 0
-	}
-	// The marker is in a new item of a list.
-	return slices.ContainsFunc(valuesAt(object, parentOf(change.Path)), func(list any) bool {
-		items, _ := list.([]any)
-		return slices.ContainsFunc(items, func(item any) bool { return hasFields(item, change.After) })
-	})
 }

@@ -123,6 +123,18 @@ func (o *output) countMarkers(marks map[*mark]bool) map[*mark]int {
 	return places
 }
 
+// check returns the first error that a function has for a changed field.
+func (o *output) check(checkChange func(merge.Change) error) error {
+	for _, id := range slices.SortedFunc(maps.Keys(o.after), assess.CompareIDs) {
+		for _, change := range merge.Changes(o.before[id], o.after[id]) {
+			if err := checkChange(change); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // others returns the objects that a plan changes, apart from those that it is meant for.
 func (s *search) others(p plan) (ids []manifest.ID) {
 	if p.output == nil {

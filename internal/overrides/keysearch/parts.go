@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -37,40 +38,152 @@ func patternOf(line string, probes []*probe) (p pattern) {
 	}
 }
 
-// stepsForParts returns the changes of keys that turn a scalar into the wanted one. The marked argument is the scalar with
-// the markers of the probes.
-func (g *goal) stepsForParts(probes []*probe, marked string) (steps []step) {
+// withMarkersFor returns a field's text as it would be with the markers of some keys, each of which holds a piece of it.
+func withMarkersFor(pieces []*probe, text string) string {
+	length := func(p *probe) int { return len(fmt.Sprint(p.present)) }
+	for _, p := range slices.SortedStableFunc(slices.Values(pieces), func(a, b *probe) int { return length(b) - length(a) }) {
+		if i := indexOfToken(text, fmt.Sprint(p.present)); i >= 0 {
+			text = text[:i] + p.Text() + text[i+length(p):]
+		}
+	}
+	return text
+}
+
+// optionsForParts returns the ways in which several keys together turn a scalar into the wanted one. The marked argument is
+// the scalar with the markers of the probes.
+func (g *goal) optionsForParts(probes []*probe, marked string) []option {
+	if len(probes) == 0 || merge.IsAbsent(g.After) {
+		return nil
+	}
 	before, after, lines := merge.SplitLines(fmt.Sprint(g.Before)), merge.SplitLines(fmt.Sprint(g.After)), merge.SplitLines(marked)
 	if len(before) != len(lines) || len(after) != len(lines) {
 		return nil
 	}
+	var options []option
 	for i, line := range lines {
 		if before[i] == after[i] {
 			continue
 		}
-		p := patternOf(line, probes)
-		now := p.presentParts(before[i])
-		parts := p.split(after[i], now)
-		if parts == nil {
+		ways := g.optionsForLine(patternOf(line, probes), before[i], after[i])
+		switch {
+		case ways == nil:
 			return nil
-		}
-		for n, key := range p.keys {
-			if parts[n] != now[n] {
-				steps = append(steps, step{probe: key, change: merge.Change{Path: g.Path, Before: g.Before, After: parts[n]}})
-			}
+		case options == nil:
+			options = ways
+		default: // For several lines, there is one option, with the first way for each.
+			options = []option{{steps: slices.Concat(options[0].steps, ways[0].steps)}}
 		}
 	}
-	return steps
+	return options
 }
 
-// presentParts returns the text that each key stands for in a line. For an empty key, that is the template's default.
-func (p pattern) presentParts(line string) []string {
+// optionsForLine returns the ways to change one line. The first needs only the keys that are in the line today. Each other
+// adds an unset key, such as a registry or a digest, and changes no more keys than the first.
+func (g *goal) optionsForLine(marked pattern, before, after string) (options []option) {
+	unused := marked.unusedIn(before)
+	present := marked.without(unused...)
+	now := map[*probe]string{}
+	for i, text := range present.presentParts(before) {
+		now[present.keys[i]] = text
+	}
+	patterns := []pattern{present}
+	for i := range unused {
+		patterns = append(patterns, marked.without(slices.Delete(slices.Clone(unused), i, i+1)...))
+	}
+	for _, p := range patterns {
+		o := g.optionFor(p, now, after)
+		isRoundabout := options != nil && len(o.steps) > len(options[0].steps)
+		if o.steps != nil && !isRoundabout {
+			options = append(options, o)
+		}
+	}
+	return options
+}
+
+// optionFor returns the changes of a pattern's keys that give a line. It has no steps if they cannot. The map now holds the
+// present text of each key.
+func (g *goal) optionFor(p pattern, now map[*probe]string, line string) (o option) {
+	present := make([]string, len(p.keys))
+	for i, key := range p.keys {
+		present[i] = now[key]
+	}
+	for i, part := range p.split(line, present) {
+		if part == present[i] {
+			continue
+		}
+		o.steps = append(o.steps, step{probe: p.keys[i], change: merge.Change{Path: g.Path, Before: g.Before, After: part}})
+		if present[i] != "" { // Nothing is known of the form of an unused key.
+			o.oddness += distance(present[i], part)
+		}
+	}
+	return o
+}
+
+// unusedIn returns the indexes of the unset keys that a line lacks, in order. An unset key that the line has stands for the
+// template's default, as a tag does for the chart's appVersion.
+func (p pattern) unusedIn(line string) []int {
+	const mostUnset = 5
+	subsets := [][]int{nil}
+	for i, key := range p.keys {
+		if key.isSet || len(subsets) == 1<<mostUnset {
+			continue
+		}
+		for _, subset := range subsets {
+			subsets = append(subsets, append(slices.Clip(subset), i))
+		}
+	}
+	slices.SortStableFunc(subsets, func(a, b []int) int { return len(a) - len(b) })
+	for _, subset := range subsets {
+		if p.without(subset...).gives(line) {
+			return subset
+		}
+	}
+	return nil
+}
+
+// gives reports whether the pattern gives a line while each key that is set has its present value.
+func (p pattern) gives(line string) bool {
+	set := p.setParts()
+	parts := p.match(line, set)
+	isChanged := func(i int) bool { return set[i] != "" && parts[i] != set[i] }
+	for i := range parts {
+		if isChanged(i) {
+			return false
+		}
+	}
+	return parts != nil
+}
+
+// without returns the pattern without the keys at some indexes, which are in order. A key takes its separator along: the slash
+// behind a registry, or the character before a tag or a digest.
+func (p pattern) without(indexes ...int) pattern {
+	p = pattern{literals: slices.Clone(p.literals), keys: slices.Clone(p.keys)}
+	for _, i := range slices.Backward(indexes) {
+		before := p.literals[i]
+		after, hadSlash := strings.CutPrefix(p.literals[i+1], "/")
+		if last := len(before) - 1; !hadSlash && last >= 0 && strings.Contains(":@-", before[last:]) {
+			before = before[:last]
+		}
+		p.literals = slices.Replace(p.literals, i, i+2, before+after)
+		p.keys = slices.Delete(p.keys, i, i+1)
+	}
+	return p
+}
+
+// setParts returns the present value of each key, or "" for an unset one.
+func (p pattern) setParts() []string {
 	parts := make([]string, len(p.keys))
 	for i, key := range p.keys {
 		if key.isSet {
 			parts[i] = fmt.Sprint(key.present)
 		}
 	}
+	return parts
+}
+
+// presentParts returns the text that each key stands for in a line. For an empty key, that is the template's default.
+func (p pattern) presentParts(line string) []string {
+	parts := p.setParts()
 	if inLine := p.match(line, parts); inLine != nil {
 		return inLine
 	}
@@ -82,13 +195,11 @@ func (p pattern) split(line string, now []string) []string {
 	if parts := p.match(line, now); parts != nil {
 		return parts
 	}
+	if len(p.keys) < 2 {
+		return nil
+	}
 	for _, i := range []int{len(p.keys) - 1, 0} {
-		separator := max(i, 1)
-		if len(p.keys) < 2 || len(p.literals[separator]) != 1 {
-			continue
-		}
-		shorter := pattern{literals: slices.Delete(slices.Clone(p.literals), separator, separator+1), keys: slices.Delete(slices.Clone(p.keys), i, i+1)}
-		if parts := shorter.match(line, slices.Delete(slices.Clone(now), i, i+1)); parts != nil {
+		if parts := p.without(i).match(line, slices.Delete(slices.Clone(now), i, i+1)); parts != nil {
 			return slices.Insert(parts, i, "")
 		}
 	}
@@ -108,7 +219,7 @@ func (p pattern) match(line string, now []string) (best []string) {
 		switch i := len(parts); {
 		case !fits, cost >= lowest, tries > maxSplits:
 		case i == len(p.keys) && rest == "":
-			best = slices.Clone(parts)
+			best = append([]string{}, parts...)
 			lowest = cost
 		case i < len(p.keys):
 			if unchanged, stays := strings.CutPrefix(rest, now[i]); stays && now[i] != "" {
@@ -125,9 +236,10 @@ func (p pattern) match(line string, now []string) (best []string) {
 	return best
 }
 
-// distance rates the change of a part. A separator that the part did not have makes it likely that the line was split wrongly.
+// distance rates the change of a part. A separator that the part did not have makes it likely that the line was split
+// wrongly. Still, one new separator costs less than a second changed part: the mirror HOST/PROJECT goes into the registry.
 func distance(before, after string) int {
-	cost := 1
+	cost := 3
 	for _, separator := range "/:@=, " {
 		if strings.ContainsRune(after, separator) && !strings.ContainsRune(before, separator) {
 			cost += 2
@@ -176,3 +288,5 @@ func indexOfToken(text, token string) int {
 		}
 	}
 }
+
+func isWordCharacter(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) }

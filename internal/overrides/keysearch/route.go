@@ -19,12 +19,15 @@ type shape int
 const (
 	// asInObject is the part's own form. A list may stand in a string.
 	asInObject shape = iota
-	// asEntries is a map with an entry for each variable.
+	// asEntries is a map with an entry for each named item of a list, such as a variable.
 	asEntries
 	// asYAML is a string that holds the part as YAML.
 	asYAML
 	// asLines is a string whose lines are among those of the field.
 	asLines
+	// asTextsOfList is a list, and asTextsOfMap a map, of which the template makes one argument or one line for each entry.
+	asTextsOfList
+	asTextsOfMap
 )
 
 // route is a way from the values to a field.
@@ -33,7 +36,13 @@ type route struct {
 	valuesPath merge.Path
 	depth      int
 	shape      shape
+	// isRead is true if the template reads the key at the field. guards then counts the other keys that can switch that off.
+	isRead bool
+	guards int
 }
+
+// distance rates how far the route's key is from the field. A lower result is nearer.
+func (r route) distance() []int { return []int{-r.depth, r.guards} }
 
 // presentShape guesses the shape of a key from its current value. The result has exactly one shape.
 // For the wanted field env[name=A].value and the key extraEnv, field is "env" and rest is [name=A].value.
@@ -52,22 +61,24 @@ func presentShape(present any, field string, rest merge.Path) []shape {
 	return []shape{asInObject}
 }
 
-// otherShapes returns the shapes, other than presentShape, in which an empty key is worth trying. An empty default says
-// little about the shape: many charts have {} as the default of a list.
-func otherShapes(present any, field string, rest merge.Path) (others []shape) {
-	if !isEmpty(present) || len(rest) == 0 {
+// otherShapes returns all shapes in which an empty key is worth trying. An empty default says little about the shape: many
+// charts have {} as the default of a list.
+func otherShapes(present any, field string, rest merge.Path) []shape {
+	switch {
+	case !isEmpty(present), len(rest) == 0:
 		return nil
+	case field == "env":
+		return []shape{asInObject, asEntries, asYAML}
 	}
-	others = []shape{asInObject, asYAML}
-	if field == "env" {
-		others = []shape{asInObject, asEntries, asYAML}
-	}
-	return slices.DeleteFunc(others, func(form shape) bool { return form == presentShape(present, field, rest)[0] })
+	return []shape{asInObject, asYAML}
 }
 
 // valuesEdit turns a change of the rendered object into an edit of the route's key in the Helm values. It reports false if
 // that key cannot make the change.
 func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c merge.Change) (customedit.ItemEdit, bool) {
+	if r.shape.isOfTexts() { // The change is one of the key already.
+		return editInPlace(helmValues, r.valuesPath, c)
+	}
 	present := merge.At(helmValues, r.valuesPath)
 	belowKey := merge.Change{Path: s.pathBelowKey(g, r, c), Before: c.Before, After: c.After}
 	switch r.shape {
@@ -82,8 +93,8 @@ func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c merge
 	}
 }
 
-// editEntries returns the edit for a key that holds environment variables as a map. It reports false if the change is not
-// about a variable, or does not fit the map.
+// editEntries returns the edit for a key that holds the named items of a list as a map, such as environment variables. It
+// reports false if the change is not about such an item, or does not fit the map.
 func editEntries(helmValues map[string]any, key merge.Path, c merge.Change) (customedit.ItemEdit, bool) {
 	entryChange, isVariable := entryOf(key, c)
 	if !isVariable {

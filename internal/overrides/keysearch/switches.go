@@ -3,21 +3,15 @@ package keysearch
 import (
 	"context"
 	"slices"
-	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/guard"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const (
-	// maxSwitches limits the switches that are tried for one field.
-	maxSwitches = 4
-	// guardDistance is how many bytes before a field a template may test the switch that guards it.
-	guardDistance = 300
-)
+// maxSwitches limits the switches that are tried for one field.
+const maxSwitches = 4
 
 // findSwitches explains missed goals. A boolean such as metrics.enabled can make the chart ignore the right key.
 // findSwitches flips the likeliest booleans one at a time, and checks whether a marker then reaches the field.
@@ -38,15 +32,18 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 			}
 		}
 	}
+	if ignored == nil {
+		return
+	}
 	marked := s.withMarks(ignored)
 	tried := map[string]bool{}
 	for _, g := range missed {
-		for _, suspect := range s.guardsOf(g, g.probesWith(isIgnored)) {
+		for _, suspect := range s.guardsOf(g) {
 			if g.miss.Switch != nil || tried[suspect.key.String()] {
 				continue
 			}
 			tried[suspect.key.String()] = true
-			opposite := suspect.value == false
+			opposite := suspect.value != true
 			out, err := s.render(ctx, tree.With(marked, suspect.key, opposite))
 			if err == nil {
 				s.blame(suspect, missed, out)
@@ -81,53 +78,20 @@ func (s *search) blame(suspect node, missed []*goal, out *output) {
 	}
 }
 
-// guardsOf returns the booleans that may switch the probed fields on or off. A boolean counts if a template names it shortly
-// before such a field. The likeliest come first, and there are at most maxSwitches.
-func (s *search) guardsOf(g *goal, probes []*probe) (guards []node) {
-	excerpts := s.textBeforeFields(g, probes)
-	for _, n := range s.nodes {
-		if _, isSwitch := n.value.(bool); !isSwitch {
-			continue
-		}
-		scope, name := guard.Split(n.key)
-		isInScope := func(p *probe) bool { return itempath.Key(p.valuesPath).HasPrefix(scope) }
-		if slices.ContainsFunc(probes, isInScope) && strings.Contains(excerpts, "."+name) {
-			guards = append(guards, n)
+// guardsOf returns the booleans that the template tests at the goal's field or around it, the nearest first. A key that the
+// values lack counts as one that is off, if it is named like a switch. There are at most maxSwitches.
+func (s *search) guardsOf(g *goal) (guards []node) {
+	for _, tested := range g.read.Tested {
+		guard := node{key: itempath.Key(tested.Path), value: merge.At(s.effective, tested.Path)}
+		_, isSwitch := guard.value.(bool)
+		isUnsetSwitch := merge.IsAbsent(guard.value) && fitting("enabled")(guard.name())
+		isListed := slices.ContainsFunc(guards, func(other node) bool { return slices.Equal(other.key, guard.key) })
+		isNew := len(guard.key) == len(tested.Path) && !isListed // A key in a list has a longer path.
+		if isNew && (isSwitch || isUnsetSwitch) {
+			guards = append(guards, guard)
 		}
 	}
-	rank := func(n node) []int {
-		nameMatch := affinity(itempath.Of(n.key), g.object.Name)
-		isOff := n.value == false
-		return []int{-nameMatch, oneIf(isOff), len(n.key)} // The lowest comes first.
-	}
-	slices.SortStableFunc(guards, func(a, b node) int { return slices.Compare(rank(a), rank(b)) })
 	return guards[:min(len(guards), maxSwitches)]
-}
-
-// textBeforeFields returns the template text that precedes the probed fields. For a probe of the field resources, that is the
-// text just before each " resources:" in the templates.
-func (s *search) textBeforeFields(g *goal, probes []*probe) string {
-	window := guard.Window{Before: guardDistance}
-	var excerpts strings.Builder
-	for _, name := range g.fieldNames(probes) {
-		label := " " + name + ":"
-		templates := s.Templates(label)
-		excerpts.WriteString(window.Excerpts(templates, label))
-	}
-	return excerpts.String()
-}
-
-// fieldNames returns the names of the object's fields that the keys of the probes stand for, each once. For the goal
-// resources.limits.cpu and the key server.resources, the name is resources.
-func (g *goal) fieldNames(probes []*probe) (names []string) {
-	for _, p := range probes {
-		field := g.Path[:p.depth]
-		name := field[len(field)-1].Key
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return names
 }
 
 // affinity scores how well a key matches the name of an object. It adds up the lengths of the parent keys that occur in

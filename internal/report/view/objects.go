@@ -88,14 +88,18 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	switch {
 	case len(set) > 0:
 		r.Verdict = subject + " comes from " + names(set) + "."
+	case o.IsConstant:
+		r.Verdict = "The template prints " + subject + " as a constant, at " + o.Place + "."
+	case o.Value != nil && len(unset) > 0:
+		r.Verdict = subject + " has the template's default."
 	case o.Value != nil:
-		r.Verdict = "No key was found that sets " + subject + ". The template " + o.Template + " writes it."
+		r.Verdict = "No key was found that sets " + subject + "; " + o.Place + "."
 	case len(o.Keys) > 0:
 		r.Verdict = subject + " is not set."
 		r.Summary = "The app " + o.App + " has a key for it."
 	default:
-		r.Verdict = fmt.Sprintf("%s has no field %s, and no key adds it%s", o.Object, o.Field, cmp.Or(o.Hint, "."))
-		r.Summary = "Its template is " + o.Template + ", in the app " + o.App + "."
+		r.Verdict = fmt.Sprintf("%s has no field %s, and no key was found that adds it%s", o.Object, o.Field, cmp.Or(o.Hint, "."))
+		r.Summary = "It is in the app " + o.App + "; " + o.Place + "."
 	}
 	if o.Incomplete {
 		r.Summary += " The search stopped at a limit, so name a smaller field."

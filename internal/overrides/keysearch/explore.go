@@ -1,0 +1,128 @@
+package keysearch
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+)
+
+// explore finds the options of each goal. It tries the keys that the template reads at the field. Only the goals that then
+// lack a good option get the keys that fit by name or by value, since a template can compute a key where no walk sees it.
+func (s *search) explore(ctx context.Context) {
+	for _, g := range s.goals {
+		s.readTemplate(ctx, g)
+		s.addProbes(g, s.routesByTemplate(g))
+	}
+	s.test(ctx, s.goals)
+
+	unsolved := s.open(func(g *goal) bool { return lacksGoodOption(g) && g.guardedSources() == nil })
+	for _, g := range unsolved {
+		s.addProbes(g, s.guessedRoutes(g))
+	}
+	s.test(ctx, unsolved)
+
+	s.markRound(ctx, s.open(lacksOption), s.addProbesInOtherShapes)
+	for _, g := range s.goals {
+		g.addUntestedOptions()
+		g.keepBestOptions()
+	}
+}
+
+// exploreOnTopOf finds new options for some goals, with the edits of a plan in place. One key can switch the next on, as a
+// Service's type does with its source ranges.
+func (s *search) exploreOnTopOf(ctx context.Context, p plan, goals []*goal) {
+	for _, g := range goals {
+		g.probes = nil
+		g.sources = nil
+		g.options = nil
+	}
+	onTop := *s
+	onTop.Supplied = p.supplied
+	onTop.goals = goals
+	onTop.startFrom(p.tree)
+	onTop.explore(ctx)
+	s.renders = onTop.renders
+	s.numbers = onTop.numbers
+}
+
+// maxRetries limits the rounds for the markers that other markers may have hidden.
+const maxRetries = 3
+
+// test renders the chart with the markers of the goals' probes. For a field that has a value, the keys that are set come
+// first, because the marker of an unset key can hide theirs. Each later round leaves out the markers that have arrived.
+func (s *search) test(ctx context.Context, goals []*goal) {
+	s.markRound(ctx, goals, func(g *goal) []*probe {
+		return g.nextProbes(func(p *probe) bool { return p.isSet || !isScalar(g.Before) })
+	})
+	for range maxRetries {
+		s.markRound(ctx, group.Where(goals, (*goal).mayGain), func(g *goal) []*probe {
+			return g.nextProbes(func(*probe) bool { return true })
+		})
+	}
+}
+
+// nextProbes returns the waiting probes that pass a test, or nil. If the field is made of several keys, as an image is, it adds
+// the probes of the known parts, since only a render with all parts shows how they make up the field.
+func (g *goal) nextProbes(passes func(*probe) bool) []*probe {
+	waiting := group.Where(g.waitingProbes(), passes)
+	if len(waiting) == 0 || !isScalar(g.Before) {
+		return waiting
+	}
+	isPartToKeep := func(p *probe) bool {
+		hidesOthers := !p.isSet && (p.wasRenderedAsValue || p.isElsewhere)
+		return p.hasArrived && !p.refused && !hidesOthers
+	}
+	return append(waiting, group.Where(g.probes, isPartToKeep)...)
+}
+
+// waitingProbes returns the probes that no render has had, and the probes whose marker another one may have hidden.
+func (g *goal) waitingProbes() []*probe {
+	return group.Where(g.probes, func(p *probe) bool {
+		// A guessed key that has reached another goal belongs to that goal. A key that the template reads may be shared.
+		belongsElsewhere := p.isElsewhere || (p.arrived && !p.isRead)
+		mayBeHidden := len(g.sources) > 0 && !p.hasArrived && !belongsElsewhere
+		return !p.refused && (!p.wasTried || mayBeHidden)
+	})
+}
+
+// mayGain reports whether a waiting probe could give the goal a better option than it has.
+func (g *goal) mayGain() bool {
+	if lacksGoodOption(g) {
+		return true
+	}
+	best := g.bestOption()
+	if g.tierOf(best) == setsItToday {
+		return false
+	}
+	return slices.ContainsFunc(g.waitingProbes(), func(p *probe) bool {
+		isNearer := slices.Compare(p.distance(), best.steps[0].distance()) < 0
+		return p.sharedBy > best.goalsReached || (isNearer && !isScalar(g.Before))
+	})
+}
+
+// guardedSources returns the keys that set the goal's field today, although the chart refuses their markers. The template
+// prints each of them in the field, and the field has its value. It returns nil if there is none.
+func (g *goal) guardedSources() []*probe {
+	sources := group.Where(g.probes, func(p *probe) bool { return p.breaksRender && p.isRead && p.isSet })
+	if len(sources) == 0 || !isScalar(g.Before) {
+		return nil
+	}
+	return sources
+}
+
+// open returns the goals for which isOpen is true.
+func (s *search) open(isOpen func(*goal) bool) []*goal { return group.Where(s.goals, isOpen) }
+
+func lacksOption(g *goal) bool { return len(g.options) == 0 }
+
+// lacksGoodOption reports whether the goal's best option, if it has one, changes other fields or replaces a block. The key
+// that sets the field today is always good.
+func lacksGoodOption(g *goal) bool {
+	if lacksOption(g) {
+		return true
+	}
+	best := g.bestOption()
+	isExact := best.sideEffects == 0 && !best.replacesBlock
+	return !isExact && g.tierOf(best) != setsItToday
+}
