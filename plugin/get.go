@@ -24,6 +24,7 @@ type getOptions struct {
 	everywhere bool
 	overrides  bool
 	images     bool
+	workloads  bool
 	charts     chartFlags
 	repoMap    []string
 }
@@ -31,11 +32,12 @@ type getOptions struct {
 func newCmdGet(streams Streams, env Env) *cobra.Command {
 	o := &getOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "get [APP...] [--overrides | --images] [-n NAMESPACE] [-o FORMAT]",
+		Use:   "get [APP...] [--overrides | --images | --workloads] [-o FORMAT]",
 		Short: "List the apps of the values repo, or show one",
 		Long: `Lists each app with its chart, version, overrides and last change, without a
 cluster. APP is namespace/release, the Application's name, or a release name.
-Exits 1 if a value file is missing, or an Application or custom file is broken.`,
+Exits 1 if a value file is missing, or an Application or custom file is broken.
+--workloads needs the charts. Each of its rows ends with the memory limit.`,
 		Example: `  # Show one app, with its files
   kubectl apl get wiki
 
@@ -49,6 +51,7 @@ Exits 1 if a value file is missing, or an Application or custom file is broken.`
 	f.complete("namespace", o.completeNamespaces)
 	f.BoolVar(&o.overrides, "overrides", false, "list each override with its state, author and reason")
 	f.BoolVar(&o.images, "images", false, "list the images of the apps, in any Argo CD repository")
+	f.BoolVar(&o.workloads, "workloads", false, "list each container with its replicas, requests and limits")
 	f.StringArrayVar(&o.repoMap, "repo-map", nil, "with --images, read a repo from a clone, as URL=DIR; repeatable")
 	f.mark(rare, "repo-map")
 	o.charts.add(f, false)
@@ -76,6 +79,9 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	}
 	o.format = printer.Format(o.output.format)
 	o.streams.busy(ctx, "reading the apps")
+	if o.workloads {
+		return o.printWorkloads(ctx, names, template)
+	}
 	if o.images {
 		return o.printImages(ctx, names, template)
 	}

@@ -207,7 +207,7 @@ func commandsFor(p planting, typed string) []string {
 	if p.custom != "" {
 		key, _, _ := strings.Cut(p.custom, ":")
 		commands = append(commands, "history shop", "get shop", "values shop --unset "+key)
-		for _, command := range []string{"validate", "get --overrides", "values shop", "values shop --blame", "values shop --keep " + key, "values shop --unset " + key} {
+		for _, command := range []string{"validate", "get --overrides", "get --workloads", "values shop", "values shop --blame", "values shop --keep " + key, "values shop --unset " + key} {
 			commands = append(commands, command+" CHARTS")
 		}
 		return append(commands, "validate --skip-charts", "get --overrides", "values shop --skip-charts")
@@ -220,7 +220,8 @@ func commandsFor(p planting, typed string) []string {
 		key = "smtp.login"
 	}
 	commands = append(commands, "history shop", "values shop --blame CHARTS", "values shop --skip-charts", "get", "get --overrides")
-	return append(commands, "validate CHARTS", "get --overrides CHARTS", "get --images CHARTS", "values shop CHARTS", "values shop --search login CHARTS",
+	return append(commands, "validate CHARTS", "get --overrides CHARTS", "get --images CHARTS", "get --workloads CHARTS",
+		"values shop CHARTS", "values shop --search login CHARTS",
 		"values shop --set smtp.host=relay CHARTS", "values shop --unset "+key+" CHARTS", "values shop --unset "+key,
 		"values shop --set "+key+"="+typed+" CHARTS", "values shop --set "+key+"="+typed+",fail=true CHARTS")
 }

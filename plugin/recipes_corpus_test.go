@@ -41,6 +41,9 @@ var recipePromises = map[string]promise{
 	"The next upgrade":  {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "resources.limits.memory", `^"2Gi"$`},
 }
 
+// recipeOutputs holds a pattern for all that a recipe prints, if the recipe changes nothing.
+var recipeOutputs = map[string]string{"Containers without limits": `\A(\S+/\S+ +\w+/\S+ .* <none>\n)+\z`}
+
 // recipeLines limits what the recipes for one field or one list item print without --push.
 var recipeLines = map[string]int{
 	"More memory": 14, "No CPU limit": 14, "An annotation with dots": 14,
@@ -63,8 +66,8 @@ func TestRecipes(t *testing.T) {
 		echo 'grep -q auditors "$1" || echo "  g, auditors, role:readonly" >>"$1"' >../editor.sh`)
 
 	sections := strings.Split(string(page), "\n## ")[1:]
-	if len(sections) != len(recipePromises) {
-		t.Fatalf("the page has %d recipes, and the test %d", len(sections), len(recipePromises))
+	if known := len(recipePromises) + len(recipeOutputs); len(sections) != known {
+		t.Fatalf("the page has %d recipes, and the test %d", len(sections), known)
 	}
 	for _, section := range sections {
 		title, text, _ := strings.Cut(section, "\n")
@@ -73,6 +76,12 @@ func TestRecipes(t *testing.T) {
 		t.Run(title, func(t *testing.T) {
 			if count := strings.Count(commands, "\n") - strings.Count(commands, "\\\n"); count > 2 {
 				t.Errorf("the recipe has %d commands", count)
+			}
+			if pattern, onlyReads := recipeOutputs[title]; onlyReads {
+				if shown := inClone(t, r, commands); !regexp.MustCompile(pattern).MatchString(shown) {
+					t.Errorf("the output does not match %s:\n%s", pattern, shown)
+				}
+				return
 			}
 			if most, isLimited := recipeLines[title]; isLimited {
 				shown := inClone(t, r, strings.ReplaceAll(commands, " --push", ""))

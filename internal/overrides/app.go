@@ -1,6 +1,6 @@
-// Package overrides has the work of the commands values, set, edit, undo, why and get --overrides. It reads an App from a
-// Repo, lists its values, and checks, previews and writes an edit of them. It is apart from package workflow, so that
-// apl-controller does not link the preview.
+// Package overrides has the work of the commands values, set, edit, undo, why, get --overrides and get --workloads. It reads
+// an App from a Repo, lists its values, and checks, previews and writes an edit of them. It is apart from package workflow,
+// so that apl-controller does not link the preview.
 package overrides
 
 import (

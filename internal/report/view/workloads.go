@@ -1,0 +1,86 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Containers lists the containers of each workload. It only counts the apps that are left out: the caller names them.
+func (v View) Containers(list *overrides.ContainerList) *report.Report {
+	workloads := report.Distinct(list.Items, overrides.ListedContainer.WorkloadKey)
+	apps := report.Distinct(list.Items, func(c overrides.ListedContainer) string { return c.App })
+	verdict := fmt.Sprintf("%s in %s of %s",
+		finding.Count(len(list.Items), "container"), finding.Count(len(workloads), "workload"), finding.Count(len(apps), "app"))
+	unlimited := group.Where(list.Items, func(c overrides.ListedContainer) bool { return c.MemoryLimit == "" })
+	if len(unlimited) > 0 {
+		verdict += fmt.Sprintf(", %d without a memory limit", len(unlimited))
+	}
+	r := newReport(verdict+".", nil, v.ContainerTable(list))
+	if len(list.LeftOut) > 0 {
+		r.Verdict = finding.Count(len(list.LeftOut), "app") + " left out. " + r.Verdict
+		r.Failed = true
+	}
+	return r
+}
+
+// ContainerTable returns a row for each container. No cell is empty or has a space, and the memory limit is always the last
+// one, so that grep and awk can select rows.
+func (v View) ContainerTable(list *overrides.ContainerList) report.Group {
+	header := []string{"APP", "WORKLOAD", "CONTAINER", "REPLICAS"}
+	if v.Wide {
+		header = append(header, "NAMESPACE", "OTHER-RESOURCES")
+	}
+	table := report.Table("", append(header, "CPU-REQ", "CPU-LIMIT", "MEM-REQ", "MEM-LIMIT")...)
+	for _, c := range list.Items {
+		name := orDash(c.Container)
+		if c.Init {
+			name = "init:" + name
+		}
+		row := []string{c.App, c.Workload, name, replicasCell(c.Scale)}
+		if v.Wide {
+			row = append(row, c.Namespace, otherResourcesCell(c.OtherResources))
+		}
+		for _, amount := range []string{c.CPURequest, c.CPULimit, c.MemoryRequest, c.MemoryLimit} {
+			row = append(row, cmp.Or(amount, "<none>"))
+		}
+		table.Row(row...)
+	}
+	return table
+}
+
+// replicasCell returns a plain number only if the manifest fixes it. It never returns <none>, which stands for a missing
+// request or limit.
+func replicasCell(scale workload.Scale) string {
+	switch scale.Scaling {
+	case workload.ScalingFixed:
+		return fmt.Sprint(*scale.Replicas)
+	case workload.ScalingAutoscaler:
+		if scale.MinReplicas == nil || scale.MaxReplicas == nil {
+			return "auto"
+		}
+		return fmt.Sprintf("auto:%d-%d", *scale.MinReplicas, *scale.MaxReplicas)
+	case workload.ScalingNone:
+		return "-"
+	case workload.ScalingInvalid:
+		return workload.InvalidAmount
+	}
+	return string(scale.Scaling)
+}
+
+// otherResourcesCell returns a text such as "limits.ephemeral-storage=1Gi,limits.example.com/gpu=1", or a dash.
+func otherResourcesCell(amounts map[string]string) string {
+	var entries []string
+	for _, name := range slices.Sorted(maps.Keys(amounts)) {
+		entries = append(entries, name+"="+amounts[name])
+	}
+	return orDash(strings.Join(entries, ","))
+}

@@ -1,0 +1,82 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+)
+
+// printWorkloads prints the list of --workloads. The template can be nil.
+func (o *getOptions) printWorkloads(ctx context.Context, names []string, template printers.ResourcePrinter) error {
+	if err := o.excludes("workloads", "overrides", "images", "repo-map"); err != nil {
+		return err
+	}
+	list, err := o.readWorkloads(ctx, names)
+	if err != nil {
+		return err
+	}
+	var data any = list
+	r := o.view().Containers(list)
+	switch {
+	case template != nil:
+		data = printWith(template, data)
+	case o.format == formatName:
+		data = printWorkloadNames(list)
+	case o.output.noHeaders:
+		table := o.view().ContainerTable(list)
+		table.Header = nil
+		r = &report.Report{Groups: []report.Group{table}}
+	}
+	if err := o.finish(r, data, false, outcome{}); err != nil {
+		return err
+	}
+	var leftOut []export.App
+	for _, a := range list.LeftOut {
+		leftOut = append(leftOut, export.App{Name: a.App, Problem: a.Reason, Fails: a.Broken})
+	}
+	return o.reportLeftOut(leftOut)
+}
+
+// readWorkloads renders the selected apps, and returns their containers.
+func (o *getOptions) readWorkloads(ctx context.Context, names []string) (*overrides.ContainerList, error) {
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return nil, err
+	}
+	defer tree.Close()
+	known, err := o.readRepoFacts(ctx, facts.Cluster{}, nil, tree)
+	if err != nil {
+		return nil, err
+	}
+	_, ids, err := o.selectApps(ctx, tree, names)
+	if err != nil {
+		return nil, err
+	}
+	silenceHelm()
+	renderer := &valuesOptions{command: o.command, charts: o.charts, known: known}
+	repo, err := renderer.repoToRender(tree)
+	if err != nil {
+		return nil, err
+	}
+	return overrides.ListWorkloads(ctx, repo, ids)
+}
+
+// printWorkloadNames returns a function that prints each workload once as KIND/NAME, the form that set takes as a target.
+func printWorkloadNames(list *overrides.ContainerList) printFunc {
+	return func(out io.Writer) error {
+		for _, containers := range group.By(list.Items, overrides.ListedContainer.WorkloadKey) {
+			if _, err := fmt.Fprintln(out, containers[0].Workload); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
