@@ -35,6 +35,10 @@ type kind struct {
 	claimTemplates string
 	// operator is nil if the template describes the whole pod.
 	operator *operator
+	// parts holds the further Deployments that an operator makes for the object.
+	parts []part
+	// isPatched is true if the object has one part, which gets most of its fields from a patch in a ConfigMap.
+	isPatched bool
 }
 
 // operator describes how an operator makes pods of a custom resource.
@@ -76,7 +80,8 @@ func (p places) and(prefix, names string) places {
 	return all
 }
 
-// kindOf returns the row of an object, and reports whether it makes pods. Only the details depend on the object's tree.
+// kindOf returns the row of an object, and reports whether it makes pods apart from those of its parts. Only the details
+// depend on the object's tree.
 func kindOf(o manifest.Object) (kind, bool) {
 	template := []string{"spec", "template"}
 	switch o.ID.Kind + "." + o.ID.Group {
@@ -109,7 +114,13 @@ func kindOf(o manifest.Object) (kind, bool) {
 	case "Pooler.postgresql.cnpg.io":
 		return pooler(), true
 	case "OpenTelemetryCollector.opentelemetry.io":
-		return collector(kube.NestedString(o.Tree, "spec", "mode")), true
+		k := collector(kube.NestedString(o.Tree, "spec", "mode"))
+		k.parts = targetAllocators(o)
+		return k, true
+	case "Gateway.gateway.networking.k8s.io":
+		return gateway(o), false
+	case "KnativeServing.operator.knative.dev":
+		return knativeServing(o), false
 	}
 	return kind{}, false
 }
@@ -118,6 +129,12 @@ func kindOf(o manifest.Object) (kind, bool) {
 func Is(id manifest.ID) bool {
 	_, makesPods := kindOf(manifest.Object{ID: id})
 	return makesPods
+}
+
+// CanOwnPods reports whether a pod can come from an object of a kind. Unlike Is, it includes the kinds that only have parts.
+func CanOwnPods(id manifest.ID) bool {
+	k, makesPods := kindOf(manifest.Object{ID: id})
+	return makesPods || len(k.parts) > 0
 }
 
 // IsOperated reports whether an operator makes the pods of a kind.

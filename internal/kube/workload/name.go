@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ import (
 
 // Name is how a user names an object: KIND/NAME, or the bare name of a pod or a workload.
 type Name struct {
-	// Kind is as it was typed, in lower case. It is "" for a bare name.
+	// Kind is as it was typed, in lower case, but the short name of a custom resource is written out. It is "" for a bare name.
 	Kind, Name string
 }
 
@@ -24,7 +25,8 @@ func ParseName(text string) Name {
 	if !hasKind {
 		return Name{Name: text}
 	}
-	return Name{Kind: strings.ToLower(kind), Name: name}
+	kind = strings.ToLower(kind)
+	return Name{Kind: cmp.Or(customShortNames()[kind], kind), Name: name}
 }
 
 // NameOf returns the KIND/NAME of an object.
@@ -39,6 +41,20 @@ func shortNames() map[string]string {
 		"pv": "PersistentVolume", "pvc": "PersistentVolumeClaim", "quota": "ResourceQuota", "rs": "ReplicaSet", "sa": "ServiceAccount",
 		"sc": "StorageClass", "sts": "StatefulSet", "svc": "Service",
 	}
+}
+
+// customShortNames returns the kind and group for the short names that the CRDs of the table declare.
+func customShortNames() map[string]string {
+	return map[string]string{
+		"gtw": "gateway.gateway.networking.k8s.io", "ksvc": "service.serving.knative.dev", "otelcol": "opentelemetrycollector.opentelemetry.io",
+	}
+}
+
+// HasKindOf reports whether the name has the kind of an object, and also its API group if the name has one.
+func (n Name) HasKindOf(id manifest.ID) bool {
+	_, group, hasGroup := strings.Cut(n.Kind, ".")
+	isOfGroup := !hasGroup || group == id.Group || strings.HasSuffix(group, "."+id.Group)
+	return n.HasKind(id.Kind) && isOfGroup
 }
 
 // HasKind reports whether the name has a kind, in the singular, the plural or the short form. It ignores an API group.
@@ -82,6 +98,7 @@ var (
 	replicaSetSuffix = regexp.MustCompile(`^` + hash + `$`)
 	jobSuffix        = regexp.MustCompile(`^` + minutes + `$`)
 	shardSuffix      = regexp.MustCompile(`^-shard-[1-9]\d*`)
+	revisionSuffix   = regexp.MustCompile(`^-\d{5}`)
 	// These match what is left of a suffix when a long name is cut.
 	cutHash    = regexp.MustCompile(`^-` + hashDigit + `{1,10}$`)
 	cutMinutes = regexp.MustCompile(`^-\d{1,8}$`)
@@ -101,17 +118,14 @@ func (n Name) Stem() string {
 // fits best.
 func (n Name) Match(o manifest.Object) int {
 	id := o.ID
-	_, group, hasGroup := strings.Cut(n.Kind, ".")
-	isOfGroup := !hasGroup || group == id.Group || strings.HasSuffix(group, "."+id.Group)
-	namesKind := n.HasKind(id.Kind) && isOfGroup
-	isOfKind := namesKind || (n.Kind == "" && Is(id))
+	isOfKind := n.HasKindOf(id) || (n.Kind == "" && Is(id))
 	switch {
 	case isOfKind && n.Name == id.Name:
 		return len(id.Name) + 1
 	case n.isMadeBy(o):
 		return len(id.Name)
 	}
-	return 0
+	return len(n.Part(o))
 }
 
 // isMadeBy reports whether the controller or the operator of an object can have made something of the name.
@@ -119,6 +133,9 @@ func (n Name) isMadeBy(o manifest.Object) bool {
 	k, makesPods := kindOf(o)
 	if !makesPods {
 		return false
+	}
+	if k.controller == knative {
+		return n.isOfRevision(o)
 	}
 	owner := k.workloadName(o)
 	suffix, hasOwner := strings.CutPrefix(n.Name, owner)

@@ -100,11 +100,17 @@ func pooler() kind {
 	}}
 }
 
+// These follow the name of an OpenTelemetryCollector in the names of its workloads.
+const (
+	collectorSuffix = "-collector"
+	allocatorSuffix = "-targetallocator"
+)
+
 func collector(mode string) kind {
 	const podFields = `affinity dnsPolicy hostAliases hostNetwork hostPID hostUsers initContainers nodeSelector priorityClassName
 		shareProcessNamespace terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes`
 	k := kind{controller: deployment, replicas: "replicas", operator: &operator{
-		suffix: "-collector",
+		suffix: collectorSuffix,
 		pod: places{
 			"metadata.annotations": "podAnnotations", "spec.containers": "additionalContainers", "spec.dnsConfig": "podDnsConfig",
 			"spec.securityContext": "podSecurityContext", "spec.serviceAccountName": "serviceAccount",

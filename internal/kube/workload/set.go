@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Subcommand is a subcommand of set.
@@ -33,6 +35,8 @@ type Subcommand struct {
 type Flags struct {
 	Container                    string
 	Limits, Requests, FromSecret []string
+	// Arguments holds the arguments that are typed as flags, as kubectl has them: --env NAME=VALUE and --replicas=3.
+	Arguments []string
 }
 
 // edit is what one argument does to a field.
@@ -50,14 +54,14 @@ func Subcommands() []Subcommand {
 		AppSettings: []string{"resources"}, field: resources, parse: parseResources,
 	}, {
 		Name: "env", Arguments: "[-c NAME] NAME=VALUE... NAME-...", Short: "Set NAME=VALUE or --from-secret NAME=SECRET/KEY; NAME- removes",
-		Example: "deployment/wiki LOG_LEVEL=debug", Flags: []string{"container", "from-secret"},
+		Example: "deployment/wiki LOG_LEVEL=debug", Flags: []string{"container", "env", "from-secret"},
 		field: env, isArgument: isEntry, parse: parseVariables,
 	}, {
 		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container: CONTAINER=IMAGE",
 		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", field: image, isArgument: isEntry, parse: parseImages,
 	}, {
 		Name: "replicas", Arguments: "COUNT", Short: "Set the number of pods: COUNT", Example: "deployment/wiki 3",
-		AppSettings: []string{"replicas", "autoscaling"}, field: replicas, parse: parseReplicas,
+		Flags: []string{"replicas"}, AppSettings: []string{"replicas", "autoscaling"}, field: replicas, parse: parseReplicas,
 		isArgument: func(text string) bool { return strings.Trim(text, "0123456789") == "" },
 	}, {
 		Name: "node-selector", Arguments: "KEY=VALUE... KEY-...", Short: "Choose the nodes by a label: KEY=VALUE; KEY- removes",
@@ -96,13 +100,17 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 	if slices.ContainsFunc(changeArgs, isTarget) {
 		return nil, change, fmt.Errorf("expected the targets first, and then only %s; put a value with spaces in quotes", s.Arguments)
 	}
+	if slices.ContainsFunc(flags.Arguments, isTarget) {
+		return nil, change, s.errUsage()
+	}
+	changeArgs = slices.Concat(changeArgs, flags.Arguments)
 	change = Change{field: s.field, container: flags.Container, Literals: map[string]string{}}
 	change.edits, err = s.parse(changeArgs, flags)
 	if err != nil {
 		return nil, change, err
 	}
 	if len(change.edits) == 0 {
-		return nil, change, fmt.Errorf("expected %s, as in kubectl apl set %s %s", s.Arguments, s.Name, s.Example)
+		return nil, change, s.errUsage()
 	}
 	for _, argument := range changeArgs {
 		if name, value, hasValue := strings.Cut(argument, "="); hasValue && s.field == env {
@@ -112,25 +120,47 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 	return args[:targetCount], change, nil
 }
 
+func (s Subcommand) errUsage() error {
+	return fmt.Errorf("expected %s, as in kubectl apl set %s %s", s.Arguments, s.Name, s.Example)
+}
+
 // Spares reports whether the change skips the object o when the user targets a whole app. Only a node selector skips
 // objects: a DaemonSet belongs on every node, so it must not move to a node pool with the rest of its app.
 func (c Change) Spares(o manifest.Object) bool { return c.field == nodeSelector && RunsOnEveryNode(o) }
 
-// Wanted returns a copy of an object with the change. It fails if the object has no such field or container.
-func (c Change) Wanted(rendered manifest.Object) (map[string]any, error) {
-	o := object{Object: rendered, container: c.container}
-	o.Tree = deepcopy.Of(rendered.Tree)
-	for _, e := range c.edits {
-		if e.container != "" {
-			o.container = e.container
+// Wanted returns a copy of an object with the change. It changes the named parts, of which "" is the object's own pods,
+// or else those pods. It fails if the object has no such field or container.
+func (c Change) Wanted(rendered manifest.Object, parts ...string) (_ map[string]any, err error) {
+	if len(parts) == 0 {
+		parts = []string{""}
+	}
+	wanted := rendered
+	wanted.Tree = deepcopy.Of(rendered.Tree)
+	for _, name := range parts {
+		for _, e := range c.edits {
+			wanted.Tree, err = e.applyTo(object{Object: wanted, container: cmp.Or(e.container, c.container), part: name}, c.field)
+			if err != nil {
+				return nil, err
+			}
 		}
-		places, err := o.places(c.field)
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range places {
-			e.apply(p)
-		}
+	}
+	return wanted.Tree, nil
+}
+
+// applyTo returns the tree of an object with the edit of a field. It leaves the object as it is.
+func (e edit) applyTo(o object, f field) (map[string]any, error) {
+	original := o.Tree
+	o.Tree = deepcopy.Of(original)
+	places, err := o.places(f)
+	if err != nil {
+		return nil, err
+	}
+	prepared := deepcopy.Of(o.Tree)
+	for _, p := range places {
+		e.apply(p)
+	}
+	if values.Equal(prepared, o.Tree) { // Finding the places can add items to lists, which an idle edit must not leave behind.
+		return original, nil
 	}
 	return o.Tree, nil
 }

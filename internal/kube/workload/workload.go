@@ -31,9 +31,16 @@ const (
 // object is a copy of a rendered object, which a change edits in place.
 type object struct {
 	manifest.Object
-	// container is the one that the user has named. "" stands for the pod's default container, and "*" for all.
+	// container is the name or the pattern that the user has typed. "" stands for the pod's default container.
 	container string
+	// part is the name of the part to change, or "" for the object's own pods.
+	part string
 }
+
+// NoFieldError says that an object has no place for a field of its pods.
+type NoFieldError struct{ Field string }
+
+func (e NoFieldError) Error() string { return "it has no field for " + e.Field }
 
 // place is a field that may be missing, by the map that holds it.
 type place struct {
@@ -74,13 +81,20 @@ func (p place) setItem(isSame func(item any) bool, item any) {
 	}
 }
 
-// places returns where the field f is in the object. It returns several places only if o.container is "*", which selects
-// all containers.
+// places returns where the field f is in the object. It returns several places only if o.container is a pattern that
+// selects several containers.
 func (o object) places(f field) ([]place, error) {
 	k, isKnown := kindOf(o.Object)
+	named, isPart := k.part(o.part)
 	switch {
+	case isPart:
+		return o.placesInPart(named, f)
+	case !isKnown && len(k.parts) > 0:
+		return nil, fmt.Errorf("it makes several Deployments; name one, such as deployment/%s", k.parts[0].name)
 	case !isKnown:
 		return o.placesInUnknown(f)
+	case f == replicas && k.controller == knative:
+		return nil, fmt.Errorf("%w, because Knative scales it by annotations such as autoscaling.knative.dev/min-scale", NoFieldError{Field: string(f)})
 	case f == replicas && k.replicas == "":
 		return nil, errors.New("it has no replicas")
 	case f == replicas:
@@ -93,7 +107,7 @@ func (o object) places(f field) ([]place, error) {
 		o.container = cmp.Or(o.container, k.operator.containers[0].name)
 		o.addPatch(k)
 	}
-	return o.placesInContainers(kube.NestedMap(o.Tree, k.template...), f)
+	return o.placesInContainers(k, f)
 }
 
 // inPod returns the path of a field in a pod template, or "" if it is not a field of the pod itself.
@@ -109,36 +123,26 @@ func (f field) inPod() string {
 
 // addPatch adds an entry with the name of the operator's default container to the pod template of a custom resource, so
 // that an edit has a place to write to. It does nothing if the template lists that container already, or if o.container
-// names another one.
+// does not select it.
 func (o object) addPatch(k kind) {
 	name := k.operator.containers[0].name
 	containers := place{o.Tree, slices.Concat(tree.Path(k.template...), dotted("spec.containers"))}
 	items, _ := containers.get().([]any)
-	isListed := slices.ContainsFunc(items, func(item any) bool { return kube.NestedString(item, "name") == name })
-	if !isListed && o.container == name {
+	isListed := indexOf(items, "name", name) >= 0
+	if !isListed && selects(o.container, name) {
 		containers.put(append(items, map[string]any{"name": name}))
 	}
 }
 
-// placesInContainers returns the field f of each container of the pod template that o.container selects. "*" selects all
-// containers, including init containers. "" selects the default container, as kubectl does.
-func (o object) placesInContainers(pod map[string]any, f field) (found []place, err error) {
-	var names []string
-	containers := slices.Concat(kube.Nested[[]any](pod, "spec", "containers"), kube.Nested[[]any](pod, "spec", "initContainers"))
-	for _, container := range containers {
-		names = append(names, kube.NestedString(container, "name"))
-	}
-	wanted := o.container
-	if wanted == "" && len(names) > 0 {
-		wanted = kube.NestedString(pod, "metadata", "annotations", "kubectl.kubernetes.io/default-container")
-		if !slices.Contains(names, wanted) {
-			wanted = names[0]
-		}
-	}
-	for i, container := range containers {
+// placesInContainers returns the field f of each container of the pod template that o.container selects. A pattern also
+// selects init containers. "" selects the default container, as kubectl does.
+func (o object) placesInContainers(k kind, f field) (found []place, err error) {
+	pod := kube.NestedMap(o.Tree, k.template...)
+	names := k.containerNames(pod)
+	pattern := cmp.Or(o.container, k.defaultContainer(pod))
+	for i, container := range containersOf(pod) {
 		fields, isMap := container.(map[string]any)
-		isWanted := wanted == "*" || wanted == names[i]
-		if isMap && isWanted {
+		if isMap && selects(pattern, names[i]) {
 			found = append(found, place{fields, tree.Path(string(f))})
 		}
 	}
@@ -154,11 +158,10 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 	defaultContainer := op.containers[0]
 	// The operator maps both pod fields and container fields to paths in its resource. At most one of the two has f.
 	pathInSpec := cmp.Or(op.pod[f.inPod()], defaultContainer.fields[string(f)])
-	selectsDefault := slices.Contains([]string{"", "*", defaultContainer.name}, o.container)
 	switch {
 	case pathInSpec == "":
-		return nil, fmt.Errorf("it has no field for %s", f)
-	case !selectsDefault:
+		return nil, NoFieldError{Field: string(f)}
+	case !o.selectsDefault(defaultContainer.name):
 		return nil, fmt.Errorf("it has no container %s, but %s", o.container, defaultContainer.name)
 	}
 	return []place{{o.Tree, inSpec(pathInSpec)}}, nil
@@ -169,7 +172,7 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 func (o object) placesInUnknown(f field) ([]place, error) {
 	// A spec.annotations of an unknown kind need not be the annotations of its pods.
 	if f == annotations || kube.NestedMap(o.Tree, "spec")[string(f)] == nil {
-		return nil, fmt.Errorf("it has no field for %s", f)
+		return nil, NoFieldError{Field: string(f)}
 	}
 	return []place{{o.Tree, inSpec(string(f))}}, nil
 }

@@ -1,0 +1,51 @@
+package workload
+
+import (
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+)
+
+// containersOf returns the containers of a pod template, and then its init containers.
+func containersOf(pod map[string]any) []any {
+	return slices.Concat(kube.Nested[[]any](pod, "spec", "containers"), kube.Nested[[]any](pod, "spec", "initContainers"))
+}
+
+// containerName returns the name that a container of a template has in the pod. Only Knative allows it to have none.
+func (k kind) containerName(container any) string {
+	name := kube.NestedString(container, "name")
+	if name == "" && k.controller == knative {
+		return "user-container"
+	}
+	return name
+}
+
+// containerNames returns the name of each of containersOf.
+func (k kind) containerNames(pod map[string]any) (names []string) {
+	for _, container := range containersOf(pod) {
+		names = append(names, k.containerName(container))
+	}
+	return names
+}
+
+// defaultContainer returns the name of the container that kubectl takes if none is named, or "" if there is none.
+func (k kind) defaultContainer(pod map[string]any) string {
+	names := k.containerNames(pod)
+	annotated := kube.NestedString(pod, "metadata", "annotations", "kubectl.kubernetes.io/default-container")
+	if len(names) == 0 || slices.Contains(names, annotated) {
+		return annotated
+	}
+	return names[0]
+}
+
+// selects reports whether a pattern fits the name of a container. As in kubectl, * stands for any characters.
+func selects(pattern, name string) bool {
+	fits, _ := path.Match(pattern, name) // A malformed pattern fits no name, and the caller then lists the containers.
+	return fits
+}
+
+// selectsDefault reports whether the user has chosen the default container, which has the given name.
+func (o object) selectsDefault(name string) bool {
+	return o.container == "" || selects(o.container, name)
+}
