@@ -24,7 +24,9 @@ type editOptions struct {
 	tree *repotree.Tree
 	// name is the argument: an app, or an object.
 	name string
-	key  merge.Path
+	// kindWord is the first argument if the user has typed the kind and the name as two words.
+	kindWord string
+	key      merge.Path
 	// opened is the text that the editor starts with.
 	opened *overrides.Draft
 }
@@ -42,7 +44,7 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 
   # Edit a list, which then follows the platform
   kubectl apl edit wiki --path env -m 'Log more' --push`,
-		Args:              exactArgs("APP"),
+		Args:              objectArgs("APP"),
 		ValidArgsFunction: o.completeOneTarget(completeApps(repoApps(&o.repo.dir)).app),
 	})
 	f.StringVar(&o.path, "path", "", "edit only `PATH`: a.b, env[name=A], a[\"b.c\"]")
@@ -54,7 +56,10 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 }
 
 func (o *editOptions) run(ctx context.Context, args []string) (err error) {
-	o.name = args[0]
+	o.name = strings.Join(args, "/")
+	if len(args) > 1 {
+		o.kindWord = args[0]
+	}
 	o.identity = fmt.Sprint("edit", args, o.path) // lets a rerun recognize its own unfinished edit
 	o.key, err = itempath.Parse(o.path)
 	if err != nil {

@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
@@ -16,9 +17,15 @@ func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+	if len(appname.Matches(o.kindWord, repo.Apps())) > 0 {
+		return false, fmt.Errorf("%s is an app, which takes no second argument; add --path for one value, or write an object as KIND/NAME", o.kindWord)
+	}
 	name := workload.ParseName(o.name)
 	isApp := len(appname.Matches(o.name, repo.Apps())) > 0
 	editsValue := len(o.key) > 0 // With --path, the command edits a value of the object's app.
+	if o.kindWord != "" {
+		return !editsValue, nil
+	}
 	if name.Kind == "" || editsValue || isApp {
 		return false, nil
 	}

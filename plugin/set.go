@@ -27,7 +27,7 @@ func newCmdSet(streams Streams, env Env, connection *connection) *cobra.Command 
 	}
 	cmd := newParentCmd("set", "Change a workload's resources, variables, image or nodes", children...)
 	cmd.Long = `Finds the keys that change a workload, shows the effect, and commits them with
---write or --push. A target is KIND/NAME, a pod, an app, or --all.`
+--write or --push. A target is KIND/NAME, KIND NAME, a pod, an app, or --all.`
 	cmd.Example = `  # Give more memory to the pod of an alert
   kubectl apl set resources wiki-6d5f7c9b8-x2x4q --limits=memory=2Gi --write
 
@@ -42,12 +42,20 @@ func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 	f := o.define(o.run, &cobra.Command{
 		Use:               subcommand.Name + " TARGET... " + subcommand.Arguments,
 		Short:             subcommand.Short,
-		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, a pod or an app. Exits 1 if one cannot be changed.",
+		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, KIND NAME, a pod or an app.\nExits 1 if one cannot be changed.",
 		Example:           "  # Show the effect; --write commits it\n  kubectl apl set " + subcommand.Name + " " + subcommand.Example,
 		ValidArgsFunction: o.completeTargets(completeApps(repoApps(&o.repo.dir)).apps),
 	})
 	if slices.Contains(subcommand.Flags, "container") {
-		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change, or * (default: the pod's own)")
+		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change; * is a wildcard (default: the pod's own)")
+		f.StringVar(&o.flags.Container, "containers", "", "the same as --container")
+		f.mark(rare, "containers")
+	}
+	if slices.Contains(subcommand.Flags, "env") {
+		f.StringArrayVarP(&o.flags.Arguments, "env", "e", nil, "`NAME=VALUE` or NAME-, in place of the argument")
+	}
+	if slices.Contains(subcommand.Flags, "replicas") {
+		f.StringArrayVar(&o.flags.Arguments, "replicas", nil, "the `COUNT`, in place of the argument")
 	}
 	if slices.Contains(subcommand.Flags, "limits") {
 		f.StringSliceVar(&o.flags.Limits, "limits", nil, "limits, such as cpu=500m,memory=2Gi")

@@ -7,10 +7,22 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 )
+
+// objectArgs is like exactArgs, but the first argument can also be two words, a kind and a name, as in kubectl.
+func objectArgs(names ...string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		hasOneMore := len(args) == len(names)+1
+		if hasOneMore && !strings.Contains(args[0]+args[1], "/") {
+			return nil
+		}
+		return exactArgs(names...)(cmd, args)
+	}
+}
 
 // objectNamespace returns the value of -n, which limits the objects that a name can mean. It is "" without the flag.
 func (o *valuesOptions) objectNamespace() string {
@@ -69,6 +81,9 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 func (o *valuesOptions) completeTargets(completeApp cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) (names []string, directive cobra.ShellCompDirective) {
 		directive = cobra.ShellCompDirectiveNoFileComp
+		if beginsWithKind(cmd, args, completeApp) {
+			return o.completeNames(cmd, args[0], word), directive
+		}
 		if completeApp != nil {
 			names, directive = completeApp(cmd, args, word)
 		}
@@ -88,14 +103,36 @@ func (o *valuesOptions) completeTargets(completeApp cobra.CompletionFunc) cobra.
 	}
 }
 
-// completeOneTarget is like completeTargets, but completes only the first argument.
+// completeOneTarget is like completeTargets, but completes only one target.
 func (o *valuesOptions) completeOneTarget(apps cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-		if len(args) > 0 {
+		lacksName := len(args) == 1 && beginsWithKind(cmd, args, apps)
+		if len(args) > 0 && !lacksName {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
 		return o.completeTargets(apps)(cmd, args, word)
 	}
+}
+
+// beginsWithKind reports whether the first argument is a kind of Kubernetes, and not the name of an app.
+func beginsWithKind(cmd *cobra.Command, args []string, completeApp cobra.CompletionFunc) bool {
+	if len(args) == 0 || strings.Contains(args[0], "/") {
+		return false
+	}
+	isKind := workload.ParseName(args[0] + "/").HasBuiltInKind()
+	if !isKind || completeApp == nil {
+		return isKind
+	}
+	apps, _ := completeApp(cmd, nil, args[0])
+	return !slices.Contains(apps, args[0])
+}
+
+// completeNames returns the completions of a name that follows its kind as a word of its own.
+func (o *valuesOptions) completeNames(cmd *cobra.Command, kind, word string) (names []string) {
+	for _, object := range o.completeObjects(cmd, kind+"/"+word) {
+		names = append(names, strings.TrimPrefix(object, kind+"/"))
+	}
+	return names
 }
 
 // completeObjects returns the KIND/NAME completions of word. It returns nil if the values repo cannot be opened.

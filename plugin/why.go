@@ -21,13 +21,14 @@ func newCmdWhy(streams Streams, env Env) *cobra.Command {
 		Use:   "why KIND/NAME FIELD",
 		Short: "Show the key that sets a field of an object",
 		Long: `Prints each key that reaches the field, with its file, its last commit and the
-command that changes it. Exits 1 if the field is missing and no key adds it.`,
+command that changes it. FIELD is a path in the object or in its pods, or the
+last names of one. Exits 1 if the field is missing and no key adds it.`,
 		Example: `  # Find the key of a field
   kubectl apl why deployment/wiki spec.replicas
 
-  # Name a container by its name or its index
-  kubectl apl why deploy/wiki 'spec.template.spec.containers[0].image' -o json`,
-		Args:              exactArgs("KIND/NAME", "FIELD"),
+  # Name the object as in kubectl, and the field as its pods have it
+  kubectl apl why deploy wiki 'spec.containers[0].image' -o json`,
+		Args:              objectArgs("KIND/NAME", "FIELD"),
 		ValidArgsFunction: o.completeOneTarget(nil),
 	})
 	f.StringP("namespace", "n", "", "namespace of the object")
@@ -38,7 +39,9 @@ command that changes it. Exits 1 if the field is missing and no key adds it.`,
 }
 
 func (o *whyOptions) run(ctx context.Context, args []string) error {
-	field, err := itempath.Parse(strings.TrimPrefix(strings.Trim(args[1], "{}"), ".")) // People also type a JSONPath.
+	last := len(args) - 1
+	object := strings.Join(args[:last], "/")
+	field, err := itempath.Parse(strings.TrimPrefix(strings.Trim(args[last], "{}"), ".")) // People also type a JSONPath.
 	if err != nil {
 		return fmt.Errorf("FIELD: %w", err)
 	}
@@ -50,7 +53,7 @@ func (o *whyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer repo.Tree.Close()
-	result, err := overrides.Why(ctx, repo, overrides.WhyRequest{Object: args[0], Namespace: o.objectNamespace(), Field: field})
+	result, err := overrides.Why(ctx, repo, overrides.WhyRequest{Object: object, Namespace: o.objectNamespace(), Field: field})
 	if err != nil {
 		return err
 	}

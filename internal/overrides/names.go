@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". Any
@@ -30,54 +29,53 @@ func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([
 	return apps, nil
 }
 
-// appOf is AppsOf for one name. It renders all apps only for a name that begins with a kind of Kubernetes.
+// appOf is AppsOf for one name. It renders all apps only for a name that begins with a kind of Kubernetes, or
+// that looks like a pod's.
 func (f *finder) appOf(ctx context.Context, name string) (string, error) {
 	if f.isApp(name) {
 		return name, nil
 	}
 	typed := workload.ParseName(name)
+	// A pod's name has a generated suffix, which Stem cuts off. A name that resembles an app is rather a typo.
+	looksLikePod := typed.Stem() != typed.Name && appname.Similar(name, f.files.Apps()) == ""
+	meansObject := typed.HasBuiltInKind() || looksLikePod
 	find := f.inLikelyApps
-	if typed.HasBuiltInKind() {
+	if meansObject {
 		find = f.object
 	}
 	target, err := find(ctx, name)
 	if err == nil {
 		return target.app.Name, nil
 	}
-	// A pod's name has a generated suffix, which Stem cuts off. A name that resembles an app is rather a typo.
-	looksLikePod := typed.Stem() != typed.Name && appname.Similar(name, f.files.Apps()) == ""
-	meansObject := typed.HasBuiltInKind() || looksLikePod
 	if errors.Is(err, errNoObject) && !meansObject {
 		return name, nil
 	}
 	return "", err
 }
 
-// CompleteObjects returns the names of the objects that begin with a typed KIND/. It renders apps until the context ends,
-// starting with the apps that are named like the object.
+// CompleteObjects returns the names of the objects that begin with a typed KIND/. It returns none if the context ends
+// before it has all, because a shell would take a part of them for all that there is. It leaves out an app that does not
+// render, whose objects no command takes.
 func CompleteObjects(ctx context.Context, repo Repo, namespace, typed string) (names []string) {
 	f, err := newFinder(ctx, repo, namespace)
 	if err != nil {
 		return nil
 	}
 	name := workload.ParseName(typed)
-	var likely, others []app.ID
+	var ids []app.ID
 	for _, id := range f.deployed() {
-		if strings.HasPrefix(name.Name, id.Release) || strings.HasPrefix(id.Release, name.Name) {
-			likely = append(likely, id)
-		} else {
-			others = append(others, id)
+		if ctx.Err() != nil {
+			return nil
+		}
+		if name.Name == "" || f.hasWords(ctx, id, name.Name) {
+			ids = append(ids, id)
 		}
 	}
-	ids := slices.Concat(likely, others)
-	// Render two apps at a time, in order. An error means that the context has ended, so use what is rendered by then.
-	for pair := range slices.Chunk(ids, 2) {
-		if f.render(ctx, pair) != nil {
-			break
-		}
+	if err := f.render(ctx, ids); err != nil || ctx.Err() != nil {
+		return nil
 	}
 	kind, _, _ := strings.Cut(typed, "/")
-	for _, t := range f.objects(ids, func(id manifest.ID) bool { return name.HasKind(id.Kind) }) {
+	for _, t := range f.objects(ids, name.HasKindOf) {
 		if strings.HasPrefix(t.Object.ID.Name, name.Name) {
 			names = append(names, kind+"/"+t.Object.ID.Name)
 		}

@@ -96,9 +96,9 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 	if t.isSparedBy(change) {
 		return wantedObject{}, fmt.Errorf("%s belongs on every node, and nothing else has the field; to change it anyway, name it as the target", t.Name())
 	}
-	after, err := change.Wanted(t.Object)
+	after, err := change.Wanted(t.Object, t.parts...)
 	if err != nil {
-		return wantedObject{}, fmt.Errorf("%s: %w", t.Name(), err)
+		return wantedObject{}, t.explain(err)
 	}
 	wanted := wantedObject{Target: t, want: t.wantAs(after)}
 	if name := secretAmong(t.app.Detector, change.Literals); name != "" {

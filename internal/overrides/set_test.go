@@ -1,12 +1,14 @@
 package overrides
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -44,6 +46,14 @@ func TestSet(t *testing.T) {
 		"all apps of a namespace":         {words: "replicas 3", namespace: "shop", commands: []string{"shop/web --set replicas=3"}},
 		"an item of a list":               {words: "env web A=b", commands: []string{`shop/web --append-json 'env={"name":"A","value":"b"}'`}},
 		"the field is there already":      {words: "replicas deploy/web web 1", unchanged: []string{"deployment/web"}},
+
+		"a kind and a name as two words": {web: withAgent, words: "node-selector deployment web a=b", commands: []string{"shop/web --set nodeSelector.a=b"}},
+		"several names after a kind":     {words: "replicas deploy web pages 3", commands: []string{"shop/web --set replicas=3", "blog/pages --set replicas=3"}},
+		"two apps are no kind and name":  {words: "replicas web pages 3", commands: []string{"shop/web --set replicas=3", "blog/pages --set replicas=3"}},
+		"nor are a workload and an app":  {web: withAgent, words: "node-selector agent pages a=b", commands: []string{"shop/web --set agent.nodeSelector.a=b", "blog/pages --set nodeSelector.a=b"}},
+		"a typo after a kind":            {words: "replicas deploy wbe 3", wantError: "no app renders deploy/wbe; did you mean deployment/web?"},
+		"a kind without a name":          {words: "replicas deploy 3", wantError: "as in deploy/NAME"},
+		"a secret in --env":              {words: "env web", flags: workload.Flags{Arguments: []string{"DB_PASSWORD=" + generated}}, missed: []string{"use --from-secret"}},
 
 		"an app passes over its DaemonSet": {web: withAgent, words: "node-selector web pool=a", commands: []string{"shop/web --set nodeSelector.pool=a"}, passedOver: []string{"daemonset/agent"}},
 		"a named DaemonSet is changed":     {web: withAgent, words: "node-selector ds/agent pool=a", commands: []string{"shop/web --set agent.nodeSelector.pool=a"}},
@@ -110,6 +120,26 @@ func TestNames(t *testing.T) {
 	failsAs(t, err, "no app renders deployment/gone")
 	same(t, "the completion of a kind", CompleteObjects(t.Context(), repo.Repo, "", "deploy/"), []string{"deploy/pages", "deploy/web"})
 	same(t, "the completion of a name", CompleteObjects(t.Context(), repo.Repo, "", "deploy/w"), []string{"deploy/web"})
+
+	// The time runs out when the second app is read.
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	repo.Charts = &cancelingCharts{left: 2, cancel: cancel}
+	same(t, "the completion that ends early", CompleteObjects(ctx, repo.Repo, "", "deploy/"), nil)
+}
+
+// cancelingCharts cancels a context when it has loaded a number of charts.
+type cancelingCharts struct {
+	left   int
+	cancel context.CancelFunc
+}
+
+func (c *cancelingCharts) Chart(context.Context, chart.Source) (*chart.Chart, error) {
+	c.left--
+	if c.left == 0 {
+		c.cancel()
+	}
+	return webChart(), nil
 }
 
 func TestPlainKind(t *testing.T) {

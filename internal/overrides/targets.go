@@ -22,12 +22,25 @@ type Target struct {
 	Object manifest.Object
 	// isImplied is true if the user has not named the object itself, but only its app.
 	isImplied bool
-	app       *renderedApp
-	template  string
+	// isIndirect is true if the user has named something that is made from the object, such as a pod.
+	isIndirect bool
+	// parts names the Deployments of the object that the user means, such as the activator of a KnativeServing. The name ""
+	// stands for the object's own pods.
+	parts    []string
+	app      *renderedApp
+	template string
 }
 
 // Name returns the object's KIND/NAME.
 func (t Target) Name() string { return t.app.objectName(t.Object.ID) }
+
+// part returns the first of the target's parts.
+func (t Target) part() string {
+	if len(t.parts) == 0 {
+		return ""
+	}
+	return t.parts[0]
+}
 
 func (t Target) objectName() ObjectName { return ObjectName{App: t.app.Name, Object: t.Name()} }
 
@@ -158,12 +171,16 @@ func (f *finder) among(ctx context.Context, ids []app.ID, text string) (Target, 
 		return Target{}, err
 	}
 	name := workload.ParseName(text)
-	all := f.objects(ids, func(id manifest.ID) bool { return workload.Is(id) || name.HasKind(id.Kind) })
+	all := f.objects(ids, func(id manifest.ID) bool { return workload.CanOwnPods(id) || name.HasKind(id.Kind) })
 	bestMatch := 1 // An object that does not fit at all has 0.
 	for _, t := range all {
 		bestMatch = max(bestMatch, name.Match(t.Object))
 	}
 	found := slices.DeleteFunc(slices.Clone(all), func(t Target) bool { return name.Match(t.Object) < bestMatch })
+	for i, t := range found {
+		found[i].parts = []string{name.Part(t.Object)}
+		found[i].isIndirect = !name.HasKindOf(t.Object.ID) && name.Name != t.Object.ID.Name
+	}
 	switch len(found) {
 	case 0:
 		return Target{}, f.notFound(text, all)
@@ -176,9 +193,13 @@ func (f *finder) among(ctx context.Context, ids []app.ID, text string) (Target, 
 
 // targets returns the named objects, and the workloads of the named apps.
 func (f *finder) targets(ctx context.Context, names []string) (targets []Target, err error) {
+	names, areObjects, err := f.withKind(ctx, names)
+	if err != nil {
+		return nil, err
+	}
 	var apps []app.ID
 	for _, name := range names {
-		if f.isApp(name) {
+		if !areObjects && f.isApp(name) {
 			id, err := f.appNamed(name)
 			if err != nil {
 				return nil, err
@@ -228,6 +249,7 @@ func (f *finder) workloadsOf(apps []app.ID) []Target {
 	targets := f.objects(apps, workload.Is)
 	for i := range targets {
 		targets[i].isImplied = true
+		targets[i].parts = []string{""}
 	}
 	return targets
 }
@@ -244,12 +266,15 @@ func (f *finder) appNamed(name string) (app.ID, error) {
 	return id, err
 }
 
-// distinct keeps the first target of each object.
+// distinct keeps the first target of each object, with the parts of all its targets.
 func distinct(targets []Target) (kept []Target) {
 	for _, t := range targets {
-		isRepeated := slices.ContainsFunc(kept, func(other Target) bool { return other.app == t.app && other.Object.ID == t.Object.ID })
-		if !isRepeated {
+		first := slices.IndexFunc(kept, func(other Target) bool { return other.app == t.app && other.Object.ID == t.Object.ID })
+		switch {
+		case first < 0:
 			kept = append(kept, t)
+		case !slices.Contains(kept[first].parts, t.part()):
+			kept[first].parts = append(kept[first].parts, t.part())
 		}
 	}
 	return kept

@@ -23,24 +23,35 @@ var errNoObject = errors.New("no app renders")
 func ambiguous(text string, found []Target) error {
 	var choices []string
 	for _, t := range found {
-		choices = append(choices, fmt.Sprintf("%s -n %s (%s)", t.Name(), t.namespace(), t.app.Name))
+		name := t.Name()
+		if t.part() != "" {
+			name = "deployment/" + t.part()
+		}
+		choices = append(choices, fmt.Sprintf("%s -n %s (%s)", name, t.namespace(), t.app.Name))
 	}
 	return fmt.Errorf("%s names %d objects; use one of %s", text, len(found), phrase.List(choices, maxChoices))
 }
 
 // notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app.
 func (f *finder) notFound(text string, known []Target) error {
-	hint := cmp.Or(appname.Similar(text, f.files.Apps()), "; kubectl apl render APP prints the objects of an app")
+	hint := cmp.Or(appname.Similar(text, f.files.Apps()), "; print the objects of an app with kubectl apl render APP")
 	if similar := similarObjects(workload.ParseName(text), known); similar != nil {
 		hint = "; did you mean " + phrase.List(similar, maxChoices) + "?"
+	}
+	if kindOf(text).HasBuiltInKind() {
+		hint = fmt.Sprintf("; that is a kind, so name an object of it, as in %s/NAME", text)
+	}
+	var unsearched string
+	if failures := f.failures(); failures != nil {
+		unsearched = fmt.Sprintf(" (%d of the apps could not be searched, as with %v)", len(failures), failures[0])
+	}
+	if advice := f.unmovedCollector(workload.ParseName(text), known); advice != "" {
+		hint = advice
 	}
 	if f.namespace != "" {
 		text += " in namespace " + f.namespace
 	}
-	if failures := f.failures(); failures != nil {
-		hint += fmt.Sprintf(" (%d of the apps could not be searched, as with %v)", len(failures), failures[0])
-	}
-	return fmt.Errorf("%w %s%s", errNoObject, text, hint)
+	return fmt.Errorf("%w %s%s%s", errNoObject, text, unsearched, hint)
 }
 
 // similarObjects returns suggestions for a name that was not found, each as KIND/NAME. The known objects with the closest

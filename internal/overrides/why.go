@@ -56,7 +56,8 @@ type FieldKey struct {
 type WhyRequest struct {
 	// Object is a KIND/NAME, or the name of a pod. Namespace can be "".
 	Object, Namespace string
-	Field             merge.Path
+	// Field is a path in the object or in its pods, or the last names of such a path.
+	Field merge.Path
 }
 
 // Why finds the keys that set a field of a rendered object.
@@ -69,7 +70,7 @@ func Why(ctx context.Context, repo Repo, request WhyRequest) (*FieldOrigin, erro
 	if err != nil && ctx.Err() == nil {
 		repo.Deps.Warn("the last changes are unknown: %v", err)
 	}
-	return target.why(ctx, request.Field, past)
+	return target.whyAsTyped(ctx, request.Field, past)
 }
 
 // why finds the keys that set a field of the object. If past is nil, the keys are returned without their last commits.

@@ -1,0 +1,70 @@
+package overrides
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// whyAsTyped is like why, but also takes a path in the object's pods, and the last names of a path.
+func (t Target) whyAsTyped(ctx context.Context, typed merge.Path, past *history.History) (*FieldOrigin, error) {
+	hasField := !merge.IsAbsent(merge.At(t.Object.Tree, typed))
+	if hasField || t.isSecret() {
+		return t.why(ctx, typed, past)
+	}
+	// The paths that are found get printed, so they must not have the name of a key or an item that is a secret.
+	masked, err := t.app.masked(ctx, t.Object)
+	if err != nil {
+		return nil, err
+	}
+	object := t.Object
+	object.Tree = masked
+	fields, err := newFieldFinder(object, t.part(), t.isIndirect).find(typed)
+	if errors.As(err, new(workload.NoFieldError)) {
+		if configMap, inPatch := t.inPatch(typed); inPatch != nil {
+			return configMap.whyInPatch(ctx, inPatch, past)
+		}
+	}
+	if err != nil {
+		return nil, t.explain(err)
+	}
+	if len(fields) > 1 {
+		return nil, t.ambiguousField(ctx, typed, fields)
+	}
+	return t.why(ctx, fields[0], past)
+}
+
+// whyInPatch finds the keys that give some values to the patch in a ConfigMap. The patch is one string, so a key is known
+// by its value. If no key has one of the values, the result has all keys of the patch.
+func (t Target) whyInPatch(ctx context.Context, inPatch []any, past *history.History) (*FieldOrigin, error) {
+	result, err := t.why(ctx, merge.Path{{Key: "data"}, {Key: workload.PatchKey}}, past)
+	if err != nil {
+		return nil, err
+	}
+	leaves := itempath.Leaves(inPatch, nil)
+	hasValue := func(key FieldKey) bool {
+		return slices.ContainsFunc(leaves, func(leaf itempath.Leaf) bool { return fmt.Sprint(leaf.Value) == fmt.Sprint(key.Value) })
+	}
+	if slices.ContainsFunc(result.Keys, hasValue) {
+		result.Keys = group.Where(result.Keys, hasValue)
+	}
+	return result, nil
+}
+
+// ambiguousField returns the error for last names that several fields have.
+func (t Target) ambiguousField(ctx context.Context, typed merge.Path, fields []merge.Path) error {
+	hidden := hiderForAll(ctx, t.app.App)
+	var choices []string
+	for _, field := range fields {
+		choices = append(choices, phrase.ShellQuote(hidden.path(field)))
+	}
+	return fmt.Errorf("%s names %d fields of %s; use one of %s", hidden.path(typed), len(fields), t.Name(), phrase.List(choices, maxChoices))
+}
