@@ -182,6 +182,10 @@ func (f fieldFinder) inPod(path merge.Path) (merge.Path, error) {
 		switch {
 		case isNamed && f.lists(item.Item[0].Value):
 			return f.inContainer(item.Item[0].Value, inContainer)
+		case isNamed:
+			if err := f.layout.CheckInjected(item.Item[0].Value); err != nil {
+				return nil, err
+			}
 		case isFirst && f.layout.IsOperated():
 			return f.inContainer(f.layout.DefaultContainer(), inContainer)
 		case f.layout.IsOperated():

@@ -13,7 +13,7 @@ import (
 
 const objectsWithFields = `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {a: b}}, spec: {replicas: 1, template: {
-  metadata: {labels: {a: c}, annotations: {kubectl.kubernetes.io/default-container: app}},
+  metadata: {labels: {a: c}, annotations: {kubectl.kubernetes.io/default-container: app, sidecar.opentelemetry.io/inject: otel/traces}},
   spec: {containers: [{name: proxy, image: p, resources: {limits: {memory: 1Gi, cpu: 1}}}, {name: app, image: a, resources: {limits: {memory: 2Gi}}}]}}}}
 ---
 {apiVersion: batch/v1, kind: CronJob, metadata: {name: prune}, spec: {jobTemplate: {spec: {template: {spec: {containers: [{name: prune}]}}}}}}
@@ -70,6 +70,7 @@ func TestFindField(t *testing.T) {
 		"an operator's StatefulSet":         {object: "sts/prometheus-po", typed: template + "spec.containers[0].resources", want: "spec.resources"},
 		"a field that the table lacks":      {object: "logs-collector" + pod, typed: "spec.containers[0].livenessProbe", want: "spec.livenessProbe"},
 		"a collector is not its allocator":  {object: "logs-collector" + pod, typed: "limits.memory", want: "spec.resources.limits.memory"},
+		"a collector's sidecar":             {object: "web" + pod, typed: "spec.containers[name=otc-container].image", wantError: "name opentelemetrycollector/traces instead"},
 		"a target allocator":                {object: "logs-targetallocator" + pod, typed: "memory", want: "spec.targetAllocator.resources.limits.memory"},
 		"a part of Knative":                 {object: "webhook" + pod, typed: "resources.limits.memory", want: "spec.workloads[name=webhook].resources[0].limits.memory"},
 		"a part of Knative without entries": {object: "controller" + pod, typed: "limits.memory", wantError: "it has no field for resources"},

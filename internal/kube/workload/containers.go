@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"fmt"
 	"path"
 	"slices"
 
@@ -37,6 +38,20 @@ func (k kind) defaultContainer(pod map[string]any) string {
 		return annotated
 	}
 	return names[0]
+}
+
+// checkInjected returns an error that names the collector, if a pod template gets a container as that collector's sidecar.
+func checkInjected(pod map[string]any, container string) error {
+	// The annotation is true, false, NAME or NAMESPACE/NAME.
+	collector := kube.NestedString(pod, "metadata", "annotations", "sidecar.opentelemetry.io/inject")
+	hasSidecar := collector != "" && collector != "false"
+	if !hasSidecar || container != collectorContainer {
+		return nil
+	}
+	if collector == "true" {
+		collector = "NAME"
+	}
+	return fmt.Errorf("its container %s is the sidecar of a collector; name opentelemetrycollector/%s instead", container, path.Base(collector))
 }
 
 // selects reports whether a pattern fits the name of a container. As in kubectl, * stands for any characters.

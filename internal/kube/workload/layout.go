@@ -91,6 +91,11 @@ func (l Layout) DefaultContainer() string {
 	return l.kind.defaultContainer(kube.NestedMap(l.object, l.kind.template...))
 }
 
+// CheckInjected returns an error that names a collector, if the pods get a container as that collector's sidecar.
+func (l Layout) CheckInjected(container string) error {
+	return checkInjected(kube.NestedMap(l.object, l.kind.template...), container)
+}
+
 // ContainerField returns the place of a container's field, such as resources.limits.
 func (l Layout) ContainerField(container string, inContainer values.Path) values.Path {
 	if l.part != nil {

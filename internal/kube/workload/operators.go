@@ -106,6 +106,8 @@ const (
 	allocatorSuffix = "-targetallocator"
 )
 
+const collectorContainer = "otc-container"
+
 func collector(mode string) kind {
 	const podFields = `affinity dnsPolicy hostAliases hostNetwork hostPID hostUsers initContainers nodeSelector priorityClassName
 		shareProcessNamespace terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes`
@@ -116,7 +118,7 @@ func collector(mode string) kind {
 			"spec.securityContext": "podSecurityContext", "spec.serviceAccountName": "serviceAccount",
 		}.and("spec.", podFields),
 		containers: []ownContainer{
-			{"otc-container", places{}.and("", "env envFrom image imagePullPolicy lifecycle resources securityContext volumeMounts")},
+			{collectorContainer, places{}.and("", "env envFrom image imagePullPolicy lifecycle resources securityContext volumeMounts")},
 		},
 		restarts: strings.Fields("args command config configmaps livenessProbe mode ports readinessProbe startupProbe"),
 	}}

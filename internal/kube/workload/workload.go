@@ -146,10 +146,13 @@ func (o object) placesInContainers(k kind, f field) (found []place, err error) {
 			found = append(found, place{fields, tree.Path(string(f))})
 		}
 	}
-	if found == nil {
-		return nil, fmt.Errorf("it has no container %s, but %s", o.container, phrase.List(names, len(names)))
+	if found != nil {
+		return found, nil
 	}
-	return found, nil
+	if err := checkInjected(pod, o.container); err != nil {
+		return nil, err
+	}
+	return nil, fmt.Errorf("it has no container %s, but %s", o.container, phrase.List(names, len(names)))
 }
 
 // placesInSpec returns where a field is in a custom resource that has no pod template. Such a resource has its own

@@ -57,7 +57,7 @@ func TestMatch(t *testing.T) {
 
 const objects = `
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {template: {
-  metadata: {annotations: {kubectl.kubernetes.io/default-container: b}},
+  metadata: {annotations: {kubectl.kubernetes.io/default-container: b, sidecar.opentelemetry.io/inject: logs}},
   spec: {initContainers: [{name: i}], containers: [{name: a}, {name: b, env: [{name: A, value: x}]}], tolerations: [{key: t, effect: NoSchedule}]}}}}
 ---
 {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 1}}
@@ -89,6 +89,7 @@ func TestWanted(t *testing.T) {
 		{"image agent i*=x", workload.Flags{}, `initContainers[name=i].image="x"`},
 		{"env agent A=1", workload.Flags{Container: "*b*"}, `containers[name=b].env[name=A].value="1"`},
 		{"env agent A=1", workload.Flags{Container: "c*"}, "it has no container c*, but a, b, i"},
+		{"env agent A=1", workload.Flags{Container: "otc-container"}, "name opentelemetrycollector/logs instead"},
 		{"env db A=1", workload.Flags{Container: "post*"}, `spec.env[name=A]={"name":"A","value":"1"}`},
 		{"env agent", workload.Flags{Arguments: []string{"A=1"}}, `containers[name=b].env[name=A].value="1"`},
 		{"env agent", workload.Flags{Arguments: []string{"A"}}, "as in kubectl apl set env"},
