@@ -10,12 +10,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/distribution/reference"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -159,5 +163,40 @@ func TestSetOnARealPlatform(t *testing.T) {
 		if strings.HasPrefix(o.Object, "daemonset/") {
 			t.Errorf("%s of %s leaves its nodes", o.Object, o.App)
 		}
+	}
+}
+
+// Each image of four public registries is at its mirror after one commit, or is named.
+func TestSetRegistryOnARealPlatform(t *testing.T) {
+	r, run := realPlatform(t)
+	hosts := []string{"docker.io", "quay.io", "ghcr.io", "registry.k8s.io"}
+	args := []string{"set", "registry", "--all", "--keep-going", "--write", "-o", "json"}
+	for _, host := range hosts {
+		args = append(args, host+"=mirror.example.test/"+host)
+	}
+	git := gittest.Repo{Dir: r.dir}
+	start := git.Git(t, "rev-parse", "HEAD")
+	var edits struct{ Objects overrides.ObjectChange }
+	fixture.Check(t, json.Unmarshal([]byte(run(plugin.ExitFinding, args...)), &edits))
+	if parent := git.Git(t, "rev-parse", "HEAD~"); parent != start {
+		t.Error("the move is not one commit")
+	}
+	isNamed := map[string]bool{}
+	for _, missed := range edits.Objects.Missed {
+		for _, image := range missed.Images {
+			isNamed[image] = true
+		}
+	}
+	var list export.ImageList
+	fixture.Check(t, json.Unmarshal([]byte(run(plugin.ExitDone, "get", "--images", "-o", "json")), &list))
+	for _, item := range list.Items {
+		named, err := reference.ParseNormalizedNamed(item.Image)
+		staysBehind := err == nil && slices.Contains(hosts, reference.Domain(named)) && item.Image != "auto"
+		if staysBehind && !isNamed[item.Image] {
+			t.Errorf("%s of %s has not moved, and is not named", item.Image, item.App)
+		}
+	}
+	if moved := len(edits.Objects.Moved); moved < 75 || len(isNamed) > 5 {
+		t.Errorf("%d images move, and %d are named", moved, len(isNamed))
 	}
 }

@@ -1,20 +1,26 @@
 package assess
 
 import (
+	"iter"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/distribution/reference"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// manualKey is the entry of a ConfigMap in which Knative and KServe keep their manual.
+const manualKey = "_example"
 
 // passedImages adds to a map the images that an object passes on to a program, such as an operator: in the arguments and
 // variables of its containers, or in its data if it is a ConfigMap. The keys are places, as those of images are.
 func passedImages(tree object, found map[string][]string) map[string][]string {
 	if tree["kind"] == "ConfigMap" {
 		for key, value := range kube.NestedMap(tree, "data") {
-			if text, isText := value.(string); isText && key != "_example" { // Knative and KServe keep their manual there.
+			if text, isText := value.(string); isText && key != manualKey {
 				addImagesIn(found, "/data/"+key, key, text)
 			}
 		}
@@ -53,7 +59,7 @@ var (
 // name is the key of the whole text, or "".
 func addImagesIn(found map[string][]string, at, name, text string) {
 	previous := name
-	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(" \t\r\n\"'`=,;()[]{}\\", r) }) {
+	for word := range ImageWords(text) {
 		key := strings.TrimSuffix(previous, ":")
 		if word != ":" { // JSON has one after each key.
 			previous = word
@@ -70,4 +76,31 @@ func addImagesIn(found map[string][]string, at, name, text string) {
 			found[at+"/"+key] = append(found[at+"/"+key], word)
 		}
 	}
+}
+
+// ImageWords splits a text at the characters that can stand around an image, such as quotes and the = of a flag.
+func ImageWords(text string) iter.Seq[string] {
+	return strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(" \t\r\n\"'`=,;()[]{}\\", r) })
+}
+
+// CanHoldImages reports false for the fields of an object in which an image only describes something.
+func CanHoldImages(field values.Path) bool {
+	return !slices.ContainsFunc(field, func(step values.Step) bool { return step.Key == "metadata" || step.Key == manualKey })
+}
+
+// ReplaceImages returns a text in which a function has replaced each word that is one of the given images.
+func ReplaceImages(text string, images []string, replace func(image string) string) string {
+	if len(images) == 0 {
+		return text
+	}
+	var replaced strings.Builder
+	for word := range ImageWords(text) {
+		var before string
+		before, text, _ = strings.Cut(text, word)
+		if slices.Contains(images, word) {
+			word = replace(word)
+		}
+		replaced.WriteString(before + word)
+	}
+	return replaced.String() + text
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // newImages finds the containers that get another image, or pass another one on. It lists each pair of images once.
@@ -38,6 +39,12 @@ func newImages(c change) (risks []Risk) {
 
 // Images returns the images of an object, sorted and each once.
 func Images(tree object) []string { return distinct(images(tree, "", map[string][]string{})) }
+
+// IsImageField reports whether a field has one of the names under which Images looks for an image.
+func IsImageField(field values.Path) bool {
+	name := field[len(field)-1].Key
+	return name == "image" || name == "imageName"
+}
 
 // PassedImages is like Images for those in arguments, variables and the data of a ConfigMap.
 func PassedImages(tree object) []string { return distinct(passedImages(tree, map[string][]string{})) }

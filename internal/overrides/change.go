@@ -23,6 +23,10 @@ type ObjectChange struct {
 	Others []ObjectName `json:"others,omitempty"`
 	// PassedOver holds the DaemonSets that keep their nodes, because only their app was named.
 	PassedOver []ObjectName `json:"passedOver,omitempty"`
+	// Moved holds the images that move to a mirror.
+	Moved []MovedImage `json:"moved,omitempty"`
+	// Untagged holds the names below an old registry that stay, because they lack a tag and so may be no images.
+	Untagged []UntaggedName `json:"untagged,omitempty"`
 	// Commands make the same edit by its keys.
 	Commands []string `json:"commands,omitempty"`
 	// Settings names the platform's own settings for the same purpose.
@@ -42,6 +46,8 @@ type MissedField struct {
 	Reason string `json:"reason"`
 	// Next may be a command that helps.
 	Next string `json:"next,omitempty"`
+	// Images holds the images in the field that do not move to their mirror.
+	Images []string `json:"images,omitempty"`
 }
 
 // changeRequest is the input of changeObjects. Its EditRequest has no edits.
@@ -130,6 +136,7 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
+	a.edited = documents
 	for _, w := range a.reached {
 		if lacking := w.want.Lacks(documents); lacking != nil {
 			return fmt.Errorf("%s would not get %s, and nothing was written; commit or discard the changes of its files", w.Name(), a.shownPath(lacking[0]))
@@ -167,6 +174,7 @@ func describeChange(apps []*appChange, edits *Edits, missed []MissedField) *Obje
 		all.Others = append(all.Others, a.outcome.Others...)
 		if edited := edits.resultOf(a.App); edited != nil && !edits.Refused() { // A refused edit can have a secret.
 			all.Commands = append(all.Commands, a.commands(edited)...)
+			all.Moved = append(all.Moved, a.movedImages(edited.hidden)...)
 		}
 	}
 	return all

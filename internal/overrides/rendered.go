@@ -32,6 +32,8 @@ type renderedApp struct {
 	// lastValues and lastOutput belong to the last render, which the proof of an edit mostly repeats.
 	lastValues map[string]any
 	lastOutput []manifest.Text
+	// edited is the render that has proved an edit, or nil.
+	edited []manifest.Text
 	// maskedObjects caches the results of masked.
 	maskedObjects map[manifest.ID]map[string]any
 }
@@ -65,9 +67,10 @@ func (r *renderedApp) renderWith(ctx context.Context, supplied map[string]any) (
 }
 
 // objectName returns the KIND/NAME of an object, with secrets masked.
-func (r *renderedApp) objectName(id manifest.ID) string {
-	return r.Detector.Texts(r.input.Values).Hide(workload.NameOf(id))
-}
+func (r *renderedApp) objectName(id manifest.ID) string { return r.hide(workload.NameOf(id)) }
+
+// hide returns a text of a rendered object, with a mask in place of each secret that the scan finds in the app's values.
+func (r *renderedApp) hide(text string) string { return r.Detector.Texts(r.input.Values).Hide(text) }
 
 // shownPath returns the path of a key or a field, with a mask in place of each name that the scan takes for a secret.
 func (r *renderedApp) shownPath(path merge.Path) string {

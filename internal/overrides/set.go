@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -34,6 +35,9 @@ type SetRequest struct {
 // EditApps does. Unless the result is refused, a render of the edited files has confirmed every field of the changed
 // objects.
 func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
+	if count := request.Change.Len(); count > keysearch.MaxFields {
+		return nil, fmt.Errorf("the command changes %d fields; change at most %d at once", count, keysearch.MaxFields)
+	}
 	targets, missed, err := findTargets(ctx, repo, request)
 	if err != nil {
 		return nil, err
@@ -51,6 +55,7 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	}
 	edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
+	edits.Objects.Untagged = untaggedNames(request.Change.Mirrors(), targets)
 	return edits, nil
 }
 
@@ -61,6 +66,9 @@ func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, 
 	if err != nil {
 		return nil, nil, err
 	}
+	if request.Change.Mirrors() != nil {
+		f.isImplied = mayNameImages
+	}
 	if len(request.Targets) == 0 {
 		return f.allWorkloads(ctx)
 	}
@@ -70,6 +78,9 @@ func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, 
 
 // wantedBy returns each target as it should be after the given change. It returns an error if the change applies to no target.
 func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, err error) {
+	if mirrors := change.Mirrors(); mirrors != nil {
+		return wantedAtMirrors(mirrors, targets)
+	}
 	whyNone := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
 	for _, t := range targets {
 		changed, err := t.changedBy(change)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -75,6 +76,7 @@ func TestSet(t *testing.T) {
 		"a name of two objects":    {web: withAgent, pages: withAgent, words: "env ds/agent A=b", wantError: "use one of daemonset/agent -n blog (blog/pages), daemonset/agent -n shop (shop/web)"},
 		"the namespace decides":    {web: withAgent, pages: withAgent, words: "node-selector ds/agent a=b", namespace: "blog", commands: []string{"blog/pages --set agent.nodeSelector.a=b"}},
 		"a typo gets a suggestion": {words: "replicas deploy/wbe 3", wantError: "did you mean deployment/web?"},
+		"too many variables":       {words: "env web" + strings.Repeat(" A=b", keysearch.MaxFields+1), wantError: "change at most 200 at once"},
 		"a missing container":      {words: "env deploy/web A=b", flags: workload.Flags{Container: "side"}, wantError: "it has no container side"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -52,6 +52,8 @@ type finder struct {
 	files inventory.Repo
 	// namespace limits the objects to one namespace, unless it is "".
 	namespace string
+	// isImplied reports whether an app's name stands for its objects of a kind. By default, it stands for its workloads.
+	isImplied func(manifest.ID) bool
 	apps      map[app.ID]*candidate
 }
 
@@ -66,7 +68,7 @@ type candidate struct {
 func newFinder(ctx context.Context, repo Repo, namespace string) (*finder, error) {
 	repo.ChartOptional = false
 	files, err := repo.Tree.Repo(ctx)
-	return &finder{repo: repo, files: files, namespace: namespace, apps: map[app.ID]*candidate{}}, err
+	return &finder{repo: repo, files: files, namespace: namespace, isImplied: workload.Is, apps: map[app.ID]*candidate{}}, err
 }
 
 // findObject returns the object of a KIND/NAME, or the workload of a pod. The namespace can be "".
@@ -246,7 +248,7 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []M
 
 // workloadsOf returns the workloads of some rendered apps, as targets that the user has not named one by one.
 func (f *finder) workloadsOf(apps []app.ID) []Target {
-	targets := f.objects(apps, workload.Is)
+	targets := f.objects(apps, f.isImplied)
 	for i := range targets {
 		targets[i].isImplied = true
 		targets[i].parts = []string{""}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -18,6 +19,8 @@ type wantedObject struct {
 	refusal string
 	// replaced is a masked field to which the saved text gives another value, or nil.
 	replaced merge.Path
+	// mirrors is set if the object's images are to move. Each of them then moves whether or not the others can.
+	mirrors workload.Mirrors
 }
 
 const ofSecret = "a Secret's data does not belong in git; give the chart the name of an existing Secret, with kubectl apl values"
@@ -30,11 +33,14 @@ func (t Target) wantAs(after map[string]any) keysearch.Want {
 // isSecret reports whether the object is a Secret, which no command shows or changes.
 func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Object.ID.Group == "" }
 
-// maskedField returns the path of a masked field that the user wants to replace, or nil. Secrets and random values are masked.
-func (w wantedObject) maskedField(ctx context.Context) (merge.Path, error) {
+// maskedFields returns the masked fields that the user wants to replace. Secrets and random values are masked.
+func (w wantedObject) maskedFields(ctx context.Context) (fields []merge.Path, err error) {
 	editorShowedMasks := w.want.Shown != nil
-	if editorShowedMasks { // The field was already recorded when the saved text was unmasked.
-		return w.replaced, nil
+	if editorShowedMasks && w.replaced != nil { // The field was already recorded when the saved text was unmasked.
+		return []merge.Path{w.replaced}, nil
+	}
+	if editorShowedMasks {
+		return nil, nil
 	}
 	for _, field := range w.want.Fields() {
 		isNew := merge.IsAbsent(field.Before)
@@ -50,8 +56,22 @@ func (w wantedObject) maskedField(ctx context.Context) (merge.Path, error) {
 		shown := phrase.JSON(merge.At(masked, field.Path))
 		actual := phrase.JSON(merge.At(w.Object.Tree, field.Path))
 		if shown != actual {
-			return field.Path, nil
+			fields = append(fields, field.Path)
 		}
 	}
-	return nil, nil
+	return fields, nil
+}
+
+// without returns what is still wanted of the object if some fields cannot be set. It reports false if that is nothing.
+func (w wantedObject) without(fields []merge.Path) (rest wantedObject, isWanted bool) {
+	if len(fields) == 0 {
+		return w, true
+	}
+	w.want = w.want.Without(fields...)
+	return w, w.mirrors != nil && len(w.want.Only) > 0
+}
+
+// missed returns the record of a field that is not set. If the field is nil, the reason holds for the whole object.
+func (w wantedObject) missed(field merge.Path, reason string) MissedField {
+	return MissedField{ObjectName: w.objectName(), Field: w.app.shownPath(field), Reason: reason, Images: w.imagesToMove(field)}
 }

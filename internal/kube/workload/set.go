@@ -43,6 +43,8 @@ type Flags struct {
 type edit struct {
 	container string // It is "" unless the argument names one.
 	apply     func(place)
+	// mirror is set in place of apply by set registry, which changes no fixed field.
+	mirror *mirror
 }
 
 // Subcommands returns the subcommands of set.
@@ -59,6 +61,9 @@ func Subcommands() []Subcommand {
 	}, {
 		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container: CONTAINER=IMAGE",
 		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", field: image, isArgument: isEntry, parse: parseImages,
+	}, {
+		Name: "registry", Arguments: "OLD=NEW...", Short: "Move the images below OLD to a mirror: OLD=NEW",
+		Example: "wiki docker.io=mirror.example.com/hub", isArgument: isEntry, parse: parseMirrors,
 	}, {
 		Name: "replicas", Arguments: "COUNT", Short: "Set the number of pods: COUNT", Example: "deployment/wiki 3",
 		Flags: []string{"replicas"}, AppSettings: []string{"replicas", "autoscaling"}, field: replicas, parse: parseReplicas,
@@ -123,6 +128,9 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 func (s Subcommand) errUsage() error {
 	return fmt.Errorf("expected %s, as in kubectl apl set %s %s", s.Arguments, s.Name, s.Example)
 }
+
+// Len returns the number of the change's arguments.
+func (c Change) Len() int { return len(c.edits) }
 
 // Spares reports whether the change skips the object o when the user targets a whole app. Only a node selector skips
 // objects: a DaemonSet belongs on every node, so it must not move to a node pool with the rest of its app.

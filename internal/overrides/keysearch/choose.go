@@ -100,11 +100,12 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 		if err == nil {
 			return extended
 		}
-		if miss.Key == nil && g.explainsMiss(o, err) {
+		isGuarded := g.isSetBy(o) && errors.Is(err, chart.ErrRender)
+		if isGuarded || (miss.Key == nil && g.explainsMiss(o, err)) {
 			miss.Key = o.steps[0].place
 			miss.Err = err
 		}
-		if g.isSetBy(o) && errors.Is(err, chart.ErrRender) { // The chart guards this field, so no other key may go around that.
+		if isGuarded { // The chart guards this field, so no other key may go around that.
 			break
 		}
 	}

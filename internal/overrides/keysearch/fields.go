@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -34,12 +35,27 @@ type goal struct {
 }
 
 // Fields returns the fields and items in which the wanted object differs.
-func (w Want) Fields() []merge.Change { return changesBetween(asObject(w.Before), asObject(w.After)) }
+func (w Want) Fields() []merge.Change {
+	if w.Only != nil {
+		return w.Only
+	}
+	return changesBetween(asObject(w.Before), asObject(w.After))
+}
+
+// Without returns the wanted object without the changes of some fields.
+func (w Want) Without(fields ...merge.Path) Want {
+	isLeftOut := map[string]bool{}
+	for _, field := range fields {
+		isLeftOut[itempath.String(field)] = true
+	}
+	w.Only = append([]merge.Change{}, group.Where(w.Fields(), func(c merge.Change) bool { return !isLeftOut[itempath.String(c.Path)] })...)
+	return w
+}
 
 // goalsOf returns a goal for each field or item in which w.After differs from w.Before.
 func goalsOf(w Want) (goals []*goal) {
 	blank := w.blankGoal()
-	for _, change := range changesBetween(blank.objectBefore, blank.objectAfter) {
+	for _, change := range w.Fields() {
 		goals = append(goals, blank.with(change))
 	}
 	return goals

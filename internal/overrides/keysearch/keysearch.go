@@ -42,14 +42,16 @@ type Release struct {
 // Bulk makes a search set each field that it can, even if it misses others of the same object. The search then prefers one
 // key for many fields to the key that sets each field today.
 type Bulk struct {
-	// Check returns an error if the edits must not change a field in this way. It is asked about each field that they change.
-	Check func(merge.Change) error
+	// Check returns an error if the edits must not change an object in this way. For a new object, before is nil.
+	Check func(before, after map[string]any) error
 }
 
 // Want is an object as it is rendered, and as it should be.
 type Want struct {
 	ID            manifest.ID
 	Before, After map[string]any
+	// Only holds the wanted changes, if they are not simply all differences between Before and After.
+	Only []merge.Change
 	// Template is the chart's file that renders the object.
 	Template string
 	// Shown is Before with masks for secrets and random fields, or nil. The search copies no masked field into an override.

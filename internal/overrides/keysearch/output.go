@@ -123,13 +123,11 @@ func (o *output) countMarkers(marks map[*mark]bool) map[*mark]int {
 	return places
 }
 
-// check returns the first error that a function has for a changed field.
-func (o *output) check(checkChange func(merge.Change) error) error {
+// check returns the first error that a function has for a changed object.
+func (o *output) check(checkObject func(before, after map[string]any) error) error {
 	for _, id := range slices.SortedFunc(maps.Keys(o.after), assess.CompareIDs) {
-		for _, change := range merge.Changes(o.before[id], o.after[id]) {
-			if err := checkChange(change); err != nil {
-				return err
-			}
+		if err := checkObject(o.before[id], o.after[id]); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -16,6 +16,9 @@ import (
 // missedObjects returns a phrase about the objects that an edit cannot change, such as "2 of 5 objects cannot be
 // changed". If the edit has only one target, the phrase names that target.
 func missedObjects(c *overrides.ObjectChange) string {
+	if staying := stayingImages(c); staying > 0 {
+		return finding.Count(staying, "image") + " cannot be moved"
+	}
 	missed := len(report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.App + " " + m.Object }))
 	wanted := missed + len(c.Changed) + len(c.Unchanged)
 	if wanted == 1 {
@@ -39,7 +42,12 @@ func (View) missedFields(missed []overrides.MissedField) (groups []report.Group)
 	for _, same := range group.By(missed, func(m overrides.MissedField) string { return m.Reason }) {
 		g := report.Group{Title: "NOT CHANGED: " + same[0].Reason}
 		for _, m := range same {
-			g.Row(m.App, orDash(m.Object), m.Field)
+			if m.Images == nil {
+				g.Row(m.App, orDash(m.Object), m.Field)
+			}
+			for _, image := range m.Images {
+				g.Row(m.App, m.Object, image)
+			}
 		}
 		groups = append(groups, g)
 	}

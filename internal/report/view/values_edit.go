@@ -31,6 +31,7 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	r.Add(v.notCompared(effect.Apps, false), v.changedFiles(effect.Apps), v.assumed(effect.Apps))
 	r.Add(v.unreadKeys(edits)...)
 	r.Add(report.Group{Findings: found.warnings}, v.furtherObjects(edits))
+	r.Add(mirrorWarnings(wanted)...)
 
 	r.Groups = append(r.Groups, v.editedObjects(effect.Apps)...) // Add would drop a workload that only restarts.
 	for _, a := range edits.Apps {
@@ -45,7 +46,7 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	if v.Wide && !edits.Refused() {
 		r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: wanted.Commands})
 	}
-	r.Remarks = slices.Concat(v.editRemarks(edits), effect.Notes, v.counted(effect).Lines, found.chartSources)
+	r.Remarks = slices.Concat(mirrorRemarks(wanted), v.editRemarks(edits), effect.Notes, v.counted(effect).Lines, found.chartSources)
 	if v.Wide {
 		r.Remarks = append(r.Remarks, renderedWith(effect)...)
 	}

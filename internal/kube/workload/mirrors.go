@@ -1,0 +1,93 @@
+package workload
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/distribution/reference"
+)
+
+// mirror is an argument of set registry. Both prefixes begin with a host, and end without a slash.
+type mirror struct{ from, to string }
+
+// Mirrors holds the arguments of set registry.
+type Mirrors []mirror
+
+func parseMirrors(arguments []string, _ Flags) (edits []edit, err error) {
+	seen := map[string]bool{}
+	for _, text := range arguments {
+		from, to, _ := strings.Cut(text, "=")
+		m := mirror{from: strings.TrimSuffix(from, "/"), to: strings.TrimSuffix(to, "/")}
+		if !isImagePrefix(m.from) || !isImagePrefix(m.to) { // The text is not quoted, because a URL can hold a password.
+			return nil, errors.New("expected OLD=NEW, each a host with an optional path, and without https:// or a tag, as in docker.io=mirror.example.com/hub")
+		}
+		if seen[m.from] {
+			return nil, fmt.Errorf("%s has two mirrors; leave one out", m.from)
+		}
+		seen[m.from] = true
+		edits = append(edits, edit{mirror: &m})
+	}
+	return edits, nil
+}
+
+// isImagePrefix reports whether a text is a registry's host, with or without the first folders of a repository.
+func isImagePrefix(text string) bool {
+	sample := text + "/folder/name"
+	named, err := reference.ParseNormalizedNamed(sample)
+	return err == nil && named.Name() == sample
+}
+
+// Mirrors returns the mirrors of set registry, or nil for another subcommand.
+func (c Change) Mirrors() (mirrors Mirrors) {
+	for _, e := range c.edits {
+		if e.mirror != nil {
+			mirrors = append(mirrors, *e.mirror)
+		}
+	}
+	return mirrors
+}
+
+// Sources returns the prefixes that the images move from.
+func (ms Mirrors) Sources() (prefixes []string) {
+	for _, m := range ms {
+		prefixes = append(prefixes, m.from)
+	}
+	return prefixes
+}
+
+// injectedImage stands for the image that Istio's webhook chooses.
+const injectedImage = "auto"
+
+// Move returns the name of an image at its mirror, or else the image as it is. An image without a host is one of docker.io,
+// as for the kubelet, so nginx:1 is docker.io/library/nginx:1. The longest prefix wins. An image that is at a mirror stays,
+// also if the mirror is below the old prefix.
+func (ms Mirrors) Move(image string) string {
+	named, err := reference.ParseNormalizedNamed(image)
+	if err != nil || image == injectedImage {
+		return image
+	}
+	moved, longest := image, 0
+	for _, m := range ms {
+		if isBelow(named, m.from) && len(m.from) > longest {
+			moved = m.to + strings.TrimPrefix(named.String(), m.from)
+			longest = len(m.from)
+		}
+	}
+	if slices.ContainsFunc(ms, func(m mirror) bool { return isBelow(named, m.to) && len(m.to) >= longest }) {
+		return image
+	}
+	return moved
+}
+
+// Holds reports whether an image is at one of the mirrors.
+func (ms Mirrors) Holds(image string) bool {
+	named, err := reference.ParseNormalizedNamed(image)
+	return err == nil && slices.ContainsFunc(ms, func(m mirror) bool { return isBelow(named, m.to) })
+}
+
+// isBelow reports whether a prefix is an image's repository, or its first folders.
+func isBelow(image reference.Named, prefix string) bool {
+	return strings.HasPrefix(image.Name()+"/", prefix+"/")
+}

@@ -1,0 +1,58 @@
+package overrides
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// UntaggedName is a name in an argument, a variable or a ConfigMap that begins like an image, but has no tag.
+type UntaggedName struct {
+	ObjectName
+	Name string `json:"name"`
+}
+
+// untaggedNames returns the names below the old registries that the targets still have after the edit, and that are not known
+// to be images. Such a name can be a repository that a program pulls from, but also a rule of a policy. So it is only listed.
+func untaggedNames(mirrors workload.Mirrors, targets []Target) (names []UntaggedName) {
+	if mirrors == nil {
+		return nil
+	}
+	for _, t := range targets {
+		if t.isSecret() {
+			continue
+		}
+		for _, name := range untaggedIn(mirrors, t.Object.Tree) {
+			hasName := func(text manifest.Text) bool {
+				return text.Source == t.template && strings.Contains(text.Content, name)
+			}
+			if t.app.edited == nil || slices.ContainsFunc(t.app.edited, hasName) {
+				names = append(names, UntaggedName{ObjectName: t.objectName(), Name: t.app.hide(name)})
+			}
+		}
+	}
+	return names
+}
+
+// untaggedIn returns each word of an object that begins with an old registry, unless it is one of the object's images.
+func untaggedIn(mirrors workload.Mirrors, object map[string]any) (words []string) {
+	images := imagesOf(object)
+	for _, leaf := range itempath.Leaves(object, nil) {
+		text, _ := leaf.Value.(string)
+		if !assess.CanHoldImages(leaf.At) {
+			continue
+		}
+		for word := range assess.ImageWords(text) {
+			hasHost := slices.ContainsFunc(mirrors.Sources(), func(prefix string) bool { return strings.HasPrefix(word, prefix+"/") })
+			if hasHost && mirrors.Move(word) != word && !slices.Contains(images, word) {
+				words = append(words, word)
+			}
+		}
+	}
+	slices.Sort(words)
+	return slices.Compact(words)
+}

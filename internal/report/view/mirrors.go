@@ -1,0 +1,41 @@
+package view
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// stayingImages counts the images that do not move to their mirror. An image counts once for each app.
+func stayingImages(c *overrides.ObjectChange) int {
+	staying := map[string]bool{}
+	for _, m := range c.Missed {
+		for _, image := range m.Images {
+			staying[m.App+" "+image] = true
+		}
+	}
+	return len(staying)
+}
+
+// mirrorWarnings lists each moved image whose tag no longer follows its chart, and the names that may be images too.
+func mirrorWarnings(c *overrides.ObjectChange) []report.Group {
+	pinned := report.Group{Title: "THE TAG IS PINNED: one key holds the whole image, so an update no longer changes it"}
+	for _, image := range c.Moved {
+		if image.PinnedBy != "" {
+			pinned.Row(image.App, image.PinnedBy, image.To)
+		}
+	}
+	untagged := report.Group{Title: "NOT CHANGED: these names have no tag, so they may be no images"}
+	for _, name := range c.Untagged {
+		untagged.Row(name.App, name.Object, name.Name)
+	}
+	return []report.Group{untagged, pinned}
+}
+
+// mirrorRemarks counts the images that move to a mirror.
+func mirrorRemarks(c *overrides.ObjectChange) []string {
+	if len(c.Moved) == 0 {
+		return nil
+	}
+	return []string{"Moves " + finding.Count(len(c.Moved), "image") + ". An image that an operator chooses by itself is not seen."}
+}
