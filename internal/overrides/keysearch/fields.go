@@ -39,7 +39,27 @@ func (w Want) Fields() []merge.Change {
 	if w.Only != nil {
 		return w.Only
 	}
-	return changesBetween(asObject(w.Before), asObject(w.After))
+	return withReplacedItems(changesBetween(asObject(w.Before), asObject(w.After)))
+}
+
+// withReplacedItems joins the removal of a string from a list, and the addition of another one at its index, into one change.
+// A template can make such an item of one key, as with a route's host name.
+func withReplacedItems(changes []merge.Change) (joined []merge.Change) {
+	removedAt := map[string]int{} // It holds the index in joined, by the item's path.
+	for _, c := range changes {
+		_, wasText := c.Before.(string)
+		_, isText := c.After.(string)
+		path := itempath.String(c.Path)
+		if i, wasRemoved := removedAt[path]; wasRemoved && isText && merge.IsAbsent(c.Before) {
+			joined[i].After = c.After
+			continue
+		}
+		if endsInIndex(c.Path) && wasText && merge.IsAbsent(c.After) {
+			removedAt[path] = len(joined)
+		}
+		joined = append(joined, c)
+	}
+	return joined
 }
 
 // Without returns the wanted object without the changes of some fields.

@@ -56,6 +56,13 @@ func TestFindAsksTheTemplate(t *testing.T) {
 		"flags of a map":         {spec: flagsOfMap, changes: "spec.args=[--first, --audit=a=b]", want: `--set-json 'more.audit="a=b"'; also thing/b`},
 		"a flag without a value": {spec: flagsOfMap, changes: "spec.args=[--first, --audit]", want: `--set-json 'more.audit=""'; also thing/b`},
 		"a flag that goes":       {spec: flagsOfMap, custom: "more: {x: '1'}", changes: "spec.args=[--first]", want: "--remove more.x; also thing/b"},
+		"a flag in place of another": {
+			spec: flagsOfMap, custom: "more: {x: a}", changes: "spec.args=[--first, --z=b]", want: "--remove more.x; --set more.z=b; also thing/b",
+		},
+		"an item that one key makes": {spec: "hosts:\n- {{ .Values.host }}", defaults: "host: a.test", changes: "spec.hosts=[b.test]", want: "--set host=b.test; also thing/b"},
+		"an item of a key's list": {
+			spec: "hosts: {{ toJson .Values.all }}", custom: "all: [a.test, b.test]", changes: "spec.hosts=[c.test, b.test]", want: "--set 'all[0]=c.test'; also thing/b",
+		},
 		"lines of a list, and no copy of the defaults": {
 			spec: "text: |\n  first\n{{- range concat .Values.basic .Values.more }}\n  use {{ . }};\n{{- end }}", defaults: "{basic: [p], more: []}",
 			changes: "spec.text~use p;~use p;\nuse q;", want: `--append-json 'more="q"'; also thing/b`,

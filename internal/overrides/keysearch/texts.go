@@ -22,12 +22,13 @@ func (g *goal) changedTexts() (texts []merge.Change) {
 	before, wasText := g.Before.(string)
 	after, isText := g.After.(string)
 	if isItem(g.Path) {
-		isAdded := isText && merge.IsAbsent(g.Before)
-		isRemoved := wasText && merge.IsAbsent(g.After)
-		if isAdded || isRemoved {
-			return []merge.Change{{Before: g.Before, After: g.After}}
+		if wasText {
+			texts = append(texts, merge.Change{Before: before, After: merge.Absent{}})
 		}
-		return nil
+		if isText {
+			texts = append(texts, merge.Change{Before: merge.Absent{}, After: after})
+		}
+		return texts
 	}
 	if !wasText || !isText {
 		return nil
