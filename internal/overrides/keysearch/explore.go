@@ -46,34 +46,32 @@ func (s *search) exploreOnTopOf(ctx context.Context, p plan, goals []*goal) {
 	s.numbers = onTop.numbers
 }
 
-// maxRetries limits the rounds for the markers that other markers may have hidden.
-const maxRetries = 3
-
 // test renders the chart with the markers of the goals' probes. For a field that has a value, the keys that are set come
-// first, because the marker of an unset key can hide theirs. Each later round leaves out the markers that have arrived.
+// first, because the marker of an unset key can hide theirs. Each later round leaves out markers that have arrived, to
+// show the ones that they have hidden.
 func (s *search) test(ctx context.Context, goals []*goal) {
 	s.markRound(ctx, goals, func(g *goal) []*probe {
-		return g.nextProbes(func(p *probe) bool { return p.isSet || !isScalar(g.Before) })
+		first := group.Where(g.waitingProbes(), func(p *probe) bool { return p.isSet || !isScalar(g.Before) })
+		return g.withParts(first, isPart)
 	})
-	for range maxRetries {
-		s.markRound(ctx, group.Where(goals, (*goal).mayGain), func(g *goal) []*probe {
-			return g.nextProbes(func(*probe) bool { return true })
-		})
+	for _, staysMarked := range []func(*probe) bool{isPart, isPart, isOwnPart, isOwnPart} {
+		s.markRound(ctx, group.Where(goals, (*goal).mayGain), func(g *goal) []*probe { return g.withParts(g.waitingProbes(), staysMarked) })
 	}
 }
 
-// nextProbes returns the waiting probes that pass a test, or nil. If the field is made of several keys, as an image is, it adds
-// the probes of the known parts, since only a render with all parts shows how they make up the field.
-func (g *goal) nextProbes(passes func(*probe) bool) []*probe {
-	waiting := group.Where(g.waitingProbes(), passes)
+// isPart reports whether a key that has reached a field is a part of it today. Any other may hide a key, as a digest hides the tag.
+func isPart(p *probe) bool { return p.isSet || p.standsForDefault }
+
+// isOwnPart is like isPart, but leaves out an unset key that other fields share, since it may hide the field's own.
+func isOwnPart(p *probe) bool { return p.isSet || (p.standsForDefault && !p.isElsewhere) }
+
+// withParts returns the waiting probes, and those of the keys that have reached the goal's scalar and pass a test. Only a
+// render with all parts of a field, such as an image, shows how they make it up. It returns nil if no probe is waiting.
+func (g *goal) withParts(waiting []*probe, staysMarked func(*probe) bool) []*probe {
 	if len(waiting) == 0 || !isScalar(g.Before) {
 		return waiting
 	}
-	isPartToKeep := func(p *probe) bool {
-		hidesOthers := !p.isSet && (p.wasRenderedAsValue || p.isElsewhere)
-		return p.hasArrived && !p.refused && !hidesOthers
-	}
-	return append(waiting, group.Where(g.probes, isPartToKeep)...)
+	return append(waiting, group.Where(g.probes, func(p *probe) bool { return p.hasArrived && !p.refused && staysMarked(p) })...)
 }
 
 // waitingProbes returns the probes that no render has had, and the probes whose marker another one may have hidden.
@@ -97,7 +95,8 @@ func (g *goal) mayGain() bool {
 	}
 	return slices.ContainsFunc(g.waitingProbes(), func(p *probe) bool {
 		isNearer := slices.Compare(p.distance(), best.steps[0].distance()) < 0
-		return p.sharedBy > best.goalsReached || (isNearer && !isScalar(g.Before))
+		mayBePart := isScalar(g.Before) && p.isRead && p.depth == len(g.Path)
+		return p.sharedBy > best.goalsReached || isNearer || mayBePart
 	})
 }
 

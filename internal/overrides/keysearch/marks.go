@@ -50,6 +50,8 @@ type probe struct {
 	holdsDefaults bool
 	// wasTried is true once a render has had the marker, and hasArrived once the marker has reached this goal.
 	wasTried, hasArrived bool
+	// standsForDefault is true if the key is unset, and the field has the template's default in its place.
+	standsForDefault bool
 }
 
 // probesWith returns the goal's probes for whose mark passes is true. It leaves out the probes that the chart has refused.

@@ -45,6 +45,8 @@ func (g *goal) optionsFor(arrived []*probe, tree map[string]any) (options []opti
 			if steps := p.stepsForTexts(p.markedText(tree)); steps != nil {
 				options = append(options, option{steps: steps})
 			}
+		case p.arrivesWithOffset(tree):
+			options = append(options, p.optionWithOffset())
 		case setsFieldAlone:
 			options = append(options, option{steps: []step{{probe: p, change: g.Change}}})
 		default:

@@ -80,11 +80,13 @@ func (g *goal) optionsForParts(probes []*probe, marked string) []option {
 // optionsForLine returns the ways to change one line. The first needs only the keys that are in the line today. Each other
 // adds an unset key, such as a registry or a digest, and changes no more keys than the first.
 func (g *goal) optionsForLine(marked pattern, before, after string) (options []option) {
-	unused := marked.unusedIn(before)
+	unused, isExplained := marked.unusedIn(before)
 	present := marked.without(unused...)
 	now := map[*probe]string{}
 	for i, text := range present.presentParts(before) {
-		now[present.keys[i]] = text
+		key := present.keys[i]
+		now[key] = text
+		key.standsForDefault = isExplained && !key.isSet
 	}
 	patterns := []pattern{present}
 	for i := range unused {
@@ -120,8 +122,8 @@ func (g *goal) optionFor(p pattern, now map[*probe]string, line string) (o optio
 }
 
 // unusedIn returns the indexes of the unset keys that a line lacks, in order. An unset key that the line has stands for the
-// template's default, as a tag does for the chart's appVersion.
-func (p pattern) unusedIn(line string) []int {
+// template's default, as a tag does for the chart's appVersion. It reports false if no such choice of keys gives the line.
+func (p pattern) unusedIn(line string) (indexes []int, isExplained bool) {
 	const mostUnset = 5
 	subsets := [][]int{nil}
 	for i, key := range p.keys {
@@ -135,10 +137,10 @@ func (p pattern) unusedIn(line string) []int {
 	slices.SortStableFunc(subsets, func(a, b []int) int { return len(a) - len(b) })
 	for _, subset := range subsets {
 		if p.without(subset...).gives(line) {
-			return subset
+			return subset, true
 		}
 	}
-	return nil
+	return nil, false
 }
 
 // gives reports whether the pattern gives a line while each key that is set has its present value.

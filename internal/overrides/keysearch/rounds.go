@@ -174,6 +174,9 @@ func (p *probe) arrivesIn(object map[string]any) bool {
 	if p.shape.isOfTexts() {
 		return p.markedText(object) != ""
 	}
+	if p.arrivesWithOffset(object) {
+		return true
+	}
 	change := p.goal.markerChange(p.Value) // This is the change that the marker should cause in the object.
 	if p.goal.isOfScalar() {
 		return slices.ContainsFunc(valuesAt(object, change.Path), func(value any) bool {

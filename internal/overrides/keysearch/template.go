@@ -69,8 +69,8 @@ func (g *goal) printedShape(key reads.Key, present any) (shape, bool) {
 	case isScalar(g.Before) && isEmpty(present):
 		return asInObject, true
 	case isScalar(g.Before):
-		form, share := g.shareOf(itempath.Key(key.Path), present, true)
-		return form, share != noShare
+		form, held := g.shareOf(itempath.Key(key.Path), present, true)
+		return form, held != noShare || g.offsetOf(present) != 0
 	case isItem(g.Path): // The key holds another item, which has to stay.
 		return asInObject, false
 	case isScalar(g.After):

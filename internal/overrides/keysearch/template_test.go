@@ -79,8 +79,16 @@ func TestFindAsksTheTemplate(t *testing.T) {
 		"a values file's key wins, though it is shared": {spec: shared, defaults: "{a: {}, b: {}}", custom: "class: x", changes: "spec.class=z", want: "--set class=z; also thing/b"},
 		"a shared default loses to an own key":          {spec: shared, defaults: "{a: {}, b: {}, class: x}", changes: "spec.class=z", want: "--set a.class=z"},
 		"an unset tag, among other unset parts":         {spec: image, defaults: "path: p/q", changes: "spec.image=p/q:2.x", want: "--set release=2.x; also thing/b"},
-		"a digest that is added":                        {spec: image, defaults: "path: p/q", changes: "spec.image=p/q:1@sha256:ab", want: "--set sum=sha256:ab; also thing/b"},
-		"a registry with a project":                     {spec: image, defaults: "{host: a.test, path: p/q}", changes: "spec.image=b.test/c/p/q:1", want: "--set host=b.test/c; also thing/b"},
+		"an unset digest that hides the unset tag": {
+			spec:    "image: {{ .Values.path | default \"p\" }}{{ with .Values.sum }}@{{ . }}{{ else }}:{{ .Values.release | default \"v1\" }}{{ end }}",
+			changes: "spec.image=q:v2", want: "--set path=q; --set release=v2; also thing/b",
+		},
+		"a number to which the template adds one": {
+			spec: "probe:\n{{- with .Values.custom }}{{ toYaml . | nindent 4 }}{{ else }}\n  timeout: {{ add1 .Values.seconds }}\n{{- end }}", defaults: "seconds: 1",
+			changes: "spec.probe.timeout=5", want: "--set seconds=4; also thing/b",
+		},
+		"a digest that is added":    {spec: image, defaults: "path: p/q", changes: "spec.image=p/q:1@sha256:ab", want: "--set sum=sha256:ab; also thing/b"},
+		"a registry with a project": {spec: image, defaults: "{host: a.test, path: p/q}", changes: "spec.image=b.test/c/p/q:1", want: "--set host=b.test/c; also thing/b"},
 
 		"a key that the same edit switches on": {
 			spec: "type: {{ .Values.type }}\n{{- if eq .Values.type \"Open\" }}\nallowed: {{ toJson .Values.ranges }}\n{{- end }}", defaults: "{type: Closed, ranges: []}",

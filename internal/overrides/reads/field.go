@@ -159,24 +159,35 @@ func (t *Template) ranged(m match, fieldLength int) (keys []Key) {
 	if end <= 0 {
 		return nil
 	}
-	isItsName := func(f flow) bool { return f.use == entryName && f.key == m.key[:end].then(anyStep) }
 	add := func(depth int) {
-		key := Key{Depth: depth, Guards: m.guards, HasNames: slices.ContainsFunc(t.flows, isItsName)}
+		key := Key{Depth: depth, Guards: m.guards, HasNames: t.hasNames[m.key[:end].then(anyStep)]}
 		keys = append(keys, t.keysOf(m.key[:end], key)...)
 	}
-	if m.shared == fieldLength { // The range can print the lines of a text, or the items of a list.
-		add(fieldLength)
+	isAroundField := m.shared == len(m.steps) && m.shared == fieldLength-1
+	if m.shared == fieldLength || isAroundField { // The range can print the lines of a text, or whole items of a list.
+		add(m.shared)
 	}
 	for i, step := range slices.Backward(m.steps) {
 		if step != anyStep && !isItem(step) {
 			continue
 		}
-		if i < m.shared { // The range prints this item or entry, and the field is in it.
+		if i < m.shared && !t.rangesInside(m.key[:end], pathOf(m.steps[:i+1])) { // The range prints the item or entry that has the field.
 			add(i)
 		}
 		break
 	}
 	return keys
+}
+
+// rangesInside reports whether the template tests a key only inside a list item. A range over that key does not make the item.
+func (t *Template) rangesInside(key, item path) (isInside bool) {
+	for _, f := range t.tests[key] {
+		if item.isWithin(f.at) {
+			return false
+		}
+		isInside = isInside || f.at.isWithin(item)
+	}
+	return isInside
 }
 
 func distinctKeys(keys []Key) (kept []Key) {
@@ -208,10 +219,16 @@ func (t *Template) placeOf(onPath []match, value any, fieldLength int) Place {
 	} else if i := slices.IndexFunc(lines, isLikely); i >= 0 {
 		line = lines[i]
 	}
-	there := group.Where(onPath, func(m match) bool { return m.at.isWithin(line.at) })
+	there := group.Where(onPath, func(m match) bool { return m.at.isWithin(line.at) && !t.decidesOnObject(m.flow) })
 	place := Place{File: line.source.name, Line: 1 + strings.Count(line.source.text[:line.offset], "\n"), Keys: t.keysAmong(there)}
 	place.IsConstant = t.isComplete && hasValue(line) && len(place.Keys) == 0
 	return place
+}
+
+// decidesOnObject reports whether a flow is a test that decides whether the object is rendered at all.
+func (t *Template) decidesOnObject(f flow) bool {
+	isAtKind := func(test flow) bool { return test.document == f.document && pathOf([]string{"kind"}).isWithin(test.at) }
+	return f.use == tested && slices.ContainsFunc(t.tests[f.key], isAtKind)
 }
 
 // keysAmong returns the keys of some flows, each once. For the entries of a ranged map or list, that is the map or the list.

@@ -20,6 +20,9 @@ type Template struct {
 	subchart  values.Path
 	// itemNames holds each name that the template can give a list item, by the item's step.
 	itemNames map[string][]flow
+	// tests holds the flows that test each key. hasNames is true for the entries whose names are printed.
+	tests    map[path][]flow
+	hasNames map[path]bool
 	// isComplete is false if the walk has stopped at a limit.
 	isComplete bool
 }
@@ -27,19 +30,32 @@ type Template struct {
 // Of walks the template file of a name, such as web/charts/cache/templates/service.yaml. The values are those that the
 // templates of the whole chart see.
 func Of(trees engine.Trees, name string, effective map[string]any) *Template {
-	t := &Template{name: name, effective: effective, subchart: subchartOf(name), itemNames: map[string][]flow{}}
+	t := &Template{name: name, effective: effective, subchart: subchartOf(name)}
 	w := &walk{trees: trees, template: t, included: map[string][]inclusion{}, nesting: map[string]int{}}
 	t.flows = w.run(trees.Lookup(name), trees.Text, topScope())
 	t.isComplete = !w.isOver()
+	t.index()
+	return t
+}
+
+// index fills the maps in which a query looks up flows.
+func (t *Template) index() {
+	t.itemNames = map[string][]flow{}
+	t.tests = map[path][]flow{}
+	t.hasNames = map[path]bool{}
 	for _, f := range t.flows {
-		steps := f.at.steps()
-		last := len(steps) - 1
-		namesItem := last > 0 && steps[last] == "name" && isItem(steps[last-1])
-		if f.use == written && namesItem {
-			t.itemNames[steps[last-1]] = append(t.itemNames[steps[last-1]], f)
+		switch f.use {
+		case tested:
+			t.tests[f.key] = append(t.tests[f.key], f)
+		case entryName:
+			t.hasNames[f.key] = true
+		case written:
+			steps := f.at.steps()
+			if last := len(steps) - 1; last > 0 && steps[last] == "name" && isItem(steps[last-1]) {
+				t.itemNames[steps[last-1]] = append(t.itemNames[steps[last-1]], f)
+			}
 		}
 	}
-	return t
 }
 
 // subchartOf returns the key of the subchart that has a template. Helm names a subchart's folder after its alias.

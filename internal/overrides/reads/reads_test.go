@@ -81,6 +81,7 @@ func TestKeysOfAField(t *testing.T) {
 		"a range that makes items":   {template: "env:\n{{- range $k, $v := .Values.x }}\n- name: {{ $k }}{{ end }}", field: "env[name=A]", want: "*x@2 *x@1 ?x@2"},
 		"a range that makes entries": {template: "a:\n{{- range $k, $v := .Values.x }}\n{{ $k | nindent 2 }}: {{ $v }}{{ end }}", field: "a.b", want: "*x@2 *x@1 ?x@1"},
 		"a range that makes objects": {template: "{{ range .Values.x }}\n---\na: {{ .n }}{{ end }}", values: "x: {p: {}, q: {}}", field: "a", want: "x.p.n@1 x.q.n@1 *x@1 ?x@1"},
+		"a range inside an item":     {template: "l:\n- a:\n  {{- range .Values.x }}\n    {{ . }}{{ end }}\n  b: 1", field: "l[0].b"},
 		"another document":           {template: "kind: Other\na: {{ .Values.x }}\n---\nkind: Own\na: {{ .Values.y }}", field: "a", want: "y@1"},
 	} {
 		t.Run(name, func(t *testing.T) {
