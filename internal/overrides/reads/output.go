@@ -227,8 +227,8 @@ func (o *output) placesOf(part flow) []flow {
 	return []flow{inList}
 }
 
-// print follows the output of an action. It returns the number of new flows.
-func (o *output) print(value flows) int {
+// action follows the output of an action. It returns the number of new flows.
+func (o *output) action(value flows) int {
 	before := len(o.flows)
 	if o.lastWritten > 0 {
 		o.flows[o.lastWritten-1].isConstant = false

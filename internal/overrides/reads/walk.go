@@ -100,10 +100,10 @@ func (f *frame) node(node parse.Node) {
 	case *parse.ActionNode:
 		value := f.pipeline(n.Pipe)
 		if len(n.Pipe.Decl) == 0 {
-			f.work += f.out.print(value)
+			f.work += f.out.action(value)
 		}
 	case *parse.TemplateNode:
-		f.work += f.out.print(f.include(n.Name, f.pipeline(n.Pipe)))
+		f.work += f.out.action(f.include(n.Name, f.pipeline(n.Pipe)))
 	case *parse.IfNode:
 		f.branch(&n.BranchNode)
 	case *parse.WithNode:
