@@ -32,13 +32,14 @@ func (c *description) stateAssumptions() {
 	}
 }
 
+const ifDeployed = "if the app is deployed as assumed"
+
 // stateDoubt gives a condition to the risks and the failure of an app that is only assumed to exist.
 func (c *description) stateDoubt() {
 	doubt := c.Pair.Root().Doubt
 	if doubt == "" {
 		return
 	}
-	const ifDeployed = "if the app is deployed as assumed"
 	addTo := func(risks []assess.Risk) {
 		for i, r := range risks {
 			if !strings.Contains(r.Condition, doubt) { // A loss has the more exact one already.

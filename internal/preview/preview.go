@@ -6,7 +6,6 @@ package preview
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
@@ -64,7 +63,13 @@ type Request struct {
 	History func() *filelog.Log
 	// Server judges the added and changed objects.
 	Server dryrun.Server
+	// LongNames gives apps of one name the longer ones of graph.TellApart.
+	LongNames bool
+	// Inspect is called with all pairs, once those that differ are rendered. It may be nil.
+	Inspect func([]*graph.Pair)
 
+	// isNew selects the apps that Validate takes for new. It is nil in a preview of a change.
+	isNew  func(*graph.Pair) bool
 	argoCD argoversion.Version // the version of one comparison
 }
 
@@ -107,26 +112,21 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	assume.Roots(ctx, apps, base, work)
 
 	// 4. Pair the two trees, and guess an app for the changed files that no known app reads.
-	pairs, failedGuesses := pairApps(ctx, apps, base, work, request.Apps)
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-
 	// 5. List the changed files that are still unread.
-	unread := accountForFiles(apps, pairs, failedGuesses)
-	if len(pairs)+len(unread)+len(apps.Operator.Inputs) == 0 {
-		return nil, fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
+	pairs, unread, err := request.selectPairs(ctx, apps, base, work)
+	if err != nil {
+		return nil, err
 	}
 
 	// 6. Render the selected pairs whose inputs differ, or whose new manifest is refused.
-	if err := graph.Select(pairs, request.Apps); err != nil {
-		return nil, err
-	}
 	answers := effect.AskAboutDeclarations(ctx, request.Cluster.Server(request.Server, false), pairs)
 	compared, others := splitPairs(pairs, answers)
 	comparisons, assumptions := renderAll(ctx, compared, assume.FindAPIs(ctx, apps, pairs, compared), request.Progress)
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
 		return nil, err
+	}
+	if request.Inspect != nil {
+		request.Inspect(pairs)
 	}
 
 	// 7. Work out what each sync refuses, deletes and risks.
@@ -154,7 +154,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 		isRollback: request.IsRollback,
 	}
 	descriptions := make([]*description, len(comparisons))
-	err := concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
+	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
 		descriptions[i] = d.start(c, maskers[i])
 		descriptions[i].tryKeys(ctx)
 	})

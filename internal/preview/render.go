@@ -14,32 +14,54 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
-// Render renders the apps of the work tree, which it finds as Run does, and sorts them by name. It assumes no APIs. What
-// cannot be rendered is part of the result, not an error.
-func Render(ctx context.Context, repo *source.Repo, request Request, options export.Options) ([]export.App, error) {
+// Apps holds the Applications and sets of a work tree, each after its owner. They render on demand.
+type Apps struct {
+	Pairs   []*graph.Pair
+	workers *tools.Tools
+}
+
+// FindApps finds the apps of the work tree as Run does. The caller must call Close.
+func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, error) {
 	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
 	request.argoCD = request.Cluster.ArgoVersion()
-	workers := tools.New(request.Worker)
-	defer workers.Close()
-	apps := graph.New(repo, changeset.New(repo), request.loader(workers), request.options())
+	found := &Apps{workers: tools.New(request.Worker)}
+	apps := graph.New(repo, changeset.New(repo), request.loader(found.workers), request.options())
 	base, work := apps.FindForests(ctx)
 	assume.Roots(ctx, apps, base, work)
-	pairs := slices.DeleteFunc(apps.PairOwners(ctx, base, work).Current(), func(p *graph.Pair) bool {
-		return p.IsAtOrBelow(func(above *graph.Pair) bool { return above.After == nil || above.Orphan })
-	})
-	if err := ctx.Err(); err != nil {
+	found.Pairs = currentPairs(ctx, apps, base, work)
+	err := ctx.Err()
+	if err == nil && len(found.Pairs) == 0 {
+		err = errNoApps(repo)
+	}
+	if err != nil {
+		found.Close()
 		return nil, err
 	}
-	if len(pairs) == 0 {
-		return nil, fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
+	return found, nil
+}
+
+// Close ends the processes that run Kustomize and Jsonnet.
+func (a *Apps) Close() { a.workers.Close() }
+
+func errNoApps(repo *source.Repo) error {
+	return fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
+}
+
+// Render renders the apps of the work tree, and sorts them by name. It assumes no APIs. What cannot be rendered is part of
+// the result, not an error.
+func Render(ctx context.Context, repo *source.Repo, request Request, options export.Options) ([]export.App, error) {
+	found, err := FindApps(ctx, repo, request)
+	if err != nil {
+		return nil, err
 	}
-	if err := graph.Select(pairs, request.Apps); err != nil {
+	defer found.Close()
+	if err := graph.Select(found.Pairs, request.Apps); err != nil {
 		return nil, err
 	}
 	options.Detector = request.Detector
-	rendered, err := export.Apps(ctx, pairs, options)
+	rendered, err := export.Apps(ctx, found.Pairs, options)
 	slices.SortStableFunc(rendered, func(a, b export.App) int { return strings.Compare(a.Name, b.Name) })
 	return rendered, err
 }

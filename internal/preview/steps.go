@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
@@ -40,6 +41,38 @@ func (r Request) optionsWith(operated *platform) graph.Options {
 	options.Outside = operated.withoutInline(options.Outside)
 	options.Operator = operated.actions()
 	return options
+}
+
+// selectPairs returns all pairs with their interest set, and an entry for each changed file that none of them reads.
+func (r Request) selectPairs(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) (pairs []*graph.Pair, unread []result.App, err error) {
+	if r.isNew != nil {
+		pairs = currentPairs(ctx, apps, base, work)
+	} else {
+		var failedGuesses map[string]error
+		pairs, failedGuesses = pairApps(ctx, apps, base, work, r.Apps)
+		unread = accountForFiles(apps, pairs, failedGuesses)
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, nil, err
+	}
+	if len(pairs)+len(unread)+len(apps.Operator.Inputs) == 0 {
+		return nil, nil, errNoApps(apps.Repo)
+	}
+	if r.LongNames {
+		graph.TellApart(pairs)
+	}
+	if err := graph.Select(pairs, r.Apps); err != nil {
+		return nil, nil, err
+	}
+	if r.isNew != nil {
+		graph.SelectAsNew(pairs, r.isNew)
+	}
+	return pairs, unread, nil
+}
+
+// currentPairs returns the Applications and sets that the work tree has, each after its owner.
+func currentPairs(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) []*graph.Pair {
+	return group.Where(apps.PairOwners(ctx, base, work).Current(), (*graph.Pair).IsCurrent)
 }
 
 // pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it

@@ -4,6 +4,7 @@ package tree
 import (
 	"encoding/json"
 	"maps"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -57,18 +58,33 @@ func Differs(a, b map[string]any, path values.Path) bool {
 	return path != nil && (inA != inB || !values.Equal(x, y))
 }
 
-// Without returns a tree without a key. The map around that key stays, even if it is then empty. The result shares all
-// other subtrees.
+// Without returns a tree without a key, whose path can lead through items of lists. The map around that key stays, even if
+// it is then empty. The result shares all other subtrees.
 func Without(tree map[string]any, key values.Path) map[string]any {
-	inner, isMap := tree[key[0].Key].(map[string]any)
-	tree = maps.Clone(tree)
-	switch {
-	case len(key) == 1:
-		delete(tree, key[0].Key)
-	case isMap:
-		tree[key[0].Key] = Without(inner, key[1:])
+	return without(tree, key).(map[string]any)
+}
+
+func without(value any, key values.Path) any {
+	step, rest := key[0], key[1:]
+	switch v := value.(type) {
+	case map[string]any:
+		v = maps.Clone(v)
+		inner, isSet := v[step.Key]
+		if len(rest) == 0 {
+			delete(v, step.Key)
+		} else if isSet {
+			v[step.Key] = without(inner, rest)
+		}
+		return v
+	case []any:
+		isInItem := step.IsIndex && step.Index < len(v) && len(rest) > 0
+		if isInItem {
+			v = slices.Clone(v)
+			v[step.Index] = without(v[step.Index], rest)
+		}
+		return v
 	}
-	return tree
+	return value
 }
 
 // Nested returns a tree that has only the given value, at a path of keys.

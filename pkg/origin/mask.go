@@ -19,7 +19,7 @@ type masker struct {
 	texts    redact.Index
 }
 
-func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []*values.Document, texts secret.Texts) *masker {
+func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []map[string]any, texts secret.Texts) *masker {
 	m := &masker{detector: detector, leaves: leaves, keys: map[[2]string]string{}}
 	for generation := 0; ; generation++ {
 		tree, some := map[string]any{}, false
@@ -35,7 +35,7 @@ func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []*values.Do
 		m.hits = append(m.hits, mask.Find(detector, tree))
 	}
 	for _, layer := range layers { // only the app's own files: chart defaults are public
-		texts = slices.Concat(texts, detector.Texts(layer.Values))
+		texts = slices.Concat(texts, detector.Texts(layer))
 	}
 	m.texts = redact.NewIndex(texts)
 	return m

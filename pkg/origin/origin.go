@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -24,6 +25,9 @@ type Input struct {
 	Detector *secret.Detector
 	// Hidden holds texts to mask in addition to the secrets found in the files.
 	Hidden secret.Texts
+	// Stack takes the place of the app's two files, if it is set. Its layers are named after their field, or else "file".
+	// The report then has no Removable keys.
+	Stack []valuesinput.Layer
 }
 
 // New traces the values of an app to their files. It wraps the errors of chart.Chart.Trace.
@@ -43,12 +47,21 @@ func New(in Input) (*Report, error) {
 			r.layers[i] = &values.Document{}
 		}
 	}
-	traced, err := r.chart.Trace(r.layers[0].Values, r.layers[1].Values)
+	layers := []map[string]any{r.layers[0].Values, r.layers[1].Values}
+	if in.Stack != nil {
+		layers = nil
+		for _, layer := range in.Stack {
+			layers = append(layers, layer.Values)
+		}
+	}
+	traced, err := r.chart.Trace(layers...)
 	if err != nil {
 		return nil, fmt.Errorf("values of %s: %w", in.App.ID, err)
 	}
-	report.Removable = r.removable(traced)
-	mask := newMask(in.Detector, traced, r.layers[:], in.Hidden)
+	if in.Stack == nil {
+		report.Removable = r.removable(traced)
+	}
+	mask := newMask(in.Detector, traced, layers, in.Hidden)
 	for i, t := range traced {
 		if t.Gone && !slices.ContainsFunc(t.Entries, func(e chart.Entry) bool { return e.Value != nil }) {
 			continue // the null removed nothing
@@ -98,6 +111,10 @@ func (r *reader) origin(e chart.Entry) Origin {
 			o.Line, _ = doc.Position(e.Path)
 		}
 		return o
+	}
+	if r.in.Stack != nil {
+		layer := r.in.Stack[e.Layer]
+		return Origin{Layer: Layer(cmp.Or(layer.Field, "file")), File: layer.File, Line: layer.Line(e.Path)}
 	}
 	o.File = r.layers[e.Layer].Name
 	o.Line, _ = r.layers[e.Layer].Position(e.Path)

@@ -54,7 +54,8 @@ type kustomizeSource struct {
 	// settings holds the kustomizations, and the value files of their charts.
 	settings []File
 	// charts holds those that its kustomizations render.
-	charts []Chart
+	charts   []Chart
+	inflated []*inflatedChart
 	// generated holds the files of the snapshot that are made for each render, by their paths.
 	generated map[string]func(context.Context, engine.Options) ([]byte, error)
 }

@@ -10,13 +10,13 @@ import (
 	"strings"
 
 	"sigs.k8s.io/kustomize/api/konfig"
-
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -32,6 +32,8 @@ type inflatedChart struct {
 	inherited string
 	// valueFiles starts with valuesFile, or with the chart's own values if that is not set.
 	valueFiles []File
+	// kustomization is the file that has the entry.
+	kustomization string
 }
 
 // followCharts replaces the charts of a kustomization with a first component that has their output. So their objects
@@ -65,6 +67,7 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 		w.charts++
 		w.result.settings = append(w.result.settings, inflated.valueFiles...)
 		w.result.charts = append(w.result.charts, inflated.files)
+		w.result.inflated = append(w.result.inflated, inflated)
 		w.result.generated[path.Join(dir, chartsFolder, name)] = inflated.render
 	}
 	w.result.generated[path.Join(dir, chartsFolder, chartMarker)] = w.loader.markCharts
@@ -111,7 +114,7 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	}
 	dir := path.Join(home, entry.Name)
 	checkout, isPulled := w.findChart(ctx, k, entry, dir)
-	c := &inflatedChart{HelmChart: entry, loader: w.loader, rendering: w.chartRendering(entry)}
+	c := &inflatedChart{HelmChart: entry, loader: w.loader, rendering: w.chartRendering(entry), kustomization: k.file.Name}
 	found := wordsOf([]byte(phrase.JSON(entry.ValuesInline)))
 	for i, name := range slices.Concat([]string{cmp.Or(entry.ValuesFile, path.Join(dir, "values.yaml"))}, entry.AdditionalValuesFiles) {
 		file := File{Name: name}
@@ -191,14 +194,28 @@ func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
 	return rendering
 }
 
-// render returns the output of helm template.
-func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]byte, error) {
+// KustomizedCharts loads the charts that a kustomization renders with helmCharts. Each has one layer, which is named after
+// the kustomization. A chart that does not load is left out, because rendering the source reports its error.
+func (s *Source) KustomizedCharts() (releases []*Release) {
+	k, isKustomization := s.renderer.(*kustomizeSource)
+	if !isKustomization {
+		return nil
+	}
+	for _, c := range k.inflated {
+		if release, err := c.release(); err == nil {
+			releases = append(releases, release)
+		}
+	}
+	return releases
+}
+
+// release loads the chart, and merges its values.
+func (c *inflatedChart) release() (*Release, error) {
 	loaded, _, err := c.files.Load()
 	if err != nil {
 		return nil, err
 	}
 	rendering := c.rendering
-	rendering.Engine = options
 	if c.Namespace == "" && c.inherited != "" && c.loader.ArgoCD.Has(argoversion.ChartNamespaces) {
 		rendering.Namespace = c.inherited
 	}
@@ -212,7 +229,18 @@ func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]b
 			return nil, err
 		}
 	}
-	documents, err := loaded.Render(ctx, rendering)
+	layer := Layer{Document: &values.Document{Name: c.kustomization, Values: rendering.Values}}
+	return &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values, Layers: []Layer{layer}}, nil
+}
+
+// render returns the output of helm template.
+func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]byte, error) {
+	release, err := c.release()
+	if err != nil {
+		return nil, err
+	}
+	release.Engine = options
+	documents, err := release.Chart.Render(ctx, release.Rendering)
 	if err != nil {
 		return nil, err
 	}

@@ -50,17 +50,19 @@ func (s *loading) load(ctx context.Context) {
 	s.fail(s.open(ctx))
 	s.fail(s.nameInstance())
 	s.fail(s.applyOverrides())
-	switch tool, err := s.tool(); {
+	tool, err := s.tool()
+	s.Tool = tool
+	switch {
 	case err != nil:
 		s.fail(err)
-	case tool == toolHelm:
+	case tool == ToolHelm:
 		s.loadHelm(ctx)
 	case s.checkout.Files == nil:
-	case tool == toolDirectory:
+	case tool == ToolDirectory:
 		s.loadDirectory()
-	case tool == toolKustomize:
+	case tool == ToolKustomize:
 		s.loadKustomize(ctx)
-	case tool == toolPlugin:
+	case tool == ToolPlugin:
 		s.loadPlugin(ctx)
 	}
 	s.Options = phrase.JSON(s.options) + s.buildFlags
@@ -97,18 +99,18 @@ func (s *loading) has(name string) bool {
 
 // The tools that render a source, by their fields in it.
 const (
-	toolHelm      = "helm"
-	toolDirectory = "directory"
-	toolKustomize = "kustomize"
-	toolPlugin    = "plugin"
+	ToolHelm      = "helm"
+	ToolDirectory = "directory"
+	ToolKustomize = "kustomize"
+	ToolPlugin    = "plugin"
 )
 
 // tool returns the tool that Argo CD picks: the one that has options, or else the one whose file is in the folder.
 func (s *loading) tool() (string, error) {
 	var named []string
 	for tool, isSet := range map[string]bool{
-		toolHelm: s.options.Helm != nil, toolDirectory: s.options.Directory != nil,
-		toolKustomize: s.options.Kustomize != nil, toolPlugin: s.options.Plugin != nil,
+		ToolHelm: s.options.Helm != nil, ToolDirectory: s.options.Directory != nil,
+		ToolKustomize: s.options.Kustomize != nil, ToolPlugin: s.options.Plugin != nil,
 	} {
 		if isSet {
 			named = append(named, tool)
@@ -121,20 +123,20 @@ func (s *loading) tool() (string, error) {
 	case len(named) == 1:
 		return named[0], nil
 	case s.Chart != "", s.checkout.Files == nil:
-		return toolHelm, nil
+		return ToolHelm, nil
 	}
 	if err := s.refuseLink(); err != nil {
 		return "", err
 	}
 	entries, err := fs.ReadDir(s.checkout.Files, s.checkout.Dir)
-	tool := toolDirectory
+	tool := ToolDirectory
 	for _, entry := range entries { // The last file decides, and Argo CD takes any name that ends in Chart.yaml.
 		switch {
 		case entry.IsDir():
 		case strings.HasSuffix(entry.Name(), ChartFile):
-			tool = toolHelm
+			tool = ToolHelm
 		case IsKustomization(entry.Name()):
-			tool = toolKustomize
+			tool = ToolKustomize
 		}
 	}
 	return tool, err

@@ -84,6 +84,8 @@ type Source struct {
 	argocd.Source
 	// Err is set if the files already show that the source cannot be rendered.
 	Err error
+	// Tool is the tool that renders the source, such as ToolHelm. A source whose files are not available counts as a chart.
+	Tool string
 	// Options identifies the settings of the source, after override files and variables are applied.
 	Options string
 	// Overrides and ValueFiles hold the override files and the value files, in the order in which they apply.

@@ -127,7 +127,8 @@ func (n *Node) load(ctx context.Context) {
 	})
 }
 
-func (n *Node) loadApp(ctx context.Context) {
+// loadSources reads the files of an Application's sources.
+func (n *Node) loadSources(ctx context.Context) {
 	sources, err := render.Sources(n.App)
 	if err != nil && n.depth == 0 && changeset.IsInKustomization(n.Side.Tree, n.File) {
 		err = render.Unsupported("the Application is not complete, so it may be a Kustomize patch")
@@ -143,6 +144,13 @@ func (n *Node) loadApp(ctx context.Context) {
 		in.Key = fmt.Sprintln(identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.Reads.Content(), in.Err)
 		n.Inputs = append(n.Inputs, in)
 		n.Assumptions = append(n.Assumptions, assumptionsOf(in.Source)...)
+	}
+}
+
+func (n *Node) loadApp(ctx context.Context) {
+	n.loadSources(ctx)
+	if n.Broken != nil {
+		return
 	}
 	if twin := n.twin(ctx); twin != nil {
 		n.Hidden = twin.Hidden

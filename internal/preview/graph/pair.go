@@ -30,6 +30,8 @@ type Pair struct {
 	// replaced marks a pair, and all that it owns, that another pair has taken the place of.
 	replaced bool
 	Interest interest
+	// where tells the pair from the others of its name, or is "".
+	where string
 
 	prunings concurrent.Cache[struct{}, *assess.Pruning]
 }
@@ -42,24 +44,17 @@ func (p *Pair) Node() *Node {
 	return p.Before
 }
 
-// Name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app
-// of the platform.
-func (p *Pair) Name() string {
-	n := p.Node()
-	if n.App != nil && !n.Guessed {
-		if form, moved := n.App.InNewForm(); moved {
-			return form.ID.String()
-		}
-	}
-	return n.Name
-}
-
 // Root returns the topmost owner of the pair, or the pair itself.
 func (p *Pair) Root() *Pair {
 	for p.Owner != nil {
 		p = p.Owner
 	}
 	return p
+}
+
+// IsCurrent reports whether the work tree has the pair, and all its owners.
+func (p *Pair) IsCurrent() bool {
+	return !p.IsAtOrBelow(func(above *Pair) bool { return above.After == nil || above.Orphan })
 }
 
 // IsPassedOver reports whether the root of the pair is in git, but a known app leaves out its file.

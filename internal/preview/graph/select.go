@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -25,6 +26,9 @@ const (
 // Select sets the interest of each pair, from the names of apps. Without names, it selects all. It
 // returns an error for an unknown name.
 func Select(pairs []*Pair, apps []string) error {
+	if slices.ContainsFunc(apps, func(name string) bool { return strings.Contains(name, "@") }) {
+		TellApart(pairs)
+	}
 	known := map[string]bool{}
 	for _, p := range pairs {
 		goesWithOwner := p.After == nil && p.Owner != nil && p.Owner.Interest == Selected
@@ -34,7 +38,7 @@ func Select(pairs []*Pair, apps []string) error {
 		if len(apps) == 0 {
 			continue
 		}
-		for _, name := range append(p.Before.Names(), p.After.Names()...) {
+		for _, name := range slices.Concat(p.Before.Names(), p.After.Names(), []string{p.Name()}) {
 			known[name] = true
 			if slices.Contains(apps, name) {
 				p.Interest = Selected
@@ -52,6 +56,19 @@ func Select(pairs []*Pair, apps []string) error {
 		}
 	}
 	return nil
+}
+
+// SelectAsNew selects the pairs that pass a test, and takes each for one that only the work tree has. It takes each other pair
+// for one that does not change. The work tree must have all of them.
+func SelectAsNew(pairs []*Pair, isNew func(*Pair) bool) {
+	for _, p := range pairs {
+		if isNew(p) {
+			p.Before, p.Interest = nil, Selected
+		} else {
+			p.Before, p.Interest = p.After, Unselected
+		}
+		p.Recreated = false
+	}
 }
 
 // hint returns the end of the message about an unknown name. The known names include those of sets.

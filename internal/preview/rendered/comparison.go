@@ -113,7 +113,7 @@ func (c *Comparison) renderSide(ctx context.Context, side *Side, other *graph.No
 	}
 	side.Failed = side.Broken
 	for _, in := range side.Inputs {
-		if loaded := newRelease(side.Node, in); loaded != nil {
+		if loaded := NewRelease(side.Node, in); loaded != nil {
 			side.Releases = append(side.Releases, loaded)
 		}
 		texts, err := in.ObjectsReusing(ctx, c.Before.Texts, c.Parsed)

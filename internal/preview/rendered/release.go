@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -19,14 +21,10 @@ type Release struct {
 }
 
 // Layer is a value file, the inline values or the parameters of a source.
-type Layer struct {
-	Values object
-	File   string
-	Line   func(values.Path) int
-}
+type Layer = valuesinput.Layer
 
-// newRelease returns nil if the source is no chart, or does not load.
-func newRelease(n *graph.Node, in *graph.Input) *Release {
+// NewRelease returns nil if the source is no chart, or does not load.
+func NewRelease(n *graph.Node, in *graph.Input) *Release {
 	loaded, _ := in.Release() // Rendering the source reports the error.
 	if loaded == nil {
 		return nil
@@ -37,7 +35,7 @@ func newRelease(n *graph.Node, in *graph.Input) *Release {
 	}
 	if in.Chart == "" && n.Side.Own(in.RepoURL, in.TargetRevision) {
 		if doc, err := n.Side.Graph.Loader.Helm.Parse(loaded.Defaults.Name, loaded.Defaults.Text); err == nil {
-			out.Defaults = []Layer{{doc.Values, doc.Name, linesOf(doc)}}
+			out.Defaults = []Layer{{Values: doc.Values, File: doc.Name, Line: linesOf(doc)}}
 		}
 	}
 	return out
@@ -53,11 +51,12 @@ func linesOf(doc *values.Document) func(values.Path) int {
 // locate finds the place of a layer: its file, the last override file that sets its field, or the Application.
 func (r *Release) locate(l render.Layer) Layer {
 	if l.Field == "" {
-		return Layer{l.Values, l.Name, linesOf(l.Document)}
+		return Layer{Values: l.Values, File: l.Name, Line: linesOf(l.Document)}
 	}
 	field := values.Path{}.Key("helm").Key(l.Field)
 	file, lineOf := r.Of.File, func(at values.Path) int { return r.Of.LineOf(slices.Concat(graph.PathOf(r.In.Source.Source), at)) }
 	hasLines := r.Of.Locate != nil
+	written, _ := values.Lookup(r.Of.Tree, slices.Concat(graph.PathOf(r.In.Source.Source), field))
 	for _, override := range r.In.Overrides {
 		doc, err := values.Parse(override.Name, override.Text)
 		if err != nil {
@@ -67,17 +66,32 @@ func (r *Release) locate(l render.Layer) Layer {
 			file = override.Name
 			lineOf = linesOf(doc)
 			hasLines = true
+			written = value
 		}
 	}
-	return Layer{l.Values, file, func(at values.Path) int {
+	return Layer{Values: l.Values, File: file, Field: l.Field, Line: func(at values.Path) int {
 		switch {
 		case l.Field == render.FieldValuesObject:
 			return lineOf(slices.Concat(field, at))
 		case l.Field == render.FieldValues && hasLines: // This assumes a block scalar.
 			return lineOf(field) + linesOf(l.Document)(at)
 		}
+		if i := ParameterOf(written, at); i >= 0 {
+			return lineOf(field.Index(i).Key("value"))
+		}
 		return lineOf(field)
 	}}
+}
+
+// ParameterOf returns the index of the last item of helm.parameters that sets exactly a key, or -1.
+func ParameterOf(parameters any, key values.Path) int {
+	items, _ := parameters.([]any)
+	for i, item := range slices.Backward(items) {
+		if kube.NestedString(item, "name") == key.Name() {
+			return i
+		}
+	}
+	return -1
 }
 
 func merged(layers []Layer) (tree object) {

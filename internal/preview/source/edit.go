@@ -31,10 +31,10 @@ func OpenEdit(ctx context.Context, o Options, before, after map[string][]byte) (
 	return r, nil
 }
 
-// OpenWorkTree returns a repo for a command that reads only the work tree. Without git or a commit, Options.Dir is the root
-// of the files.
+// OpenWorkTree returns a repo for a command that reads only the work tree. Its base is HEAD, unless Options.Base is set.
+// Without git or a commit, Options.Dir is the root of the files.
 func OpenWorkTree(ctx context.Context, o Options) (*Repo, error) {
-	o.Base = Head
+	o.Base = cmp.Or(o.Base, Head)
 	if _, err := gitcmd.FindReader(o.Dir).Output(ctx, "rev-parse", "--verify", Head); err != nil {
 		return openWith(ctx, o, (*Repo).openFolder)
 	}

@@ -26,3 +26,8 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 	overlaid.note = t.note
 	return overlaid
 }
+
+// With returns a side that is like s, but in which the given files have the given content.
+func (s *Side) With(files map[string][]byte) *Side {
+	return &Side{Tree: s.Tree.With(files), repo: s.repo, revision: s.revision}
+}

@@ -39,6 +39,8 @@ type Options struct {
 	Map           map[string]string // folders of clones by URL; the repo's own folder makes the URL this repo
 	Charts, Cache string            // --charts, and the chart cache if it is not the default one
 	Fetch         bool              // allows the network
+	Staged        bool              // reads what git commit would commit, in place of the work tree
+	IndexFile     string            // the GIT_INDEX_FILE of a hook, or ""
 	Helm          helm.Major
 	Kustomize     kustomize.Flags // replaces the build options that the repo sets, unless From is empty
 }
@@ -111,7 +113,7 @@ func (r *Repo) open(ctx context.Context) error {
 	r.Base, r.Work = &Side{repo: r}, &Side{repo: r}
 	var group errgroup.Group
 	group.Go(func() (err error) {
-		r.Work.Tree, err = r.own.workTree(ctx, r.temp)
+		r.Work.Tree, err = r.own.workTree(ctx, r.temp, r.options)
 		return err
 	})
 	if err := cmp.Or(r.openBase(ctx), group.Wait(), r.openOthers(ctx)); err != nil {
@@ -225,6 +227,13 @@ func (r *Repo) newFolder(dir string) string {
 		return ""
 	}
 	return name
+}
+
+// Options returns the options with which the repo can be opened again.
+func (r *Repo) Options() Options {
+	options := r.options
+	options.Dir = r.Root
+	return options
 }
 
 // Alias makes a URL name this repo too.

@@ -16,9 +16,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// workTree returns the files that git add -A would commit. It stores the changed ones as blobs.
-func (c *clone) workTree(ctx context.Context, temp string) (*Tree, error) {
-	records, err := c.git.Records(ctx, nil, "ls-files", "-z", "-t", "--stage", "--modified", "--others", "--exclude-standard")
+// workTree returns the files that git add -A would commit, or only the staged ones. It stores the changed ones as blobs.
+func (c *clone) workTree(ctx context.Context, temp string, o Options) (*Tree, error) {
+	git := c.git
+	if o.IndexFile != "" {
+		git = git.WithEnv("GIT_INDEX_FILE=" + o.IndexFile)
+	}
+	args := []string{"ls-files", "-z", "-t", "--stage"}
+	if !o.Staged {
+		args = append(args, "--modified", "--others", "--exclude-standard")
+	}
+	records, err := git.Records(ctx, nil, args...)
 	if err != nil {
 		return nil, err
 	}

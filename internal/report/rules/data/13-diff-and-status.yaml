@@ -21,11 +21,30 @@ rules:
   severity: error
   meaning: the app does not render after the change
   cause: >-
-    With `--base`: Helm fails, a value file or a folder is missing, a file or the Application is invalid, or the render
+    With `--base`, and in `validate` outside App Platform: Helm fails, a value file or a folder is missing, a file or the Application is invalid, or the render
     exceeds a limit. Argo CD would stop syncing the app. If one value is the cause, the finding points to it.
   fix: Correct the reported file. If the chart needs an API of your cluster, pass `--api-versions`.
   example: |-
     kubectl apl diff --base main --api-versions monitoring.coreos.com/v1
+
+- id: app-unchecked
+  severity: warning
+  meaning: the app cannot be rendered here, and is not checked
+  cause: >-
+    In `validate`, outside App Platform: the app needs a plugin, a generator that asks a server, or a feature that is not
+    supported. With `--skip-charts`, so does an app whose chart is not available. It is not counted among the checked apps.
+  fix: Follow the reason. To silence an app that only Argo CD can render, set the rule to `off` in `.apl.yaml`.
+  example: |-
+    kubectl apl validate -f clusters.yaml
+
+- id: app-at-risk
+  severity: warning
+  meaning: the objects of the app may not run as they are
+  cause: >-
+    In `validate`, outside App Platform: an object refers to one that is missing, or Pod Security refuses its pods.
+  fix: Correct the object that the finding names.
+  example: |-
+    kubectl apl render shop
 
 - id: preview-input
   severity: warning

@@ -1,0 +1,71 @@
+package graph
+
+import (
+	"context"
+	"maps"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Written returns the manifest of the node that is plain text in this side's tree, and its number among the Applications and
+// sets of its file. Kustomize may have changed all of it but its sources. Written returns nil and -1 if a chart or a set has
+// made the node, or if another repo has it.
+func (n *Node) Written() (*Declaration, int) {
+	for i, d := range n.Side.ParseFile(n.File).Declared {
+		isSameObject := d.Name == n.Name && d.Line == n.Line && d.Tree["kind"] == n.Tree["kind"]
+		if d == n.Declaration || (isSameObject && values.Equal(sourceFields(d.Tree), sourceFields(n.Tree))) {
+			return d, i
+		}
+	}
+	return nil, -1
+}
+
+// sourceFields returns the fields of an Application's spec that have its sources.
+func sourceFields(tree object) object {
+	fields := object{}
+	for _, name := range []string{"source", "sources", "sourceHydrator"} {
+		if value, isSet := kube.NestedMap(tree, "spec")[name]; isSet {
+			fields[name] = value
+		}
+	}
+	return fields
+}
+
+// withSourcesOf returns a copy of an Application's declaration that has the sources and the lines of a manifest in a file.
+func (d *Declaration) withSourcesOf(written *Declaration) *Declaration {
+	tree, spec := maps.Clone(d.Tree), maps.Clone(kube.NestedMap(d.Tree, "spec"))
+	maps.Copy(spec, sourceFields(written.Tree))
+	tree["spec"] = spec
+	joined := Declare(tree, written.File, written.Line)
+	joined.Locate = written.Locate
+	return joined
+}
+
+// WithLines returns a loaded Application whose LineOf knows the fields of its sources, even if Kustomize has changed the rest.
+func (n *Node) WithLines() *Node {
+	written, _ := n.Written()
+	if written == nil || n.Locate != nil {
+		return n
+	}
+	located := &Node{Declaration: n.withSourcesOf(written), Side: n.Side, namespace: n.namespace, Inputs: n.Inputs}
+	located.LeaveEmpty()
+	return located
+}
+
+// WithFiles returns a loaded Application as it would be if some files had other texts. Its owners stay as they are, and
+// it has no children. The texts must not add or remove a manifest.
+func (n *Node) WithFiles(ctx context.Context, files map[string][]byte) *Node {
+	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph}
+	edited := &Node{Declaration: n.Declaration, Side: side, namespace: n.namespace, depth: n.depth}
+	declared := side.ParseFile(n.File).Declared
+	if _, number := n.Written(); 0 <= number && number < len(declared) {
+		edited.Declaration = n.withSourcesOf(declared[number])
+	}
+	edited.LeaveEmpty()
+	edited.Broken = edited.Err
+	if edited.App != nil {
+		edited.loadSources(ctx)
+	}
+	return edited
+}

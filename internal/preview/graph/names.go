@@ -1,0 +1,103 @@
+package graph
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// TellApart gives a longer name, NAME@WHERE, to each pair whose name another pair has too, as with one Argo CD for each
+// environment. WHERE is the first thing in which all of them differ.
+func TellApart(pairs []*Pair) {
+	for _, same := range group.By(pairs, func(p *Pair) string { return fmt.Sprint(p.IsSet(), " ", p.shortName()) }) {
+		if len(same) == 1 {
+			continue
+		}
+		for i, where := range distinctPlaces(same) {
+			same[i].where = where
+		}
+	}
+}
+
+// distinctPlaces returns a text for each pair that no other one has.
+func distinctPlaces(pairs []*Pair) []string {
+	for _, describe := range []func(*Pair) string{
+		func(p *Pair) string { return p.Node().namespace },
+		func(p *Pair) string { return cmp.Or(argocd.RedactURL(p.Node().Cluster()), argocd.InClusterName) },
+		func(p *Pair) string { return cmp.Or(p.Owner, p).shortName() },
+		func(p *Pair) string { return p.Root().shortName() },
+		func(p *Pair) string { return p.Node().File },
+		func(p *Pair) string { return p.Root().Node().File },
+	} {
+		var places []string
+		isTaken := map[string]bool{"": true}
+		for _, p := range pairs {
+			if place := describe(p); !isTaken[place] {
+				isTaken[place] = true
+				places = append(places, place)
+			}
+		}
+		if len(places) == len(pairs) {
+			return withoutSharedWords(places)
+		}
+	}
+	var numbers []string
+	for i := range pairs {
+		numbers = append(numbers, strconv.Itoa(i+1))
+	}
+	return numbers
+}
+
+// word matches a part of a name or a path, with the separator before it.
+var word = regexp.MustCompile(`[-_./:]*[^-_./:]+`)
+
+// withoutSharedWords removes the words that all of some distinct texts begin or end with. Of env/values-dev.yaml and
+// env/values-prod.yaml, it leaves dev and prod.
+func withoutSharedWords(texts []string) []string {
+	words := make([][]string, len(texts))
+	for i, text := range texts {
+		words[i] = word.FindAllString(text, -1)
+	}
+	allShare := func(at func([]string) int) bool {
+		return !slices.ContainsFunc(words, func(w []string) bool { return len(w) < 2 || w[at(w)] != words[0][at(words[0])] })
+	}
+	for allShare(func([]string) int { return 0 }) {
+		for i := range words {
+			words[i] = words[i][1:]
+		}
+	}
+	for allShare(func(w []string) int { return len(w) - 1 }) {
+		for i := range words {
+			words[i] = words[i][:len(words[i])-1]
+		}
+	}
+	short := make([]string, len(texts))
+	for i := range words {
+		short[i] = strings.TrimLeft(strings.Join(words[i], ""), "-_./:")
+		if short[i] == "" || slices.Contains(short[:i], short[i]) { // They have differed only in their separators.
+			return texts
+		}
+	}
+	return short
+}
+
+// Name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app
+// of the platform. After TellApart, no other pair has it.
+func (p *Pair) Name() string { return phrase.Join("@", p.shortName(), p.where) }
+
+func (p *Pair) shortName() string {
+	n := p.Node()
+	if n.App != nil && !n.Guessed {
+		if form, moved := n.App.InNewForm(); moved {
+			return form.ID.String()
+		}
+	}
+	return n.Name
+}
