@@ -1,0 +1,243 @@
+package argoapps
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Change gives a key a value: a scalar, a whole list or an empty map. merge.Absent removes the key from all layers.
+type Change struct {
+	Key   values.Path
+	Value any
+}
+
+// NoPlaceError means that no layer can take a change.
+type NoPlaceError struct {
+	Key values.Path
+	// Decides is the place that has the last word on the key, or nil if no layer sets it.
+	Decides *Place
+	// Places holds the places from there on, lowest precedence first, and the value files that do not exist yet.
+	Places []Place
+}
+
+func (NoPlaceError) Error() string { return "no file of the app's own can take the edit" }
+
+// Edit is a stack after some changes.
+type Edit struct {
+	*Stack
+	// Notes holds sentences about what the changes do besides.
+	Notes []string
+}
+
+// editor collects the texts of the files that an edit of a stack changes.
+type editor struct {
+	*Stack
+	// named is the file that the user has named, or "".
+	named string
+	// changes holds what each layer is to get, by the layer's index.
+	changes map[int][]Change
+	notes   []string
+}
+
+func (s *Stack) newEditor(named string) (*editor, error) {
+	hasFile := func(l Layer) bool { return l.Place.File == named }
+	if named == "" || slices.ContainsFunc(s.Layers, hasFile) {
+		return &editor{Stack: s, named: named, changes: map[int][]Change{}}, nil
+	}
+	var files []string
+	for _, place := range s.placesFrom(0) {
+		canBeNamed := place.Obstacle == "" || place.IsMissing()
+		if canBeNamed && !slices.Contains(files, place.File) {
+			files = append(files, place.File)
+		}
+	}
+	if files == nil {
+		return nil, fmt.Errorf("--file %s is no value file of %s, which has none in this repository; leave out --file", named, s.App.Name)
+	}
+	return nil, fmt.Errorf("--file %s is no value file of %s; name one of %s", named, s.App.Name, phrase.List(files, maxNamed))
+}
+
+// Set returns the stack with each change written to the layer that takes it. If the user has named a file, only its layers
+// take changes, even if other apps read it. The error is a NoPlaceError if a change has no such layer.
+func (s *Stack) Set(ctx context.Context, changes []Change, named string) (Edit, error) {
+	e, err := s.newEditor(named)
+	if err != nil {
+		return Edit{}, err
+	}
+	for _, c := range changes {
+		place := e.set
+		if merge.IsAbsent(c.Value) {
+			place = e.remove
+		}
+		if err := place(c); err != nil {
+			return Edit{}, err
+		}
+	}
+	return e.apply(ctx)
+}
+
+// Unset returns the stack with each key removed from the highest layer that has it, or from the named file. A lower layer
+// then decides the key. The defaults of a chart that other apps use too are no overrides, and stay.
+func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Edit, error) {
+	e, err := s.newEditor(named)
+	if err != nil {
+		return Edit{}, err
+	}
+	for _, key := range keys {
+		for i, layer := range slices.Backward(s.Layers) {
+			_, isSet := values.Lookup(layer.Values, key)
+			isPassedOver := !layer.Place.takesEdit(named) && (named != "" || layer.IsDefaults())
+			if !isSet || isPassedOver {
+				continue
+			}
+			if err := e.give(i, Change{Key: key, Value: merge.Absent{}}); err != nil {
+				return Edit{}, err
+			}
+			break
+		}
+	}
+	return e.apply(ctx)
+}
+
+// set gives a change to the highest layer that sets its key, or else to the best of the layers after that one.
+func (e *editor) set(c Change) error {
+	highest := e.highestThatSets(c.Key)
+	chosen := highest
+	if highest < 0 || !e.canTake(highest, c) {
+		later := placeForNewKey(e.layerPlaces()[highest+1:], e.named)
+		if later < 0 {
+			return e.noPlace(c.Key, highest)
+		}
+		chosen = highest + 1 + later
+	}
+	layer := e.Layers[chosen]
+	if _, isSet := values.Lookup(layer.Values, c.Key); c.Value == nil && isSet && layer.IsDefaults() {
+		c.Value = merge.Absent{} // A null removes a default only from a layer above it.
+	}
+	e.noteCopy(c, chosen, highest)
+	return e.give(chosen, c)
+}
+
+// remove takes a key out of each layer of user-supplied values that has it.
+func (e *editor) remove(c Change) error {
+	for i, layer := range e.Layers {
+		if _, isSet := values.Lookup(layer.Values, c.Key); !isSet || layer.IsDefaults() {
+			continue
+		}
+		if err := e.give(i, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// give records a change for a layer, or returns a NoPlaceError if the layer cannot take it.
+func (e *editor) give(layer int, c Change) error {
+	if !e.canTake(layer, c) {
+		return e.noPlace(c.Key, layer)
+	}
+	e.changes[layer] = append(e.changes[layer], c)
+	for _, later := range e.Layers[layer+1:] {
+		if later.Place.Obstacle == isEncrypted {
+			e.note(later.File + " comes later and is encrypted, so it may override the edit.")
+		}
+	}
+	return nil
+}
+
+// canTake reports whether a layer may be written. Parameters take only a scalar, and only for the key of one of them.
+func (e *editor) canTake(layer int, c Change) bool {
+	place := e.Layers[layer].Place
+	if !place.takesEdit(e.named) || place.kind != parameters {
+		return place.takesEdit(e.named)
+	}
+	switch c.Value.(type) {
+	case map[string]any, []any:
+		return false
+	}
+	return rendered.ParameterOf(helmOptions(e.node, e.input)[render.FieldParameters], c.Key) >= 0
+}
+
+// noteCopy says so if a change replaces a list that a lower layer, or a chart of another repo, has items in.
+func (e *editor) noteCopy(c Change, chosen, highest int) {
+	if _, isList := c.Value.([]any); !isList || chosen == highest {
+		return
+	}
+	effective, _ := e.Release.Chart.Effective(e.Release.Values) // The checks of the edit report this error.
+	if items, _ := tree.At(effective, c.Key).([]any); len(items) == 0 {
+		return
+	}
+	owner := "the chart"
+	if highest >= 0 {
+		owner = e.Layers[highest].Place.String()
+	}
+	key := e.App.index.Request.Detector.MaskPath(c.Key)
+	e.note(fmt.Sprintf("Helm merges no lists, so %s now replaces the list of %s, whose later changes do not arrive.", key, owner))
+}
+
+func (e *editor) note(text string) {
+	if !slices.Contains(e.notes, text) {
+		e.notes = append(e.notes, text)
+	}
+}
+
+func (e *editor) noPlace(key values.Path, decides int) error {
+	err := NoPlaceError{Key: key, Places: e.placesFrom(max(decides, 0))}
+	if decides >= 0 {
+		err.Decides = &e.Layers[decides].Place
+	}
+	return err
+}
+
+func (s *Stack) layerPlaces() (places []Place) {
+	for _, layer := range s.Layers {
+		places = append(places, layer.Place)
+	}
+	return places
+}
+
+// placesFrom returns the places of the layers from an index on. If the inline values are among them, it adds the value files
+// that do not exist yet.
+func (s *Stack) placesFrom(first int) []Place {
+	places := s.layerPlaces()[first:]
+	inline := slices.IndexFunc(places, func(p Place) bool { return p.kind == inlineValues || p.kind == newValuesObject })
+	if inline < 0 {
+		return places
+	}
+	return slices.Insert(places, inline, s.App.missingPlaces()...)
+}
+
+// apply edits the texts of the layers that get changes, and loads the app from them.
+func (e *editor) apply(ctx context.Context) (Edit, error) {
+	if len(e.changes) == 0 {
+		return Edit{Stack: e.Stack}, nil
+	}
+	texts := map[string][]byte{}
+	maps.Copy(texts, e.Edited)
+	for _, i := range slices.Sorted(maps.Keys(e.changes)) {
+		place := e.Layers[i].Place
+		text, isEdited := texts[place.File]
+		var err error
+		if !isEdited {
+			text, err = e.Text(place.File)
+		}
+		if err != nil {
+			return Edit{}, err
+		}
+		texts[place.File], err = e.editText(place, text, e.changes[i])
+		if err != nil {
+			return Edit{}, err
+		}
+	}
+	edited, err := e.WithFiles(ctx, texts)
+	return Edit{Stack: edited, Notes: e.notes}, err
+}

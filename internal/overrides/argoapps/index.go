@@ -1,0 +1,227 @@
+// Package argoapps gives the apps of any Argo CD repository to the commands that read and edit values. It takes them from the
+// preview's graph, lists the layers of each, chooses the layer that takes an edit, and edits its text. It writes no file.
+package argoapps
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Index holds the apps of a work tree. It is not safe for concurrent use, but its apps can be loaded and rendered in parallel.
+type Index struct {
+	// Apps is sorted by name.
+	Apps []*App
+	// Request holds what is known of the cluster, and Options opens the repo again for a preview.
+	Request preview.Request
+	Options source.Options
+
+	// uncommitted holds the files that differ from HEAD.
+	uncommitted []string
+	repo        *source.Repo
+	found       *preview.Apps
+	// read returns a file as it is on disk. The preview's tree has it as git would store it, perhaps with other line endings.
+	read func(file string) ([]byte, error)
+	// newFile is the value file that does not exist yet, and that counts as empty.
+	newFile string
+	// readers holds the names of the apps that read each file, and owned those of each owner's apps.
+	readers map[string][]string
+	owned   map[*graph.Pair][]string
+	// users holds the apps that are made from each manifest.
+	users map[*graph.Declaration][]*App
+	// broken holds the Applications and sets that yield no source, so that it is unknown what they read.
+	broken []*App
+}
+
+// App is one source of an Application. An Application or a set that yields no source is an App too, which fails to load.
+type App struct {
+	// Name is that of the Application. A second source that renders objects adds its chart or folder, as in shop:redis.
+	Name string
+	Pair *graph.Pair
+	// Input is nil if the Application or set yields no source.
+	Input *graph.Input
+
+	index *Index
+	// reads holds the files of the work tree from which the app can take values.
+	reads map[string]bool
+}
+
+// Input is what Open needs.
+type Input struct {
+	// Repo has HEAD as its base. The index takes it over, and Open closes it after an error.
+	Repo    *source.Repo
+	Request preview.Request
+	// Read returns a file of the work tree as it is on disk.
+	Read func(file string) ([]byte, error)
+	// File is the value file that the user has named, or "". If it does not exist, it counts as empty.
+	File string
+}
+
+// Open finds the apps of a work tree. It loads only the charts that may render Applications. The caller must call Close.
+func Open(ctx context.Context, in Input) (*Index, error) {
+	x := &Index{
+		Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read,
+		readers: map[string][]string{}, owned: map[*graph.Pair][]string{}, users: map[*graph.Declaration][]*App{},
+	}
+	if _, err := in.Read(in.File); in.File != "" && errors.Is(err, fs.ErrNotExist) {
+		x.newFile = in.File
+		in.Repo.Work = in.Repo.Work.With(map[string][]byte{in.File: nil})
+	}
+	var err error
+	x.found, err = preview.FindApps(ctx, in.Repo, in.Request)
+	if err != nil {
+		in.Repo.Close()
+		return nil, err
+	}
+	graph.TellApart(x.found.Pairs)
+	for _, p := range x.found.Pairs {
+		for _, a := range x.appsOf(p) {
+			x.add(a)
+		}
+	}
+	slices.SortStableFunc(x.Apps, func(a, b *App) int { return strings.Compare(a.Name, b.Name) })
+	return x, nil
+}
+
+// Close ends the index's processes. The index may be nil.
+func (x *Index) Close() {
+	if x != nil {
+		x.found.Close()
+		x.repo.Close()
+	}
+}
+
+// appsOf returns an app for each source of a pair. The only chart, or else the only source, has the name of the Application.
+func (x *Index) appsOf(p *graph.Pair) (apps []*App) {
+	n := p.After
+	if n.Broken != nil {
+		return []*App{{Name: p.Name(), Pair: p, index: x}}
+	}
+	charts := group.Where(n.Inputs, func(in *graph.Input) bool { return in.Tool == render.ToolHelm })
+	for i, in := range n.Inputs {
+		a := &App{Name: p.Name(), Pair: p, Input: in, index: x}
+		isOnlyChart := len(charts) == 1 && charts[0] == in
+		if !isOnlyChart && len(n.Inputs) > 1 {
+			a.Name += ":" + path.Base(cmp.Or(in.Chart, in.Path))
+		}
+		if slices.ContainsFunc(apps, func(other *App) bool { return other.Name == a.Name }) {
+			a.Name += "-" + strconv.Itoa(i+1)
+		}
+		apps = append(apps, a)
+	}
+	return apps
+}
+
+// add records what an app reads. It lists the app unless its Application is only assumed to exist.
+func (x *Index) add(a *App) {
+	n := a.Pair.After
+	if !n.Guessed {
+		x.Apps = append(x.Apps, a)
+		x.owned[a.Pair.Owner] = append(x.owned[a.Pair.Owner], a.Name)
+	}
+	if written, _ := n.Written(); written != nil {
+		x.users[written] = append(x.users[written], a)
+	}
+	if a.Input == nil {
+		x.broken = append(x.broken, a)
+		return
+	}
+	a.reads = map[string]bool{}
+	for _, read := range a.Input.Reads.Paths {
+		// A chart's folder counts as read whole, but of the value files in it Helm takes only values.yaml by itself.
+		for _, file := range []string{read, path.Join(read, defaultsFile)} {
+			if !a.reads[file] {
+				a.reads[file] = true
+				x.readers[file] = append(x.readers[file], a.Name)
+			}
+		}
+	}
+}
+
+// IsChart reports whether Argo CD renders the app with Helm.
+func (a *App) IsChart() bool { return a.Input != nil && a.Input.Tool == render.ToolHelm }
+
+// Namespace returns the namespace of the app's destination, or "".
+func (a *App) Namespace() string { return kube.NestedString(a.Pair.After.Destination(), "namespace") }
+
+// Inputs returns the files and folders of this repo that the app is made from, those of its owners' manifests too.
+func (a *App) Inputs() (paths []string) {
+	if a.Input != nil {
+		paths = slices.Clone(a.Input.Reads.Paths)
+	}
+	for p := a.Pair; p != nil; p = p.Owner {
+		if written, _ := p.After.Written(); written != nil {
+			paths = append(paths, p.After.File)
+		}
+	}
+	slices.Sort(paths)
+	return slices.Compact(paths)
+}
+
+// Uncommitted returns the files among the app's Inputs that differ from HEAD.
+func (a *App) Uncommitted() []string {
+	inputs := changeset.Paths{}
+	inputs.Add(a.Inputs()...)
+	return group.Where(a.index.uncommitted, inputs.Covers)
+}
+
+// Err returns why the app's files already show that it cannot be rendered, without a secret of its manifest. It loads no chart.
+func (a *App) Err() error {
+	if a.Input == nil {
+		return a.withoutSecrets(a.Pair.After.Broken)
+	}
+	return a.withoutSecrets(a.Input.Err)
+}
+
+// withoutSecrets returns an error with a mask in place of each secret of the app's manifest. The error may be nil.
+func (a *App) withoutSecrets(err error) error {
+	if err == nil {
+		return nil
+	}
+	if hidden := mask.Find(a.index.Request.Detector, a.Pair.After.Tree).Hide(err.Error()); hidden != err.Error() {
+		return errors.New(hidden)
+	}
+	return err
+}
+
+// Objects returns the documents of an app that loads without an error.
+func (a *App) Objects(ctx context.Context) ([]manifest.Text, error) {
+	texts, err := a.Input.Objects(ctx)
+	return texts, a.withoutSecrets(err)
+}
+
+// ObjectsAmong returns the documents that the app has on the later side of a preview, and reports whether it renders there.
+// The preview must have preview.Request.LongNames.
+func (a *App) ObjectsAmong(ctx context.Context, pairs []*graph.Pair) ([]manifest.Text, bool) {
+	source := slices.Index(a.Pair.After.Inputs, a.Input)
+	for _, p := range pairs {
+		if p.Name() == a.Pair.Name() && source < len(p.After.AllInputs()) {
+			texts, err := p.After.Inputs[source].Objects(ctx)
+			return texts, err == nil
+		}
+	}
+	return nil, false
+}
+
+// Export returns the app's Application as kubectl apl render prints it, but with only one object.
+func (a *App) Export(ctx context.Context, id manifest.ID) ([]export.App, error) {
+	a.Pair.Interest = graph.Selected
+	defer func() { a.Pair.Interest = graph.Unselected }()
+	return export.Apps(ctx, a.index.found.Pairs, export.Options{Form: export.MaskedObjects, Object: id, Detector: a.index.Request.Detector})
+}
