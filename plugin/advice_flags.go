@@ -28,6 +28,8 @@ type advisor struct {
 	repo  repoFlags
 
 	environments, charts, cluster []string
+	// roots holds the flags that find the apps outside a values repo.
+	roots []string
 }
 
 // advisor collects the flags that the user typed, so that suggested commands can repeat them. Settings from .apl.yaml
@@ -39,6 +41,9 @@ func (c *command) advisor() advisor {
 	}
 	a.environments = typedFlags(c.cmd.Flags(), "apps", "tenants", "defaults")
 	a.charts = typedChartFlags(c.cmd)
+	if c.argoRoot != "" {
+		a.roots = typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions")
+	}
 	a.cluster = typedFlags(a.root.PersistentFlags(), "kubeconfig", "context", "cluster", "user", "server", "as")
 	return a
 }
@@ -68,7 +73,13 @@ func spell(flag *pflag.Flag) (words []string) {
 	if dirs, isList := flag.Value.(*dirList); isList && len(*dirs) > 0 {
 		values = *dirs
 	}
+	if list, isList := flag.Value.(pflag.SliceValue); isList {
+		values = list.GetSlice()
+	}
 	for _, one := range values {
+		if flag.Name == "repo-map" {
+			one = strings.Replace(redact.URL(one), redact.Mask+"@", "", 1)
+		}
 		words = append(words, "--"+flag.Name+"="+phrase.ShellQuote(one))
 	}
 	return words
@@ -114,7 +125,7 @@ func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 	if a.repo.dir != "" && !s.setsMarked(excludesRepo) {
 		wanted = append(wanted, "--repo="+phrase.ShellQuote(a.repo.dir))
 	}
-	wanted = append(wanted, a.environments...)
+	wanted = slices.Concat(wanted, a.environments, a.roots)
 	needsNoChartFlags := s.sets("--fetch") || s.setsMarked(excludesCharts)
 	if readsPlatformCharts(s.cmd) && !needsNoChartFlags {
 		wanted = append(wanted, a.charts...)

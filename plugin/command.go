@@ -33,6 +33,8 @@ type command struct {
 	push   bool
 	// retry is the command that goes on after a failed push or wait, if that is not the same command.
 	retry string
+	// argoRoot is the top of the work tree once a command has found that it runs outside a values repo, and otherwise "".
+	argoRoot string
 
 	stagedDir string                    // the folder with a copy of the git index, if --staged is set
 	checkouts map[string]*chartCheckout // by folder
@@ -67,7 +69,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 				return err
 			}
 		}
-		err := run(cmd.Context(), args)
+		err := c.explainMissingRepo(cmd.Context(), run(cmd.Context(), args))
 		return c.advisor().completeError(err)
 	}
 	return flags{cmd.Flags(), c}

@@ -228,6 +228,30 @@ func BenchmarkDiffOneApp(b *testing.B) {
 	}
 }
 
+// BenchmarkSetOneApp compares the CPU time of set resources --app among 1,000 apps and among 10. The best time of each counts.
+//
+//bench:bound
+func BenchmarkSetOneApp(b *testing.B) {
+	charts, repos := aplCore(b), []string{oneChangedApp(b, 10), oneChangedApp(b, 1000)}
+	best := []time.Duration{math.MaxInt64, math.MaxInt64}
+	for b.Loop() {
+		for i := range 6 {
+			cmd := exec.CommandContext(b.Context(), "../bin/kubectl-apl", "set", "resources", "deployment/app-3-cert-manager", "--app", "app-3",
+				"--limits=memory=777Mi", "--repo", repos[i%2], "--charts", charts, "--kube-version", benchKubernetes)
+			cmd.Env = []string{"HOME=" + b.TempDir(), "PATH=" + os.Getenv("PATH")}
+			if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "changes 1 object of app-3") {
+				b.Fatalf("want one changed object: %v; run make bench\n%.2000s", err, out)
+			}
+			best[i%2] = min(best[i%2], spentCPU(cmd))
+		}
+	}
+	growth := float64(best[1]) / float64(best[0])
+	b.ReportMetric(best[1].Seconds(), "cpu-s/1000-apps")
+	if b.ReportMetric(growth, "x-of-10-apps"); growth > 3 {
+		b.Errorf("1,000 apps take %.1f times the CPU time of 10, want at most 3", growth)
+	}
+}
+
 // chartOfParts returns a repo whose chart reads many keys that only a value file has. One other line of that is edited.
 func chartOfParts(b *testing.B, valueFile string) string {
 	b.Helper()

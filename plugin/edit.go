@@ -45,11 +45,12 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
   # Edit a list, which then follows the platform
   kubectl apl edit wiki --path env -m 'Log more' --push`,
 		Args:              objectArgs("APP"),
-		ValidArgsFunction: o.completeOneTarget(completeApps(repoApps(&o.repo.dir)).app),
+		ValidArgsFunction: o.completeOneTarget(o.completeApp(completeApps(repoApps(&o.repo.dir)).app)),
 	})
 	f.StringVar(&o.path, "path", "", "edit only `PATH`: a.b, env[name=A], a[\"b.c\"]")
 	f.complete("path", o.completePaths(itempath.String, "", intoLists))
 	o.addEditFlags(f, "push the commit")
+	o.addArgoEditFlags(f)
 	delete(f.Lookup("dry-run").Annotations, rare) // For edit, --dry-run is not a rarely used flag.
 	f.Lookup("yes").Usage = "do not ask before a push, or a loss of data"
 	return o.cmd
@@ -69,7 +70,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 		return err
 	}
 	silenceHelm()
-	o.tree, err = openTree(o.repo.dir)
+	o.tree, err = o.openAnyTree(ctx)
 	if err != nil {
 		return err
 	}
@@ -83,6 +84,9 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 
 // readDraft returns the text to edit: an object, the custom file, or one value.
 func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
+	if o.argoRoot != "" {
+		return o.readArgoDraft(ctx)
+	}
 	isObject, err := o.namesObject(ctx)
 	if err != nil {
 		return nil, err
@@ -105,7 +109,7 @@ func (o *editOptions) readRepo(ctx context.Context) (overrides.Repo, error) {
 	if err := o.loadFacts(ctx, o.tree); err != nil {
 		return overrides.Repo{}, err
 	}
-	return o.repoToRender(o.tree)
+	return o.repoToRender(ctx, o.tree)
 }
 
 // editDraft lets the user edit the text until it passes the checks, and writes the result. After an error, it keeps the
@@ -135,14 +139,17 @@ func (o *editOptions) instructions() string {
 	opened := o.opened
 	isOnlyNull := bytes.Count(opened.Text, []byte("\n")) == 1 && bytes.HasSuffix(opened.Text, []byte(": null\n"))
 	switch {
+	case len(opened.Names) > 1:
+		const format = "%s as the app %s renders it. Your changes are also made in %s.\n%s"
+		return fmt.Sprintf(format, opened.Object, opened.Names[0], strings.Join(opened.Names[1:], ", "), howToEnd)
 	case opened.Object != "":
-		return fmt.Sprintf("%s as the app %s renders it. Your changes become overrides of the keys that reach them.\n%s", opened.Object, opened.App, howToEnd)
+		return fmt.Sprintf("%s as the app %s renders it. Your changes become overrides of the keys that reach them.\n%s", opened.Object, opened.Names[0], howToEnd)
 	case o.opensCustomFile():
-		return fmt.Sprintf("The overrides of %s.\n%s", opened.App, howToEnd)
+		return fmt.Sprintf("The overrides of %s.\n%s", opened.Names[0], howToEnd)
 	case isOnlyNull:
-		return fmt.Sprintf("%s has no value at this path, so check its spelling.\n%s", opened.App, howToEnd)
+		return fmt.Sprintf("%s has no value at this path, so check its spelling.\n%s", opened.Names[0], howToEnd)
 	}
-	lines := []string{fmt.Sprintf("The value that %s has. Only what you change is written, without comments.", opened.App)}
+	lines := []string{fmt.Sprintf("The value that %s has. Only what you change is written, without comments.", opened.Names[0])}
 	for _, f := range opened.Conflicts {
 		lines = append(lines, f.Path+": "+f.Message+".", "The text has the platform's changes. What you save answers the conflict.")
 	}
@@ -202,7 +209,7 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 // isUnfinished reports whether --push should finish an earlier edit of the app. That edit was committed, but its push or
 // wait did not complete. The editor already shows the edit, so the user finishes it by saving the text unchanged.
 func (o *editOptions) isUnfinished(ctx context.Context) bool {
-	if !o.push {
+	if !o.push || o.argoRoot != "" {
 		return false
 	}
 	return overrides.Unfinished(o.head(), o.identity) != nil || overrides.HasUnpushed(ctx, o.head(), o.opened.App)
@@ -214,9 +221,10 @@ const linesStartBelow = "\nLine numbers count from the next line."
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
 	o.clone = nil // Drop the cached clone: the branch may have moved while the editor was open.
-	repo, err := o.repoToRender(o.tree)
+	repo, err := o.repoToRender(ctx, o.tree)
 	if err != nil {
 		return nil, err
 	}
+	defer repo.Argo.Close()
 	return o.opened.Check(ctx, repo, d.text, o.editRequest())
 }

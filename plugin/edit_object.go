@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
@@ -45,4 +46,28 @@ func (o *editOptions) readObject(ctx context.Context) (*overrides.Draft, error) 
 		return nil, err
 	}
 	return overrides.DraftObject(ctx, repo, namespace, o.name)
+}
+
+// readArgoDraft returns the text to edit outside a values repo: an object, or with --path one value of an app.
+func (o *editOptions) readArgoDraft(ctx context.Context) (*overrides.Draft, error) {
+	o.streams.busy(ctx, "finding the object")
+	repo, err := o.readRepo(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer repo.Argo.Close()
+	namespace := o.connection.namedNamespace()
+	isApp := len(argoapps.Matching(repo.Argo.Apps, o.name)) > 0
+	if len(o.key) == 0 && !isApp {
+		return overrides.DraftObject(ctx, repo, namespace, o.name)
+	}
+	name := o.name
+	if !isApp {
+		apps, err := overrides.AppsOf(ctx, repo, namespace, []string{o.name})
+		if err != nil {
+			return nil, err
+		}
+		name = apps[0]
+	}
+	return overrides.DraftValues(ctx, repo, name, o.key)
 }

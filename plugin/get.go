@@ -26,24 +26,25 @@ type getOptions struct {
 	images     bool
 	workloads  bool
 	charts     chartFlags
-	repoMap    []string
+	argo       argoFlags
 }
 
 func newCmdGet(streams Streams, env Env) *cobra.Command {
 	o := &getOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "get [APP...] [--overrides | --images | --workloads] [-o FORMAT]",
-		Short: "List the apps of the values repo, or show one",
+		Short: "List the apps of a repository, or show one",
 		Long: `Lists each app with its chart, version, overrides and last change, without a
 cluster. APP is namespace/release, the Application's name, or a release name.
 Exits 1 if a value file is missing, or an Application or custom file is broken.
---workloads needs the charts. Each of its rows ends with the memory limit.`,
+--workloads needs the charts. Each of its rows ends with the memory limit.
+Outside App Platform, it lists the file that takes an edit of each app.`,
 		Example: `  # Show one app, with its files
   kubectl apl get wiki
 
   # List every override, with its state and its author
   kubectl apl get --overrides`,
-		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
+		ValidArgsFunction: o.completeApps,
 	})
 	o.output.add(f)
 	f.StringVarP(&o.namespace, "namespace", "n", "", "list only the apps that are deployed to this namespace")
@@ -52,17 +53,26 @@ Exits 1 if a value file is missing, or an Application or custom file is broken.
 	f.BoolVar(&o.overrides, "overrides", false, "list each override with its state, author and reason")
 	f.BoolVar(&o.images, "images", false, "list the images of the apps, in any Argo CD repository")
 	f.BoolVar(&o.workloads, "workloads", false, "list each container with its replicas, requests and limits")
-	f.StringArrayVar(&o.repoMap, "repo-map", nil, "with --images, read a repo from a clone, as URL=DIR; repeatable")
-	f.mark(rare, "repo-map")
 	o.charts.add(f, false)
 	f.readsRepo()
+	o.argo.addPreview(f)
+	f.Lookup("repo-map").Usage = "with --images or outside App Platform, read a repo from a clone, as URL=DIR"
 	return o.cmd
 }
 
-// completeNamespaces completes -n with the namespaces of the apps. It takes them from the command's completion of
-// arguments, which returns NAMESPACE/RELEASE.
+// finder returns the options with which the apps of the same repo are found.
+func (o *getOptions) finder() *valuesOptions {
+	return &valuesOptions{command: o.command, charts: o.charts, argo: o.argo}
+}
+
+func (o *getOptions) completeApps(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	return o.finder().completeApp(completeApps(repoApps(&o.repo.dir)).apps)(cmd, args, word)
+}
+
+// completeNamespaces completes -n with the namespaces of the apps. It takes them from the completion of the
+// platform's apps, which returns NAMESPACE/RELEASE.
 func (o *getOptions) completeNamespaces(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
-	apps, _ := cmd.ValidArgsFunction(cmd, nil, "")
+	apps, _ := completeApps(repoApps(&o.repo.dir)).apps(cmd, nil, "")
 	var namespaces []string
 	for _, name := range apps {
 		namespace, _, _ := strings.Cut(name, "/")
@@ -79,11 +89,18 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	}
 	o.format = printer.Format(o.output.format)
 	o.streams.busy(ctx, "reading the apps")
+	if o.images && !o.workloads {
+		return o.printImages(ctx, names, template)
+	}
+	o.argoRoot = o.findArgoRepo(ctx)
+	if o.argoRoot != "" {
+		return o.printSources(ctx, names, template)
+	}
+	if err := o.refuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
+		return err
+	}
 	if o.workloads {
 		return o.printWorkloads(ctx, names, template)
-	}
-	if o.images {
-		return o.printImages(ctx, names, template)
 	}
 	list, overrides, err := o.read(ctx, names)
 	if err != nil {
@@ -163,8 +180,7 @@ func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names 
 	if o.everywhere { // As in kubectl, -A wins over -n.
 		o.namespace = ""
 	}
-	finder := &valuesOptions{command: o.command, charts: o.charts}
-	names, err = finder.appsFor(ctx, tree, names)
+	names, err = o.finder().appsFor(ctx, tree, names)
 	if err != nil {
 		return repo, nil, err
 	}

@@ -3,13 +3,10 @@ package plugin
 import (
 	"context"
 	"errors"
-	"path/filepath"
-	"slices"
 
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
@@ -45,8 +42,7 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 
 // readImages renders the selected apps: in a values repo those that have an Application, and elsewhere as render does.
 func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.App, error) {
-	renderer := diffOptions{command: o.command, charts: o.charts}
-	renderer.base.repos = o.repoMap
+	renderer := o.previewOptions(o.charts, o.argo)
 	if dir, err := findRepo(o.repo.dir); err != nil || !hasPlatformFiles(dir) {
 		if o.everywhere {
 			o.namespace = ""
@@ -77,12 +73,4 @@ func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.A
 	}
 	renderer.repo.dir = tree.Dir
 	return renderer.export(ctx, deployed, export.Options{Form: export.Images})
-}
-
-// hasPlatformFiles reports whether a folder is a values repo, and no other repository with a folder env/. The scripts of ci/
-// look for the same folders.
-func hasPlatformFiles(dir string) bool {
-	return slices.ContainsFunc([]string{"manifests", "settings", "values"}, func(name string) bool {
-		return repotree.CheckFolder("", filepath.Join(dir, "env", name)) == nil
-	})
 }

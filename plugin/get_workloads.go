@@ -62,7 +62,7 @@ func (o *getOptions) readWorkloads(ctx context.Context, names []string) (*overri
 	}
 	silenceHelm()
 	renderer := &valuesOptions{command: o.command, charts: o.charts, known: known}
-	repo, err := renderer.repoToRender(tree)
+	repo, err := renderer.repoToRender(ctx, tree)
 	if err != nil {
 		return nil, err
 	}

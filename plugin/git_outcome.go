@@ -116,6 +116,9 @@ func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.
 	}
 	if !c.dry() {
 		out.next = statusCommand
+		if c.argoRoot != "" { // That command is for App Platform.
+			out.next = ""
+		}
 		out.undo = "" // The advice to revert the commit holds only before the push.
 	}
 	if earlierCommits > 0 {

@@ -63,6 +63,9 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return fmt.Errorf("--path: %w", err)
 	}
 	o.streams.busy(ctx, "reading the history")
+	if err := o.refuseInArgoRepo(ctx, "history", "use git log -p on the app's files, which kubectl apl values APP names"); err != nil {
+		return err
+	}
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err

@@ -95,13 +95,15 @@ func findRepo(dir string) (string, error) {
 	}
 }
 
+var errNoEnv = errors.New("env/ not found; pass the root of a values repo")
+
 func openTree(dir string) (*repotree.Tree, error) {
 	dir, err := findRepo(dir)
 	if err != nil {
 		return nil, err
 	}
 	if info, err := os.Lstat(filepath.Join(dir, "env")); err != nil || !info.IsDir() {
-		return nil, fmt.Errorf("--repo %s: env/ not found; pass the root of a values repo", dir)
+		return nil, fmt.Errorf("--repo %s: %w", dir, errNoEnv)
 	}
 	return repotree.Open(dir)
 }

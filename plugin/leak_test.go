@@ -232,7 +232,7 @@ func searchOutputs(t *testing.T, apl commandRunner, dir, command string, secrets
 	args := strings.Fields(strings.ReplaceAll(command, "CHARTS", "--charts "+filepath.Join(dir, "core")))
 	formats := []string{""}
 	if args[0] != "render" { // It has only one.
-		formats = formatsOf(t, args[0])
+		formats = formatsOf(t, strings.Replace(args[0], "set", "why", 1)) // Only the subcommands of set have -o, with the same formats.
 	}
 	for _, format := range formats {
 		flags := []string{"--repo", dir}

@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -21,6 +22,15 @@ type repoFlags struct {
 // readsRepo adds the flag --repo.
 func (f flags) readsRepo() {
 	f.dir(&f.repo.dir, "repo", "values repo (default: nearest folder with env/)")
+}
+
+// takesAnyRepo marks a command that also works outside a values repo, and rewords its --repo.
+func (f flags) takesAnyRepo() {
+	if f.cmd.Annotations == nil {
+		f.cmd.Annotations = map[string]string{}
+	}
+	f.cmd.Annotations[worksAnywhere] = "true"
+	f.Lookup("repo").Usage = "any Argo CD repository (default: this one)"
 }
 
 // writesRepo adds --repo and the flags that control the commit.
@@ -54,7 +64,7 @@ func (r repoFlags) git(args string) string {
 
 // openRepo opens the values repo that --repo names, or else the nearest one at or above the working directory.
 func (c *command) openRepo() (*gitrepo.Repo, error) {
-	dir, err := findRepo(c.repo.dir)
+	dir, err := findRepo(cmp.Or(c.argoRoot, c.repo.dir))
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +80,7 @@ func (c *command) openRepo() (*gitrepo.Repo, error) {
 		return nil, err
 	case repo.Prefix() != "": // Argo CD reads $values/env/... from the root
 		return nil, fmt.Errorf("--repo %s is inside the git repository %s; env/ must be at its root", dir, repo.Root())
-	case !isValuesRepo(repo.Root()):
+	case c.argoRoot == "" && !isValuesRepo(repo.Root()):
 		c.warn("%s has no env/ yet; is it the values repo?", dir)
 	}
 	return repo, nil

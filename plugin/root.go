@@ -118,12 +118,12 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	if flag := cmd.Flags().Lookup("version"); flag != nil {
 		flag.Annotations[rare] = nil // the help lists the version command
 	}
-	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
+	addGroup(cmd, "Change an app and check the change, in any Argo CD repository", newCmdGet(streams, env), newCmdValues(streams, env, connection),
 		newCmdSet(streams, env, connection), newCmdWhy(streams, env), newCmdEdit(streams, env, connection),
-		newCmdHistory(streams, env), newCmdUndo(streams, env, connection), NewCmdDiff(streams, env, connection),
-		newCmdRender(streams, env, connection), NewCmdValidate(streams, env), NewCmdStatus(streams, env, connection),
+		NewCmdDiff(streams, env, connection), newCmdRender(streams, env, connection), NewCmdValidate(streams, env),
 		newCmdExplain(streams, env))
-	addGroup(cmd, "Move a platform to git, and operate it", NewCmdMigrate(streams, env, connection),
+	addGroup(cmd, "Move Akamai App Platform to git, and operate it", NewCmdMigrate(streams, env, connection),
+		NewCmdStatus(streams, env, connection), newCmdHistory(streams, env), newCmdUndo(streams, env, connection),
 		NewCmdRollback(streams, env, connection), newCmdController(streams, env, connection), NewCmdWebhook(streams),
 		newCmdReconcile(streams, env, connection), newCmdSuspend(streams, env, connection),
 		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),

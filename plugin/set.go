@@ -44,7 +44,7 @@ func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 		Short:             subcommand.Short,
 		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, KIND NAME, a pod or an app.\nExits 1 if one cannot be changed.",
 		Example:           "  # Show the effect; --write commits it\n  kubectl apl set " + subcommand.Name + " " + subcommand.Example,
-		ValidArgsFunction: o.completeTargets(completeApps(repoApps(&o.repo.dir)).apps),
+		ValidArgsFunction: o.completeTargets(o.completeApp(completeApps(repoApps(&o.repo.dir)).apps)),
 	})
 	if slices.Contains(subcommand.Flags, "container") {
 		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change; * is a wildcard (default: the pod's own)")
@@ -67,8 +67,9 @@ func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 	f.BoolVar(&o.all, "all", false, "change the workloads of all apps")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "change the others if some cannot be changed")
 	f.StringP("namespace", "n", "", "namespace of the workload")
-	f.BoolVar(&o.apply, "write", false, "commit the edit to the app's custom file")
+	f.BoolVar(&o.apply, "write", false, "commit the edit")
 	o.addEditFlags(f, "like --write, and push the commit")
+	o.addArgoEditFlags(f)
 	return o.cmd
 }
 
@@ -105,7 +106,7 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	defer repo.Tree.Close()
+	defer repo.Close()
 	edits, err := overrides.Set(ctx, repo, overrides.SetRequest{
 		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
 	})

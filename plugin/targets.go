@@ -61,7 +61,7 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 		return nil, err
 	}
 	quiet.loaded.offered = true // Skip that offer, as if it had been made: an unknown name is usually a typo.
-	repo, err := quiet.repoToRender(tree)
+	repo, err := quiet.repoToRender(ctx, tree)
 	if err != nil {
 		return nil, err
 	}
@@ -139,11 +139,11 @@ func (o *valuesOptions) completeNames(cmd *cobra.Command, kind, word string) (na
 func (o *valuesOptions) completeObjects(cmd *cobra.Command, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
-	repo, err := o.openForCompletion()
+	repo, err := o.openForCompletion(ctx)
 	if err != nil {
 		return nil
 	}
-	defer repo.Tree.Close()
+	defer repo.Close()
 	tuneGCForSmallHeap(o.env)
 	return overrides.CompleteObjects(ctx, repo, o.objectNamespace(), word)
 }

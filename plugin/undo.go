@@ -55,6 +55,9 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	}
 	silenceHelm()
 	o.streams.busy(ctx, "reading the history")
+	if err := o.refuseInArgoRepo(ctx, "undo", "use git revert, and see its effect with kubectl apl diff --base HEAD~"); err != nil {
+		return err
+	}
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err
@@ -70,7 +73,7 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	if err := o.loadFacts(ctx, tree); err != nil {
 		return err
 	}
-	repo, err := o.valuesRepo(tree)
+	repo, err := o.valuesRepo(ctx, tree)
 	if err != nil {
 		return err
 	}

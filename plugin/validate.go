@@ -45,6 +45,9 @@ type validateOptions struct {
 	stagedChanges []string
 	filenames     []string
 	known         facts.Cluster
+	argo          argoFlags
+	// unchecked counts the apps of another Argo CD repository that could not be rendered.
+	unchecked int
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -52,9 +55,10 @@ func NewCmdValidate(streams Streams, env Env) *cobra.Command {
 	o := &validateOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "validate [PATH|APP...] [--repo DIR] [--charts DIR]",
-		Short: "Check values, secrets and manifests in a values repo",
+		Short: "Check the values, manifests and objects of all apps",
 		Long: `Checks values against the charts' schemas and templates, finds secrets, and
-checks Applications, manifests and environments. Offline; exits 1 on an error.`,
+checks Applications, manifests and environments. Offline; exits 1 on an error.
+Outside App Platform, it renders each app, and checks its objects.`,
 		Example: `  # Check everything
   kubectl apl validate --repo values --charts apl-core
 
@@ -76,6 +80,7 @@ checks Applications, manifests and environments. Offline; exits 1 on an error.`,
 	o.target.addTarget(f)
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording or CRDs, to check objects as the cluster would")
 	f.readsRepo()
+	o.argo.addPreview(f)
 	f.output(append(printer.ValidateFormats(), "wide")...)
 	o.cmd.RunE = o.withStaged(o.cmd.RunE)
 	return o.cmd
@@ -90,6 +95,12 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	o.streams.busy(ctx, "validating")
 	tuneGCForSmallHeap(o.env)
 	silenceHelm()
+	if o.isInArgoRepo(ctx, paths) {
+		return o.runInArgoRepo(ctx, paths)
+	}
+	if err := o.refuseArgoFlags("repo-map"); err != nil {
+		return err
+	}
 	dir, checksValuesRepo := o.findRepos(paths)
 	open := repotree.Open
 	if checksValuesRepo {
@@ -139,12 +150,21 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		}
 		return tree.Read(name)
 	}
-	about := finding.Run{Version: o.env.Version, Rules: check.Rules(), Checked: result.Checked, FailOn: o.failOn}
+	return o.printResult(result, check.Rules(), read)
+}
+
+// printResult prints the findings in the chosen format. read returns the files that people see excerpts of.
+func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule, read func(string) ([]byte, error)) error {
+	about := finding.Run{Version: o.env.Version, Rules: rules, Checked: result.Checked, FailOn: o.failOn}
 	run := finding.NewReport(about, result.Findings)
 	run.Summary.Rendered = result.Rendered
 	run.Summary.Objects = result.Objects.Report()
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
-	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), o.known.Age(o.env.Now()))
+	var leftOut string
+	if o.unchecked > 0 {
+		leftOut = "That leaves out " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
+	}
+	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), leftOut, o.known.Age(o.env.Now()))
 	data := customData{run, func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) }}
 	return o.finish(r, data, r.Failed, outcome{})
 }

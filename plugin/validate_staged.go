@@ -14,7 +14,7 @@ import (
 // the command starts, because flag defaults come from the staged .apl.yaml.
 func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
-		if !o.staged {
+		if !o.staged || o.isInArgoRepo(cmd.Context(), args) { // The preview reads the index by itself.
 			return run(cmd, args)
 		}
 		dir := o.configDir()

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -32,6 +33,7 @@ type valuesOptions struct {
 	schemaDir  string
 	loaded     *offeredCharts // It is shared by the apps of a run.
 	known      facts.Cluster
+	argo       argoFlags
 
 	path, search string
 	layer        origin.Layer
@@ -77,7 +79,7 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
   # Override its value, and commit that
   kubectl apl values wiki --set replicas=5 -m 'More readers' --write`,
 		Args:              o.checkArgs,
-		ValidArgsFunction: o.completeTargets(completeApps(repoApps(&o.repo.dir)).apps),
+		ValidArgsFunction: o.completeTargets(o.completeApp(completeApps(repoApps(&o.repo.dir)).apps)),
 	})
 	f.StringVar(&o.search, "search", "", "find keys with `TEXT` in path, value or comment")
 	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
@@ -96,8 +98,10 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	f.StringArrayVar(&o.follow, "follow", nil, "merge the platform's changes into `PATH`")
 	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at `PATH` is meant")
 	f.StringArrayVar(&o.rename, "rename", nil, "move an override to another key: `OLD=NEW`")
-	f.BoolVar(&o.apply, "write", false, "commit the edit to the app's custom file")
+	f.BoolVar(&o.apply, "write", false, "commit the edit")
 	o.addEditFlags(f, "like --write, and push the commit")
+	o.addArgoEditFlags(f)
+	f.mark(rare, "app", "file") // The report suggests --file where it helps.
 	f.under("Show", "search", "path", "origin", "blame")
 	f.under("Edit", editFlags()...)
 	f.under("Write", "write", "push", "wait", "message", "yes", "dry-run")
@@ -121,7 +125,8 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 // checkArgs requires exactly one APP, except that --search takes any number of apps, and an edit takes one or more.
 func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
 	editsSeveral := len(args) > 1 && o.edits()
-	if cmd.Flags().Changed("search") || editsSeveral {
+	isNamedByFlag := len(args) == 0 && o.argo.apps != nil
+	if cmd.Flags().Changed("search") || editsSeveral || isNamedByFlag {
 		return nil
 	}
 	if len(args) > 1 {
@@ -146,7 +151,7 @@ func (o *valuesOptions) edits() bool { return slices.ContainsFunc(editFlags(), o
 
 // complete checks the flags against each other.
 func (o *valuesOptions) complete() error {
-	for _, name := range []string{"write", "push", "message", "yes", "allow-immutable"} {
+	for _, name := range []string{"write", "push", "message", "yes", "allow-immutable", "file"} {
 		if o.has(name) && !o.edits() {
 			return fmt.Errorf("--%s needs an edit, such as --set or --unset", name)
 		}
@@ -168,6 +173,11 @@ func (o *valuesOptions) complete() error {
 // --dry-run turn both off.
 func (o *valuesOptions) checkWriteFlags() error {
 	o.apply = o.apply || o.push
+	if o.has("wait") { // This comes before the check that there is a cluster.
+		if err := o.refuseInArgoRepo(o.cmd.Context(), "--wait", "follow the sync with argocd app wait"); err != nil {
+			return err
+		}
+	}
 	if o.dry() {
 		o.apply = false
 		o.push = false
@@ -199,11 +209,14 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	}
 	silenceHelm()
 	o.streams.busy(ctx, "working")
-	tree, err := openTree(o.repo.dir)
+	tree, err := o.openAnyTree(ctx)
 	if err != nil {
 		return err
 	}
 	defer tree.Close()
+	if o.argoRoot != "" {
+		return o.runInArgoRepo(ctx, tree, args, path, request)
+	}
 	args, err = o.appsFor(ctx, tree, args)
 	if err != nil {
 		return err
@@ -218,10 +231,42 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if o.search != "" {
 		return o.searchKeys(ctx, tree, args, path)
 	}
-	repo, err := o.valuesRepo(tree)
+	repo, err := o.valuesRepo(ctx, tree)
 	if err != nil {
 		return err
 	}
+	return o.showOrEdit(ctx, repo, args, path, request)
+}
+
+// runInArgoRepo is the rest of run outside a values repo.
+func (o *valuesOptions) runInArgoRepo(ctx context.Context, tree *repotree.Tree, args []string, path merge.Path, request customedit.Request) error {
+	repo, err := o.repoToRender(ctx, tree)
+	if err != nil {
+		return err
+	}
+	defer repo.Argo.Close()
+	if len(args) == 0 && o.search == "" {
+		args = o.argo.apps
+	}
+	apps, err := overrides.AppsOf(ctx, repo, o.objectNamespace(), args)
+	if err != nil {
+		return err
+	}
+	if o.search != "" {
+		result, err := overrides.SearchKeys(ctx, repo, editor.Query{Apps: apps, Text: o.search, Below: path})
+		if err != nil {
+			return err
+		}
+		return o.printKeys(result)
+	}
+	if len(apps) > 1 && !o.edits() {
+		return fmt.Errorf("only --search and edits such as --set take several apps; name one of %s", phrase.List(apps, report.Few))
+	}
+	return o.showOrEdit(ctx, repo, apps, path, request)
+}
+
+// showOrEdit lists the values of one app, or edits those of some.
+func (o *valuesOptions) showOrEdit(ctx context.Context, repo overrides.Repo, args []string, path merge.Path, request customedit.Request) error {
 	if o.edits() {
 		o.identity = fmt.Sprint("values", args, request)
 		return o.override(ctx, repo, args, request)
@@ -287,5 +332,9 @@ func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, nam
 	if err != nil {
 		return err
 	}
+	return o.printKeys(result)
+}
+
+func (o *valuesOptions) printKeys(result *editor.KeyList) error {
 	return o.finish(o.view().Keys(result), result, finding.HasError(result.Findings), outcome{})
 }

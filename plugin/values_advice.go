@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
@@ -31,6 +32,9 @@ func (o *valuesOptions) adviseOnFlags(edits *overrides.Edits) {
 // refusal returns the outcome of a refused edit.
 func (o *valuesOptions) refusal(edits *overrides.Edits) outcome {
 	did := refused()
+	if slices.ContainsFunc(edits.Apps, func(a *overrides.EditResult) bool { return a.NoPlace != nil }) {
+		did.next = "" // The report says where the edit can go.
+	}
 	if edits.NeedsNewObjects {
 		did.next = "to have the object created again, run the same command with --allow-immutable"
 	}

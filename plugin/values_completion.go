@@ -75,11 +75,11 @@ func (o *valuesOptions) completePaths(format func(merge.Path) string, suffix str
 func (o *valuesOptions) valuePaths(ctx context.Context, name string) ([]merge.Path, error) {
 	ctx, cancel := context.WithTimeout(ctx, completionTime)
 	defer cancel()
-	repo, err := o.openForCompletion()
+	repo, err := o.openForCompletion(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer repo.Tree.Close()
+	defer repo.Close()
 	return overrides.ValuePaths(ctx, repo, name)
 }
 

@@ -26,7 +26,7 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error 
 	}
 	defer tree.Close()
 	o.clone = nil // The branch may have moved.
-	repo, err := o.repoToRender(tree)
+	repo, err := o.repoToRender(ctx, tree)
 	if err != nil {
 		return err
 	}

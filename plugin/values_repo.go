@@ -16,6 +16,9 @@ import (
 // recording that the repo names. It asks the live cluster only with --wait, because only then is the current context
 // known to be the app's cluster. Call it before the first use of o.helm.
 func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err error) {
+	if o.argoRoot != "" { // The preview reads them.
+		return nil
+	}
 	var live facts.Cluster
 	if o.has("wait") {
 		live = o.deps().ClusterFacts(ctx, facts.Flags{})
@@ -25,7 +28,11 @@ func (o *valuesOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (err
 }
 
 // valuesRepo builds the overrides.Repo for reading and editing the apps in the given tree. The flags supply its settings.
-func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) {
+// The caller must close repo.Argo.
+func (o *valuesOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (overrides.Repo, error) {
+	if o.argoRoot != "" {
+		return o.argoRepo(ctx, tree)
+	}
 	schemas, err := schemaCache(o.schemaDir)
 	if err != nil {
 		return overrides.Repo{}, err
@@ -59,23 +66,23 @@ func (o *valuesOptions) valuesRepo(tree *repotree.Tree) (overrides.Repo, error) 
 
 // repoToRender is like valuesRepo, but also tunes the garbage collector, because rendering apps makes much garbage on a
 // small heap.
-func (o *valuesOptions) repoToRender(tree *repotree.Tree) (overrides.Repo, error) {
+func (o *valuesOptions) repoToRender(ctx context.Context, tree *repotree.Tree) (overrides.Repo, error) {
 	tuneGCForSmallHeap(o.env)
-	return o.valuesRepo(tree)
+	return o.valuesRepo(ctx, tree)
 }
 
-// openForSearch opens the values repo for a command, such as set or why, that searches for the values keys behind a
-// field of an object. The caller must close repo.Tree.
+// openForSearch opens the repo for a command, such as set or why, that searches for the values keys behind a
+// field of an object. The caller must close the repo.
 func (o *valuesOptions) openForSearch(ctx context.Context) (repo overrides.Repo, err error) {
 	silenceHelm()
 	o.streams.busy(ctx, "finding the keys")
-	tree, err := openTree(o.repo.dir)
+	tree, err := o.openAnyTree(ctx)
 	if err != nil {
 		return repo, err
 	}
 	err = o.loadFacts(ctx, tree)
 	if err == nil {
-		repo, err = o.repoToRender(tree)
+		repo, err = o.repoToRender(ctx, tree)
 	}
 	if err != nil {
 		tree.Close()
@@ -83,19 +90,20 @@ func (o *valuesOptions) openForSearch(ctx context.Context) (repo overrides.Repo,
 	return repo, err
 }
 
-// openForCompletion opens the repo so that reading it prints nothing, and fetches no chart. The caller closes its Tree.
-func (o *valuesOptions) openForCompletion() (overrides.Repo, error) {
+// openForCompletion opens the repo so that reading it prints nothing, and fetches no chart. The caller closes it.
+func (o *valuesOptions) openForCompletion(ctx context.Context) (overrides.Repo, error) {
 	silenceHelm()
 	if err := o.applyInputs(); err != nil {
 		return overrides.Repo{}, err
 	}
-	tree, err := openTree(o.repo.dir)
+	tree, err := o.openAnyTree(ctx)
 	if err != nil {
 		return overrides.Repo{}, err
 	}
 	quiet := o.withoutWarnings()
 	quiet.charts.offline = true
-	repo, err := quiet.valuesRepo(tree)
+	quiet.charts.fetch = false
+	repo, err := quiet.valuesRepo(ctx, tree)
 	if err != nil {
 		tree.Close()
 	}

@@ -88,8 +88,8 @@ func editData(edits *overrides.Edits) any {
 // warnOfUncommittedEdits warns about each file of the edit that has uncommitted changes, if this run was meant to commit.
 func (o *valuesOptions) warnOfUncommittedEdits(edits *overrides.Edits) {
 	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
-		for _, a := range edits.Apps {
-			o.deps().WarnIfUncommitted(repo, a.Change.File)
+		for _, file := range edits.Uncommitted() {
+			o.deps().WarnIfUncommitted(repo, file)
 		}
 	}
 }
@@ -108,6 +108,8 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 		return outcome{text: "Nothing to do: the apps already have these values."}
 	case sets:
 		return outcome{text: "Nothing to do: the app already has these values."}
+	case o.argoRoot != "":
+		return outcome{text: "Nothing to do: no value file or inline value sets this."}
 	case several:
 		return outcome{text: "Nothing to do: the custom files do not set this."}
 	}
@@ -160,10 +162,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		edits.Pushed = written.Branch.Upstream.String()
 		ending.undo = ""
 		if written.Files > 0 && edits.ChangesValues() {
-			ending.undo = history.UndoCommand(written.Pushed.Commit, edits.Changed()) + " --push"
-			if o.allowImmutable {
-				ending.undo += " --allow-immutable"
-			}
+			ending.undo = o.undoCommand(written.Pushed.Commit, edits)
 		}
 	}
 	pushedNothing := !o.push || (written.Pushed != nil && written.Pushed.Already)
@@ -177,6 +176,18 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		ending.undo = unchanged.undo
 	}
 	return o.finish(r, editData(edits), edits.MissesFields(), ending)
+}
+
+// undoCommand returns the command that takes back a pushed edit.
+func (o *valuesOptions) undoCommand(commit string, edits *overrides.Edits) string {
+	if o.argoRoot != "" {
+		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.repo.git("push")
+	}
+	command := history.UndoCommand(commit, edits.Changed()) + " --push"
+	if o.allowImmutable {
+		command += " --allow-immutable"
+	}
+	return command
 }
 
 // confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.

@@ -34,6 +34,7 @@ last names of one. Exits 1 if the field is missing and no key is found.`,
 	f.StringP("namespace", "n", "", "namespace of the object")
 	o.charts.add(f, false)
 	f.readsRepo()
+	o.addArgoFlags(f)
 	f.output(printer.Formats()...)
 	return o.cmd
 }
@@ -52,7 +53,7 @@ func (o *whyOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	defer repo.Tree.Close()
+	defer repo.Close()
 	result, err := overrides.Why(ctx, repo, overrides.WhyRequest{Object: object, Namespace: o.objectNamespace(), Field: field})
 	if err != nil {
 		return err

@@ -20,7 +20,7 @@ func writeTerms(dir string) error {
 		fmt.Fprintf(&states, "| `%s` | %s | %s |\n", state.Name, state.Meaning, state.Answer)
 	}
 	return errors.Join(replaceRows(filepath.Join(dir, "README.md"), "| Term | Meaning |\n|---|---|\n", terms.String()),
-		replaceRows(filepath.Join(dir, "guide", "override.md"), "| State | Meaning | Answer |\n|---|---|---|\n", states.String()))
+		replaceRows(filepath.Join(dir, "reference", "values.md"), "| State | Meaning | Answer |\n|---|---|---|\n", states.String()))
 }
 
 // replaceRows replaces the rows of the table that starts with a header.

@@ -42,12 +42,14 @@ func selectApps(ctx context.Context, tree *repotree.Tree, names []string, major 
 
 // appReader reads one app, and turns what it cannot read into findings.
 type appReader struct {
+	// name is what findings call the app. Only load needs its ID.
+	name     string
 	id       app.ID
 	findings *[]finding.Finding
 }
 
 func (r appReader) report(severity finding.Severity, rule string, message any, next string) {
-	*r.findings = append(*r.findings, finding.Finding{Severity: severity, Rule: rule, App: r.id.String(), Message: fmt.Sprint(message), Next: next})
+	*r.findings = append(*r.findings, finding.Finding{Severity: severity, Rule: rule, App: r.name, Message: fmt.Sprint(message), Next: next})
 }
 
 // reportChart reports a chart whose schema or defaults cannot be used.

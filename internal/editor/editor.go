@@ -152,7 +152,7 @@ func stamped(name, object string) string { return `{"$comment":"` + stamp(name) 
 
 // appSchema returns nil if it reports an error.
 func (r *Result) appSchema(ctx context.Context, repo inventory.Repo, charts check.Charts, id app.ID) node {
-	reader := appReader{id: id, findings: &r.Findings}
+	reader := appReader{name: id.String(), id: id, findings: &r.Findings}
 	read := repo.Read
 	repo.Read = func(file string) ([]byte, error) {
 		if file == layout.CustomFile(id) { // it may be half written

@@ -100,38 +100,61 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 	if err != nil {
 		return nil, err
 	}
-	result := &KeyList{APIVersion: "kubectl-apl/v1", Kind: "KeyList", Search: query.Text, Keys: []Key{}}
+	result := NewKeyList(query)
 	for _, id := range ids {
-		reader := appReader{id: id, findings: &result.Findings}
-		a, c := reader.load(ctx, repo, query.Charts)
+		a, c := appReader{name: id.String(), id: id, findings: &result.Findings}.load(ctx, repo, query.Charts)
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		b := newBuilder()
-		b.exactTypes = true
+		loaded := Loaded{Name: id.String(), App: a, Searched: a}
 		if c != nil {
-			if err := b.addChart(c); err != nil {
-				reader.reportChart(err)
-			}
+			loaded.Release = blame.NewApp(a, c, query.Cluster).Input
 		}
-		// The builder, which collects the chart's schema, skips each $ref to an external schema.
-		if len(b.skipped) > 0 {
-			reader.report(finding.Warning, check.RuleSchemaUnchecked, "keys that only an external $ref declares were not searched", "see the chart's documentation")
-		}
-		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
-		noFile := &values.Document{}
-		managed, custom := cmp.Or(a.Managed, noFile), cmp.Or(a.Custom, noFile)
-		all := layers{values.Plain(b.defaults), managed.Values, custom.Values}
-		var release blame.App
-		if c != nil {
-			release = blame.NewApp(a, c, query.Cluster)
-		}
-		s.maskerFor = all.maskers(ctx, b, a, release.Input)
-		s.walk(nil, b.root, all)
-		result.Keys = append(result.Keys, s.found...)
+		result.Add(ctx, loaded, query)
 	}
-	slices.SortStableFunc(result.Keys, func(a, b Key) int { return cmp.Compare(a.match, b.match) })
+	result.Sort()
 	return result, nil
+}
+
+// NewKeyList returns the result of a search in no app.
+func NewKeyList(query Query) *KeyList {
+	return &KeyList{APIVersion: "kubectl-apl/v1", Kind: "KeyList", Search: query.Text, Keys: []Key{}}
+}
+
+// Loaded is an app with its chart.
+type Loaded struct {
+	Name string
+	// App has the values that are shown, and Searched those in which secrets are looked for.
+	App, Searched inventory.App
+	// Release has no chart if only the value files are searched.
+	Release helmtemplate.Input
+}
+
+// Add searches one app for the text and below the path of a query.
+func (l *KeyList) Add(ctx context.Context, loaded Loaded, query Query) {
+	reader := appReader{name: loaded.Name, findings: &l.Findings}
+	b := newBuilder()
+	b.exactTypes = true
+	if loaded.Release.Chart != nil {
+		if err := b.addChart(loaded.Release.Chart); err != nil {
+			reader.reportChart(err)
+		}
+	}
+	// The builder, which collects the chart's schema, skips each $ref to an external schema.
+	if len(b.skipped) > 0 {
+		reader.report(finding.Warning, check.RuleSchemaUnchecked, "keys that only an external $ref declares were not searched", "see the chart's documentation")
+	}
+	s := &searcher{app: loaded.Name, words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
+	noFile := &values.Document{}
+	all := layers{values.Plain(b.defaults), cmp.Or(loaded.App.Managed, noFile).Values, cmp.Or(loaded.App.Custom, noFile).Values}
+	s.maskerFor = all.maskers(ctx, b, loaded.Searched, loaded.Release)
+	s.walk(nil, b.root, all)
+	l.Keys = append(l.Keys, s.found...)
+}
+
+// Sort puts the best matches first.
+func (l *KeyList) Sort() {
+	slices.SortStableFunc(l.Keys, func(a, b Key) int { return cmp.Compare(a.match, b.match) })
 }
 
 // layers holds the maps at one path of the defaults, the managed values and the custom values.

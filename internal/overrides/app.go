@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -43,6 +44,9 @@ type App struct {
 
 	// platform is nil unless App Platform computes the first layer.
 	platform *platformApp
+	// argo is nil for an app of a values repo. For another app, stack is nil unless it is a chart.
+	argo  *argoapps.App
+	stack *argoapps.Stack
 }
 
 // Layer is one source of an app's values: a file, or a field of its Application. Its Document is nil if the file is missing.
@@ -78,6 +82,9 @@ func (a App) Release() blame.App {
 	}
 	release := blame.NewApp(a.split(), a.Chart, a.Cluster)
 	release.Rendering = render.WithOptions(release.Rendering, a.Source.HelmOptions()) // An Application can have several charts.
+	if a.stack != nil {
+		release.Rendering = a.stack.Release.Rendering
+	}
 	release.Values = a.typedForHelm(a.Supplied())
 	release.SkipSchema = true // Checks has better findings for the schema.
 	return release
@@ -98,6 +105,9 @@ func (a App) Effective() (map[string]any, error) {
 
 // typedForHelm gives user-supplied values the types that Helm parses them to: a number that a parameter sets is an integer.
 func (a App) typedForHelm(supplied map[string]any) map[string]any {
+	if a.stack != nil { // Its layers can be merged into one.
+		return render.WithIntegers(supplied, a.stack.Release.Layers)
+	}
 	var layers []render.Layer
 	for _, layer := range a.Layers {
 		layers = append(layers, layer.Layer)

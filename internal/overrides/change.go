@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // ObjectChange says how the objects that a user has named get their wanted fields.
@@ -132,7 +133,7 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	if len(edits.LeftAlone) > 0 || !edited.isValid {
 		return fmt.Errorf("%s: the edit could not be checked, and nothing was written; run kubectl apl validate", a.Name)
 	}
-	documents, err := a.renderWith(ctx, edited.after.Supplied())
+	documents, err := a.editedObjects(ctx, edited)
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
@@ -145,6 +146,18 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	return nil
 }
 
+// editedObjects returns the documents that the app has after an edit: those of the preview if it has kept them, or else a new render.
+func (a *appChange) editedObjects(ctx context.Context, edited *EditResult) ([]manifest.Text, error) {
+	if edited.previewed == nil {
+		return a.renderWith(ctx, edited.after.Supplied())
+	}
+	documents := slices.Clone(edited.previewed)
+	for i := range documents { // The search knows an object by the namespace of the release, which helm.namespace can set.
+		documents[i].Namespace = a.input.Namespace
+	}
+	return documents, nil
+}
+
 // leaveOutRefused drops the edits of each app whose checks have found an error, and records the app's objects as missed. It
 // reports whether it dropped the edits of any app.
 func leaveOutRefused(apps []*appChange, edits *Edits) (hasDropped bool) {
@@ -154,10 +167,15 @@ func leaveOutRefused(apps []*appChange, edits *Edits) (hasDropped bool) {
 			continue
 		}
 		firstError := slices.IndexFunc(edited.Change.Findings, func(f finding.Finding) bool { return f.Severity == finding.Error })
-		if firstError >= 0 {
+		switch {
+		case firstError >= 0:
 			a.giveUp("the app's edit is refused: " + edited.Change.Findings[firstError].Message)
-			hasDropped = true
+		case edited.NoPlace != nil:
+			a.giveUp(edited.NoPlace.Reason)
+		default:
+			continue
 		}
+		hasDropped = true
 	}
 	return hasDropped
 }

@@ -80,6 +80,9 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 // object has a refusal, or a wanted field of it is secret or random.
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
+		if a.Chart == nil {
+			w.refusal = a.argo.WithoutValues()
+		}
 		if w.refusal != "" {
 			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, w.refusal))
 			continue

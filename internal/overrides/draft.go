@@ -31,6 +31,8 @@ var ErrOutdatedDraft = errors.New("the values have changed while you edited them
 // Draft is a text for the user's editor: the overrides of an app, one of its values, or one of its objects.
 type Draft struct {
 	App app.ID
+	// Names holds the names of the apps that get the edit. The text is that of the first.
+	Names []string
 	// Object is the KIND/NAME of the object, or "" for values.
 	Object string
 	// Text has LF as its line ending.
@@ -48,7 +50,7 @@ func DraftValues(ctx context.Context, repo Repo, name string, path merge.Path) (
 	if err != nil {
 		return nil, err
 	}
-	draft := &Draft{App: opened.ID, Text: text}
+	draft := &Draft{App: opened.ID, Names: []string{opened.Name}, Text: text}
 	if len(path) > 0 {
 		draft.Conflicts = conflictsAt(ctx, opened, itempath.Key(path))
 	}
@@ -75,6 +77,9 @@ func readDraft(ctx context.Context, repo Repo, name string, path merge.Path) (Ap
 	a, err := repo.appToEdit(ctx, name)
 	if err != nil {
 		return App{}, nil, err
+	}
+	if len(path) == 0 && a.argo != nil {
+		return App{}, nil, fmt.Errorf("only App Platform has one file for the overrides of an app; edit an object of %s as KIND/NAME, or one value with --path", a.Name)
 	}
 	if len(path) == 0 {
 		return a, charset.LF(bytes.TrimPrefix(a.editable().Text, []byte(charset.ByteOrderMark))), nil
@@ -196,6 +201,9 @@ func withPlatformChanges(ctx context.Context, a App, path merge.Path) (layers cu
 	layers.Effective, err = overDefaults(a.Chart, supplied)
 	if err != nil {
 		return layers, nil, err
+	}
+	if a.argo != nil { // Several layers can set a key, so a value is written even if it is the chart's default.
+		return layers, conflicts, nil
 	}
 	// Below is what the app would get without the user's overrides.
 	layers.Below, err = overDefaults(a.Chart, omitted.Computed(a.split().Managed))

@@ -7,36 +7,113 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // DraftObject returns the draft of a rendered object, with masks for secrets and random fields. The name is a KIND/NAME or
-// a pod's, and the namespace can be "".
+// a pod's, and the namespace can be "". If --app has selected several apps, the draft has the object of the first, and the
+// others get the same changes.
 func DraftObject(ctx context.Context, repo Repo, namespace, name string) (*Draft, error) {
-	opened, err := findObject(ctx, repo, namespace, name)
+	opened, err := findObjectsToEdit(ctx, repo, namespace, name)
 	if err != nil {
 		return nil, err
 	}
-	text, err := opened.text(ctx)
+	text, err := opened[0].text(ctx)
 	if err != nil {
 		return nil, err
 	}
 	check := func(ctx context.Context, repo Repo, saved []byte, request EditRequest) (*Edits, error) {
-		current, err := findObject(ctx, repo, namespace, name)
+		current, err := findObjectsToEdit(ctx, repo, namespace, name)
 		if err != nil {
 			return nil, err
 		}
-		if !values.Equal(current.Object.Tree, opened.Object.Tree) {
+		if len(current) != len(opened) || !values.Equal(current[0].Object.Tree, opened[0].Object.Tree) {
 			return nil, ErrOutdatedDraft
 		}
-		wanted, err := current.wantedAs(text, saved)
+		first, err := current[0].wantedAs(text, saved)
 		if err != nil {
 			return nil, err
 		}
-		return repo.changeObjects(ctx, changeRequest{EditRequest: request, wanted: []wantedObject{wanted}})
+		wanted := []wantedObject{first}
+		for _, other := range current[1:] {
+			wanted = append(wanted, other.changedLike(first))
+		}
+		return repo.changeObjects(ctx, changeRequest{EditRequest: request, wanted: wanted})
 	}
-	return &Draft{App: opened.app.ID, Object: opened.Name(), Text: text, Check: check}, nil
+	draft := &Draft{App: opened[0].app.ID, Object: opened[0].Name(), Text: text, Check: check}
+	for _, t := range opened {
+		draft.Names = append(draft.Names, t.app.Name)
+	}
+	return draft, nil
+}
+
+// findObjectsToEdit is like findObjects, but returns an error for an object that no Helm values reach.
+func findObjectsToEdit(ctx context.Context, repo Repo, namespace, name string) ([]Target, error) {
+	targets, err := findObjects(ctx, repo, namespace, name)
+	if err != nil {
+		return nil, err
+	}
+	for i := range targets {
+		targets[i] = targets[i].inKustomizedChart(ctx)
+		if owner := targets[i].app; owner.Chart == nil {
+			return nil, fmt.Errorf("%s: %s", targets[i].Name(), owner.argo.WithoutValues())
+		}
+	}
+	return targets, nil
+}
+
+// changedLike returns the target with the changes that a user wants of the same object in another app.
+func (t Target) changedLike(other wantedObject) wantedObject {
+	refused := wantedObject{Target: t, refusal: "it differs from that of " + other.app.Name + " where the text changes it; edit it by itself"}
+	if other.replaced != nil {
+		return wantedObject{Target: t, want: t.wantAs(t.Object.Tree)} // The edit of the other object is refused.
+	}
+	after := t.Object.Tree
+	for _, change := range other.want.Fields() {
+		edit, fits := editFor(after, other.Object.Tree, change)
+		if !fits {
+			return refused
+		}
+		if edit.Operation == "" {
+			continue
+		}
+		var err error
+		after, err = edit.Apply(after)
+		if err != nil {
+			return refused
+		}
+	}
+	return wantedObject{Target: t, want: t.wantAs(after)}
+}
+
+// editFor returns the edit that makes a change in an object, or no edit if the object needs none. The change was made to
+// another object. It does not fit if it names an item by its index, and the two lists differ.
+func editFor(object, other map[string]any, change merge.Change) (edit customedit.ItemEdit, fits bool) {
+	last := change.Path[len(change.Path)-1]
+	parent := change.Path[:len(change.Path)-1]
+	isThere := !merge.IsAbsent(merge.At(object, change.Path))
+	isNewItem := merge.IsAbsent(change.Before) && (last.IsIndex || (last.Item != nil && !isThere))
+	switch {
+	case isNewItem:
+		return customedit.ItemEdit{Operation: customedit.Append, Path: parent, Value: change.After}, true
+	case last.IsIndex && merge.IsAbsent(change.After):
+		return customedit.ItemEdit{Operation: customedit.Remove, Path: parent, Value: change.Before}, true
+	}
+	for i, step := range change.Path {
+		if step.IsIndex && !values.Equal(merge.At(object, change.Path[:i+1]), merge.At(other, change.Path[:i+1])) {
+			return edit, false
+		}
+	}
+	switch {
+	case !merge.IsAbsent(change.After):
+		return customedit.ItemEdit{Operation: customedit.Set, Path: change.Path, Value: change.After}, true
+	case isThere:
+		return customedit.ItemEdit{Operation: customedit.Delete, Path: change.Path}, true
+	}
+	return edit, true
 }
 
 // text returns the object as a user edits it.

@@ -7,11 +7,13 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -44,6 +46,11 @@ type EditResult struct {
 	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan.
 	NewSecrets []string `json:"newSecrets,omitempty"`
 	Pushed     string   `json:"pushed,omitempty"`
+	// Only an app outside a values repo has these three. OtherFiles holds the edited files after that of Change. NoPlace is set
+	// if the edit is refused because no layer can take it.
+	OtherFiles []EditedFile `json:"otherFiles,omitempty"`
+	NoPlace    *NoPlace     `json:"noPlace,omitempty"`
+	Notes      []string     `json:"notes,omitempty"`
 
 	// Changes is true if the edit is accepted and changes a file. Sets is false if it only removes keys.
 	Changes bool `json:"-"`
@@ -54,15 +61,25 @@ type EditResult struct {
 	files         appFiles
 	hidden        hider
 	// writtenKeys holds the keys that the edit writes to the editable layer.
-	writtenKeys []values.Path
-	clauses     []customedit.Clause
-	choices     state.Choices
+	// shownKeys holds the keys whose values the report has.
+	writtenKeys, shownKeys []values.Path
+	clauses                []customedit.Clause
+	choices                state.Choices
 	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
 	isValid bool
 	// checkFindingCount counts the findings of the checks, which come first in Change. The later findings only describe the edit.
 	checkFindingCount int
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
+	// placed is the stack after the edit, and previewed holds its objects in the preview. Both can be nil.
+	placed    *argoapps.Stack
+	previewed []manifest.Text
+}
+
+// EditedFile is a file with the lines that an edit adds and removes.
+type EditedFile struct {
+	File  string        `json:"file"`
+	Lines []origin.Line `json:"lines"`
 }
 
 // edit makes an edit of an app's editable layer in memory, and checks the values that it leads to.
@@ -153,9 +170,8 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	if len(keys) > 0 {
 		notes = e.after.Checks.Notes(e.after.Source, e.after.Chart, e.after.ID, e.after.editable().Document, keys)
 	}
-	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) {
-		return e.reportValues(ctx, slices.Concat(shown, request.Unset, applied.Unset))
-	})
+	e.shownKeys = slices.Concat(shown, request.Unset, applied.Unset)
+	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return e.reportValues(ctx, e.shownKeys) })
 	if err != nil {
 		return err
 	}

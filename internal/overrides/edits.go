@@ -111,13 +111,14 @@ func newEdits(request EditRequest) *Edits {
 func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequest) (*Edits, error) {
 	edits := newEdits(request)
 	hasSeveralApps := len(plans) > 1
+	var editedTexts map[string][]byte // Outside a values repo, several apps can edit one file.
 	for i := range plans {
 		planned := plans[i]
 		plans[i] = plannedEdit{} // The edit frees the parsed file, unless something else holds it.
 		name := planned.app.Name
 		ownRequest := request
 		ownRequest.Request = planned.request
-		edited, err := r.editOne(ctx, planned.app, ownRequest)
+		edited, err := r.editOne(ctx, planned.app, ownRequest, editedTexts)
 		switch {
 		case err != nil && hasSeveralApps:
 			return nil, fmt.Errorf("%s: %w", name, err)
@@ -127,8 +128,12 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 			edits.LeftAlone = append(edits.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: edited.Unknown[0].Reason})
 		default:
 			edits.Apps = append(edits.Apps, edited)
+			if edited.Changes && edited.placed != nil {
+				editedTexts = edited.placed.Edited
+			}
 		}
 	}
+	joinFiles(edits.Apps)
 	if len(edits.Apps) == 0 {
 		return edits, nil
 	}
@@ -148,7 +153,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 
 // editOne makes and checks the edit of one app. If the app waits for an upgrade to a new chart version, an edit with a
 // rename is checked against the new chart.
-func (r Repo) editOne(ctx context.Context, a App, request EditRequest) (_ *EditResult, err error) {
+func (r Repo) editOne(ctx context.Context, a App, request EditRequest, editedTexts map[string][]byte) (_ *EditResult, err error) {
 	awaited := r.awaitedVersion(a)
 	isForUpgrade := awaited != "" && len(request.Rename) > 0
 	if isForUpgrade {
@@ -161,6 +166,9 @@ func (r Repo) editOne(ctx context.Context, a App, request EditRequest) (_ *EditR
 	request.Set = assignments
 	for _, warning := range warnings {
 		r.Deps.Warn("%s", warning)
+	}
+	if a.stack != nil {
+		return r.editStack(ctx, a, request, editedTexts)
 	}
 	edited, err := edit(ctx, a, request)
 	if err != nil {
@@ -238,7 +246,7 @@ func (e *Edits) message(reason string) string {
 // preview computes how the edit changes the rendered objects, and stores that in e.Effect. It refuses the edit if that
 // change is not acceptable.
 func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) error {
-	base, err := e.previewBase(ctx, repo.Deps, request.Write)
+	base, err := e.previewBase(ctx, repo, request.Write)
 	if err != nil {
 		return err
 	}

@@ -21,11 +21,11 @@ const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
 // Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
-func (e *Edits) previewBase(ctx context.Context, deps workflow.Deps, write workflow.Write) (string, error) {
+func (e *Edits) previewBase(ctx context.Context, repo Repo, write workflow.Write) (string, error) {
 	if !write.Push {
 		return "", nil
 	}
-	clone, err := deps.Repo()
+	clone, err := repo.Deps.Repo()
 	if err != nil {
 		return "", err
 	}
@@ -34,32 +34,43 @@ func (e *Edits) previewBase(ctx context.Context, deps workflow.Deps, write workf
 		return "", err
 	}
 	hasEarlierCommits := branch.Ahead > 0
-	if err := e.checkCommitted(ctx, workflow.WorkTree{Repo: clone}, hasEarlierCommits); err != nil {
+	if err := e.checkCommitted(ctx, repo, workflow.WorkTree{Repo: clone}, hasEarlierCommits); err != nil {
 		return "", err
 	}
 	if !hasEarlierCommits {
 		return "", nil
 	}
-	deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
+	repo.Deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
 	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
 }
 
 // checkCommitted returns an error if a file that the checks have read has uncommitted changes. It looks at the files of the
 // edited apps, or of all apps if allApps is set, and at .apl.yaml if that file lists accepted secrets. It skips the files
 // that the edit writes, because Override checks those.
-func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allApps bool) error {
+func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree workflow.WorkTree, allApps bool) error {
 	var files, written []string
 	for _, edited := range e.Apps {
 		files = append(files, edited.files.onlyRead()...)
 		written = append(written, pathsOf(edited.files.written())...)
 	}
-	if allApps {
-		all, err := tree.YAMLFiles(ctx, "env")
+	switch {
+	case repo.Argo != nil && allApps:
+		files = nil
+		for _, a := range repo.Argo.Apps {
+			files = append(files, a.Uncommitted()...)
+		}
+		slices.Sort(files)
+		files = slices.Compact(files)
+	case repo.Argo != nil:
+		files = e.Uncommitted()
+	case allApps:
+		var err error
+		files, err = tree.YAMLFiles(ctx, "env")
 		if err != nil {
 			return err
 		}
-		files = slices.DeleteFunc(all, func(file string) bool { return slices.Contains(written, file) })
 	}
+	files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(written, file) })
 	settings, err := workflow.ReadConfig(tree.Repo)
 	if err != nil {
 		return err
@@ -68,6 +79,18 @@ func (e *Edits) checkCommitted(ctx context.Context, tree workflow.WorkTree, allA
 		files = append(files, layout.ConfigFile)
 	}
 	return tree.CheckCommitted(files)
+}
+
+// Uncommitted returns the files that the edited apps are made from, and that may have uncommitted changes.
+func (e *Edits) Uncommitted() (files []string) {
+	for _, edited := range e.Apps {
+		if a := edited.before.argo; a != nil {
+			files = append(files, a.Uncommitted()...)
+		} else {
+			files = append(files, edited.Change.File)
+		}
+	}
+	return files
 }
 
 // effect previews what the edited files change in the rendered objects. If no preview is possible, it returns a report that
@@ -79,8 +102,12 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 		case edited.before.Chart == nil:
 			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
 		case max(len(layer.before), len(layer.after)) > maxPreviewed:
-			const format = "its custom file is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
-			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
+			what := "its custom file"
+			if edited.placed != nil {
+				what = layer.path
+			}
+			const format = "%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
+			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, what, maxPreviewed>>20)), nil
 		}
 	}
 	report, err := e.compare(ctx, repo, request, base)
@@ -115,6 +142,12 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		return nil, err
 	}
 	defer sides.Close()
+	if repo.Argo != nil {
+		known := repo.Argo.Request
+		known.Manifests = request.Manifests
+		known.KeysChecked = true
+		return preview.Run(ctx, sides, e.previewOfStacks(ctx, known))
+	}
 	return preview.Run(ctx, sides, preview.Request{
 		Cluster: repo.Cluster, Helm: request.Helm, Schemas: repo.Schemas, Detector: e.Apps[0].before.Detector,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: repo.Deps.Worker, KeysChecked: true,
@@ -127,6 +160,9 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 
 // previewOptions says where a preview finds the work tree and the charts. The charts are in the cache by now, so it fetches none.
 func (r Repo) previewOptions() source.Options {
+	if r.Argo != nil { // Its apps load their charts on demand, so the cache can still lack some.
+		return r.Argo.Options
+	}
 	return source.Options{Dir: r.Tree.Dir, Charts: r.ChartsDir, Cache: r.ChartsCache}
 }
 

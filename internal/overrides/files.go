@@ -11,6 +11,8 @@ import (
 type file struct {
 	path          string
 	before, after []byte
+	// hasManifests is true for the file of an Application, which can have several documents.
+	hasManifests bool
 }
 
 func (f file) differs() bool { return !bytes.Equal(f.before, f.after) }
@@ -28,6 +30,9 @@ type appFiles struct {
 	otherLayers []file
 	// application is the path of the app's Application.
 	application string
+	// inputs takes the place of those two outside a values repo. It holds the files and folders that the app is made from.
+	// owned then has only the files that change.
+	inputs []string
 }
 
 // filesOf returns the files of an app, each with its text before and after an edit.
@@ -47,8 +52,21 @@ func filesOf(before, after App) appFiles {
 	return files
 }
 
-// editable returns the file of the editable layer.
-func (f appFiles) editable() file { return f.owned[0] }
+// editable returns the file of the editable layer. Outside a values repo, that is the first file that changes, if any does.
+func (f appFiles) editable() file {
+	if len(f.owned) == 0 {
+		return file{}
+	}
+	return f.owned[0]
+}
+
+// judgedBy returns the files and folders that the verdict on the edit depends on.
+func (f appFiles) judgedBy() []string {
+	if f.inputs != nil {
+		return f.inputs
+	}
+	return append(pathsOf(f.all()), f.application)
+}
 
 // all returns each file that an edit can change.
 func (f appFiles) all() []file { return slices.Concat(f.owned, f.otherLayers) }

@@ -1,12 +1,16 @@
 package overrides
 
 import (
+	"bytes"
+	"slices"
+
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 )
 
 // changedLines returns the lines that an edit removes from a file and adds to it, with secrets masked.
@@ -17,8 +21,12 @@ func changedLines(edited file, hidden hider) []origin.Line {
 	if err != nil {
 		return lines // It cannot happen, because the differences were computed from this text.
 	}
-	oldLine := maskedLines(edited.path, edited.before, hidden)
-	newLine := maskedLines(edited.path, edited.after, hidden)
+	masked := maskedLines
+	if edited.hasManifests {
+		masked = maskedLinesOfDocuments
+	}
+	oldLine := masked(edited.path, edited.before, hidden)
+	newLine := masked(edited.path, edited.after, hidden)
 	for _, hunk := range unified.Hunks {
 		from, to := hunk.FromLine, hunk.ToLine
 		for _, line := range hunk.Lines {
@@ -47,5 +55,24 @@ func maskedLines(path string, text []byte, hidden hider) func(number int) string
 			return redact.Mask
 		}
 		return hidden.text(line)
+	}
+}
+
+// maskedLinesOfDocuments is like maskedLines for a file of several YAML documents, each of which is scanned by itself.
+func maskedLinesOfDocuments(path string, text []byte, hidden hider) func(number int) string {
+	var firstLines []int
+	var lines []func(int) string
+	documents := stream.New(path, bytes.NewReader(text), 2*len(text)+1)
+	for doc, err := documents.Next(); err == nil; doc, err = documents.Next() {
+		firstLines = append(firstLines, doc.Line)
+		lines = append(lines, maskedLines(path, bytes.Clone(doc.Text), hidden))
+	}
+	return func(number int) string {
+		for i, first := range slices.Backward(firstLines) {
+			if first <= number {
+				return lines[i](number - first + 1)
+			}
+		}
+		return redact.Mask
 	}
 }

@@ -240,7 +240,7 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 func (r Repo) awaitedVersion(a App) string {
 	wanted := r.wantedPlatformVersion()
 	isChartFromGit := a.Chart != nil && a.Source.Path != ""
-	if wanted == "" || !isChartFromGit {
+	if wanted == "" || !isChartFromGit || a.platform == nil {
 		return ""
 	}
 	isUpgraded := argo.SameRevision(wanted, a.Source.TargetRevision)

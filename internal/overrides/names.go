@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". Any
-// other unknown name is returned unchanged: it is usually a typo, which the caller reports.
+// AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". A
+// pattern stands for the charts that it fits. Any other unknown name is returned unchanged: it is usually a typo, which the caller reports.
 func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([]string, error) {
 	f, err := newFinder(ctx, repo, namespace)
 	if err != nil {
@@ -24,20 +24,24 @@ func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([
 		if err != nil {
 			return nil, err
 		}
-		apps = append(apps, found)
+		apps = append(apps, found...)
 	}
 	return apps, nil
 }
 
 // appOf is AppsOf for one name. It renders all apps only for a name that begins with a kind of Kubernetes, or
 // that looks like a pod's.
-func (f *finder) appOf(ctx context.Context, name string) (string, error) {
+func (f *finder) appOf(ctx context.Context, name string) ([]string, error) {
+	if f.repo.Argo != nil && f.isApp(name) {
+		charts, err := argoapps.Charts(f.repo.argoApps(), name)
+		return argoapps.Names(charts), err
+	}
 	if f.isApp(name) {
-		return name, nil
+		return []string{name}, nil
 	}
 	typed := workload.ParseName(name)
 	// A pod's name has a generated suffix, which Stem cuts off. A name that resembles an app is rather a typo.
-	looksLikePod := typed.Stem() != typed.Name && appname.Similar(name, f.files.Apps()) == ""
+	looksLikePod := typed.Stem() != typed.Name && f.similar(name) == ""
 	meansObject := typed.HasBuiltInKind() || looksLikePod
 	find := f.inLikelyApps
 	if meansObject {
@@ -45,12 +49,12 @@ func (f *finder) appOf(ctx context.Context, name string) (string, error) {
 	}
 	target, err := find(ctx, name)
 	if err == nil {
-		return target.app.Name, nil
+		return []string{target.app.Name}, nil
 	}
 	if errors.Is(err, errNoObject) && !meansObject {
-		return name, nil
+		return []string{name}, nil
 	}
-	return "", err
+	return nil, err
 }
 
 // CompleteObjects returns the names of the objects that begin with a typed KIND/. It returns none if the context ends

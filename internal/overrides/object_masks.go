@@ -21,6 +21,9 @@ import (
 
 // masked returns a copy of an object with a mask in place of each secret of its own app, and of each random field.
 func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string]any, error) {
+	if r.Chart == nil {
+		return r.maskedAsExported(ctx, o)
+	}
 	if tree := r.maskedObjects[o.ID]; tree != nil {
 		return tree, nil
 	}
@@ -50,12 +53,22 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	return r.maskedObjects[o.ID], ctx.Err()
 }
 
+// maskedAsExported returns an object of an app without a chart, with the masks of kubectl apl render.
+func (r *renderedApp) maskedAsExported(ctx context.Context, o manifest.Object) (map[string]any, error) {
+	exported, isExported := r.export(ctx, o.ID)
+	masked, isMap := withMasksOf(o.Tree, exported.Plain.Tree, exported.Masked).(map[string]any)
+	if !isExported || !isMap {
+		return nil, fmt.Errorf("a %s of %s may have secrets that cannot be found; see why with kubectl apl render %s", o.ID.Kind, r.Name, r.argo.Pair.Name())
+	}
+	return masked, nil
+}
+
 // shown returns an object as the commands why and edit show it. The result has the masks that r.masked adds, and also each
 // mask that kubectl apl render prints, because that command knows the secrets of other apps too.
 func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]any, error) {
 	masked, err := r.masked(ctx, o)
-	if err != nil {
-		return nil, err
+	if err != nil || r.Chart == nil {
+		return masked, err
 	}
 	exported, isExported := r.export(ctx, o.ID)
 	if !isExported { // To be safe, each word of the app's own Secrets is masked instead.
@@ -71,18 +84,7 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 
 // export returns an object as kubectl apl render prints it, and reports whether that command has it.
 func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Document, bool) {
-	files := map[string][]byte{r.editable().File: r.editable().Text}
-	// The preview compares two sides. Only one render is needed here, so both sides get the same file.
-	sides, err := source.OpenEdit(ctx, r.repo.previewOptions(), files, files)
-	if err != nil {
-		return export.Document{}, false
-	}
-	defer sides.Close()
-	request := preview.Request{
-		Apps: []string{r.applicationName()}, Cluster: r.Cluster, Helm: r.Config.Helm, Detector: r.Detector, Worker: r.repo.Deps.Worker,
-		MayDeclare: func(*argocd.Application) bool { return false },
-	}
-	apps, _ := preview.Render(ctx, sides, request, export.Options{Form: export.MaskedObjects, Object: id}) // After an error, there are none.
+	apps, _ := r.exportApps(ctx, id) // After an error, there are none.
 	for _, a := range apps {
 		for _, document := range slices.Backward(a.Documents) { // Argo CD applies the last of two copies.
 			if document.Plain.ID == id {
@@ -91,6 +93,25 @@ func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Docume
 		}
 	}
 	return export.Document{}, false
+}
+
+// exportApps returns the app as kubectl apl render prints it, but with only one object.
+func (r *renderedApp) exportApps(ctx context.Context, id manifest.ID) ([]export.App, error) {
+	if r.argo != nil {
+		return r.argo.Export(ctx, id)
+	}
+	files := map[string][]byte{r.editable().File: r.editable().Text}
+	// The preview compares two sides. Only one render is needed here, so both sides get the same file.
+	sides, err := source.OpenEdit(ctx, r.repo.previewOptions(), files, files)
+	if err != nil {
+		return nil, err
+	}
+	defer sides.Close()
+	request := preview.Request{
+		Apps: []string{r.applicationName()}, Cluster: r.Cluster, Helm: r.Config.Helm, Detector: r.Detector, Worker: r.repo.Deps.Worker,
+		MayDeclare: func(*argocd.Application) bool { return false },
+	}
+	return preview.Render(ctx, sides, request, export.Options{Form: export.MaskedObjects, Object: id})
 }
 
 // withMasksOf copies the masks of another value onto the given one. The other value comes in two versions, plain and masked.

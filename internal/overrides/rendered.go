@@ -36,16 +36,20 @@ type renderedApp struct {
 	edited []manifest.Text
 	// maskedObjects caches the results of masked.
 	maskedObjects map[manifest.ID]map[string]any
+	// tried is the app whose editable layer takes the edits that a search tries.
+	tried App
+	// kustomized caches the charts of inKustomizedChart.
+	kustomized []*renderedApp
 }
 
-// render renders an app for a search. It returns an error if the Application has inline values that are not a layer of the
-// app, because those values win over the value files.
+// render renders an app for a search. It returns an error if an Application of the platform has inline values, because
+// those values win over the value files.
 func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
-	for _, field := range inlineValues(a.Source) {
-		isLayer := slices.ContainsFunc(a.Layers, func(layer Layer) bool { return layer.Field == field })
-		if !isLayer {
-			return nil, fmt.Errorf("helm.%s in its Application wins over the value files; run kubectl apl validate", field)
-		}
+	if a.argo != nil && a.Chart == nil {
+		return r.renderWithoutChart(ctx, a)
+	}
+	if fields := inlineValues(a.Source); len(fields) > 0 && a.platform != nil {
+		return nil, fmt.Errorf("helm.%s in its Application wins over the value files; run kubectl apl validate", fields[0])
 	}
 	release := a.Release()
 	release.Engine.Parsed = &engine.Parsed{}
@@ -53,7 +57,8 @@ func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &renderedApp{App: a, repo: r, input: input, output: output, maskedObjects: map[manifest.ID]map[string]any{}}, nil
+	tried, err := a.merged()
+	return &renderedApp{App: a, repo: r, input: input, output: output, tried: tried, maskedObjects: map[manifest.ID]map[string]any{}}, err
 }
 
 // renderWith renders the app with other user-supplied values.
@@ -79,7 +84,7 @@ func (r *renderedApp) shownPath(path merge.Path) string {
 
 // command returns a command of the plugin for the app, such as "kubectl apl values docs/wiki --set a=b".
 func (r *renderedApp) command(name, flags string) string {
-	return "kubectl apl " + name + " " + r.Name + " " + flags
+	return "kubectl apl " + name + " " + phrase.ShellQuote(r.Name) + " " + flags
 }
 
 // objects returns the app's rendered objects for which isWanted is true. To save parsing, it first calls isWanted with
@@ -156,18 +161,18 @@ func (r *renderedApp) trees(ctx context.Context, template string) (engine.Trees,
 func (r *renderedApp) valuesWith(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error) {
 	request := customedit.Request{Helm: r.Config.Helm}
 	request.Add(edits...)
-	after, _, err := apply(ctx, r.App, request)
+	after, _, err := apply(ctx, r.tried, request)
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range newlyReverted(r.App, after) {
+	for _, f := range newlyReverted(r.tried, after) {
 		if f.Severity == finding.Error {
 			return nil, errors.New(f.Message + "; " + f.Next)
 		}
 	}
 	violations := schemaErrors(ctx, after)
 	if len(violations) > 0 {
-		earlier := schemaErrors(ctx, r.App)
+		earlier := schemaErrors(ctx, r.tried)
 		violations = slices.DeleteFunc(violations, func(text string) bool { return slices.Contains(earlier, text) })
 	}
 	if len(violations) > 0 {

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
@@ -28,7 +29,7 @@ const maxListed = 16 << 20
 // largeFile is the size, in bytes, above which an edit calls Repo.BeforeLargeEdit.
 const largeFile = 3 << 20
 
-// Repo is a values repo, with all that a command needs to read and check its apps.
+// Repo is a values repo or another Argo CD repository, with all that a command needs to read and check its apps.
 type Repo struct {
 	Deps    workflow.Deps
 	Tree    *repotree.Tree
@@ -52,10 +53,25 @@ type Repo struct {
 	Head *gitrepo.Repo
 	// BeforeLargeEdit is called before a large file is edited, so that a program can limit its memory. It can be nil.
 	BeforeLargeEdit func()
+
+	// Argo is nil for a values repo. For another repository, it takes the place of the charts and of the history.
+	Argo *argoapps.Index
+	// Selected holds the apps of Argo that --app names, or nil. File is the value file that --file names, or "".
+	Selected []*argoapps.App
+	File     string
+}
+
+// Close closes the files of the repo.
+func (r Repo) Close() {
+	r.Argo.Close()
+	r.Tree.Close()
 }
 
 // App reads the app of a name from the work tree, and loads its chart.
 func (r Repo) App(ctx context.Context, name string) (App, error) {
+	if r.Argo != nil {
+		return r.chartNamed(name)
+	}
 	files, err := r.regularFiles(ctx)
 	if err != nil {
 		return App{}, err

@@ -61,24 +61,24 @@ func everyKey() []values.Path { return []values.Path{nil} }
 // It searches the whole editable layer, and the lower layers only at keys. If the app does not render, it returns every
 // value that may be secret, and isKnown is false.
 func generatedSecrets(ctx context.Context, a App, keys []values.Path) (found []marker.Value, isKnown bool) {
-	return secretvalues.Find(ctx, a.split(), a.Release().Input, keys)
+	return secretvalues.Find(ctx, a.searchedForSecrets(), a.Release().Input, keys)
 }
 
 // secretWords returns the values at keys that look like plain words, but are entries of the app's rendered Secrets.
 func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
-	return secrets.Words(ctx, a.split(), a.Release().Input, keys)
+	return secrets.Words(ctx, a.searchedForSecrets(), a.Release().Input, keys)
 }
 
 // hiderForAll returns the hider for a report that can show any value of an app.
 func hiderForAll(ctx context.Context, a App) hider {
 	generated, _ := generatedSecrets(ctx, a, everyKey())
-	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()))
+	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()), a.overriddenSecrets())
 }
 
 // hiderBeforeEdit returns a hider for the secrets that an edit is about to replace.
 func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
-	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()))
+	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
 	if parsed := a.editable().Document; parsed != nil {
 		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
 		return hidden.with(a.Detector.Texts(parsed.Values))
@@ -109,7 +109,11 @@ func hiderAfterEdit(ctx context.Context, hidden hider, after App, edited []value
 // suspectedSecretTexts returns the set of the values in an app's layers that look generated, such as random passwords.
 func suspectedSecretTexts(a App) map[string]bool {
 	texts := map[string]bool{}
-	for _, parsed := range documentsOf(a.Layers) {
+	documents := documentsOf(a.Layers)
+	if a.stack != nil {
+		documents = append(documents, &values.Document{Values: a.stack.Layers[0].Values}) // It can be the chart's values.yaml.
+	}
+	for _, parsed := range documents {
 		for _, value := range secretvalues.Generated(parsed.Values) {
 			texts[value.Text()] = true
 		}

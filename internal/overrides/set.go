@@ -42,6 +42,9 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	if err != nil {
 		return nil, err
 	}
+	for i, t := range targets {
+		targets[i] = t.inKustomizedChart(ctx)
+	}
 	wanted, err := wantedBy(request.Change, targets)
 	if err != nil && len(missed) > 0 { // The workloads can be in an app that does not render.
 		return nil, errors.New(missed[0].Reason)
@@ -53,7 +56,9 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	if err != nil {
 		return nil, err
 	}
-	edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
+	if repo.Argo == nil {
+		edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
+	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
 	edits.Objects.Untagged = untaggedNames(request.Change.Mirrors(), targets)
 	return edits, nil

@@ -8,12 +8,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -48,7 +47,9 @@ func (t Target) namespace() string { return cmp.Or(t.Object.ID.Namespace, t.app.
 
 // finder finds the objects that a user names among the objects of a repo's apps. It is not safe for concurrent use.
 type finder struct {
-	repo  Repo
+	appList
+	repo Repo
+	// files is empty outside a values repo.
 	files inventory.Repo
 	// namespace limits the objects to one namespace, unless it is "".
 	namespace string
@@ -67,37 +68,29 @@ type candidate struct {
 
 func newFinder(ctx context.Context, repo Repo, namespace string) (*finder, error) {
 	repo.ChartOptional = false
-	files, err := repo.Tree.Repo(ctx)
-	return &finder{repo: repo, files: files, namespace: namespace, isImplied: workload.Is, apps: map[app.ID]*candidate{}}, err
+	f := &finder{repo: repo, namespace: namespace, isImplied: workload.Is, apps: map[app.ID]*candidate{}}
+	if repo.Argo != nil {
+		f.appList = newArgoList(repo.argoApps())
+		return f, nil
+	}
+	var err error
+	f.files, err = repo.Tree.Repo(ctx)
+	f.appList = platformList{f.files}
+	return f, err
 }
 
-// findObject returns the object of a KIND/NAME, or the workload of a pod. The namespace can be "".
-func findObject(ctx context.Context, repo Repo, namespace, name string) (Target, error) {
+// findObjects returns the object of a KIND/NAME, or the workload of a pod, in each app that the user means. The namespace can be "".
+func findObjects(ctx context.Context, repo Repo, namespace, name string) ([]Target, error) {
 	f, err := newFinder(ctx, repo, namespace)
 	if err != nil {
-		return Target{}, err
+		return nil, err
 	}
-	return f.object(ctx, name)
+	return f.inEachApp(ctx, name)
 }
-
-// isApp reports whether a name is an app's. That wins over an object of the same name.
-func (f *finder) isApp(name string) bool { return len(appname.Matches(name, f.files.Apps())) > 0 }
 
 // isInNamespace reports whether the search covers a namespace.
 func (f *finder) isInNamespace(namespace string) bool {
 	return f.namespace == "" || f.namespace == namespace
-}
-
-// deployed returns the apps that have an Argo CD Application. It includes an app whose Application cannot be read, so that
-// the error is reported later.
-func (f *finder) deployed() []app.ID {
-	return slices.DeleteFunc(f.files.Apps(), func(id app.ID) bool {
-		if slices.Contains(f.files.Files, layout.ApplicationFile(id)) {
-			return false
-		}
-		application, err := applist.Application(f.files, id)
-		return application == nil && err == nil
-	})
 }
 
 // read loads an app on the first call, and caches the result. The app's warnings are collected in the candidate, not
@@ -110,7 +103,7 @@ func (f *finder) read(ctx context.Context, id app.ID) *candidate {
 	f.apps[id] = c
 	quiet := f.repo
 	quiet.Deps.Warn = func(format string, args ...any) { c.warnings = append(c.warnings, fmt.Sprintf(format, args...)) }
-	c.app, c.err = quiet.App(ctx, id.String())
+	c.app, c.err = f.load(ctx, quiet, id)
 	return c
 }
 
@@ -156,6 +149,47 @@ func (f *finder) printWarnings(id app.ID) {
 	f.apps[id].warnings = nil
 }
 
+// printWarningsOf is like printWarnings for an app that has rendered.
+func (f *finder) printWarningsOf(rendered *renderedApp) {
+	for id, c := range f.apps {
+		if c.rendered == rendered {
+			f.printWarnings(id)
+		}
+	}
+}
+
+// inEachApp is like object. But if --app has selected Applications, it returns the object of each one that has it, and an
+// error if one cannot be searched.
+func (f *finder) inEachApp(ctx context.Context, text string) (targets []Target, err error) {
+	if f.repo.Selected == nil {
+		target, err := f.object(ctx, text)
+		if err == nil && f.repo.Argo != nil {
+			f.warnOfFailures()
+		}
+		return []Target{target}, err
+	}
+	if err := f.render(ctx, f.deployed()); err != nil {
+		return nil, err
+	}
+	for _, sources := range group.By(f.repo.Selected, func(a *argoapps.App) string { return a.Pair.Name() }) {
+		ids := keysOfApps(sources)
+		target, err := f.among(ctx, ids, text)
+		failed := slices.IndexFunc(ids, func(id app.ID) bool { return f.apps[id].err != nil })
+		switch {
+		case err == nil:
+			targets = append(targets, target)
+		case !errors.Is(err, errNoObject):
+			return nil, err
+		case failed >= 0:
+			return nil, f.apps[ids[failed]].err
+		}
+	}
+	if targets == nil {
+		_, err = f.among(ctx, f.deployed(), text) // It suggests the similar objects of all the apps.
+	}
+	return targets, err
+}
+
 // object returns the object that text names as KIND/NAME, or the workload of the pod that text names. It searches the likely
 // apps first, and renders all apps only if the object is not found there.
 func (f *finder) object(ctx context.Context, text string) (Target, error) {
@@ -187,7 +221,7 @@ func (f *finder) among(ctx context.Context, ids []app.ID, text string) (Target, 
 	case 0:
 		return Target{}, f.notFound(text, all)
 	case 1:
-		f.printWarnings(found[0].app.ID)
+		f.printWarningsOf(found[0].app)
 		return found[0], nil
 	}
 	return Target{}, ambiguous(text, found)
@@ -202,18 +236,18 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 	var apps []app.ID
 	for _, name := range names {
 		if !areObjects && f.isApp(name) {
-			id, err := f.appNamed(name)
+			ids, err := f.named(name, f.namespace)
 			if err != nil {
 				return nil, err
 			}
-			apps = append(apps, id)
+			apps = append(apps, ids...)
 			continue
 		}
-		target, err := f.object(ctx, name)
+		found, err := f.inEachApp(ctx, name)
 		if err != nil {
 			return nil, err
 		}
-		targets = append(targets, target)
+		targets = append(targets, found...)
 	}
 	if err := f.render(ctx, apps); err != nil {
 		return nil, err
@@ -240,7 +274,7 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []M
 		case failure == nil:
 			f.printWarnings(id)
 		case f.isInNamespace(id.Namespace):
-			missed = append(missed, MissedField{ObjectName: ObjectName{App: id.String()}, Reason: failure.Error()})
+			missed = append(missed, MissedField{ObjectName: ObjectName{App: f.nameOf(id)}, Reason: failure.Error()})
 		}
 	}
 	return f.workloadsOf(apps), missed, nil
@@ -254,18 +288,6 @@ func (f *finder) workloadsOf(apps []app.ID) []Target {
 		targets[i].parts = []string{""}
 	}
 	return targets
-}
-
-// appNamed returns the app that name refers to. If several apps match, it prefers the app in f.namespace.
-func (f *finder) appNamed(name string) (app.ID, error) {
-	matches := appname.Matches(name, f.files.Apps())
-	for _, id := range matches {
-		if id.Namespace == f.namespace {
-			return id, nil
-		}
-	}
-	id, _, err := appname.Find(name, matches)
-	return id, err
 }
 
 // distinct keeps the first target of each object, with the parts of all its targets.

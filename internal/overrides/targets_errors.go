@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -22,6 +25,12 @@ var errNoObject = errors.New("no app renders")
 // ambiguous returns the error for a name that fits several objects.
 func ambiguous(text string, found []Target) error {
 	var choices []string
+	if apps := group.By(found, func(t Target) string { return t.app.Name }); found[0].app.argo != nil && len(apps) > 1 {
+		for _, same := range apps {
+			choices = append(choices, phrase.ShellQuote(same[0].app.Name))
+		}
+		return fmt.Errorf("%d apps render %s; add --app with one of %s", len(apps), text, phrase.List(choices, maxChoices))
+	}
 	for _, t := range found {
 		name := t.Name()
 		if t.part() != "" {
@@ -34,7 +43,7 @@ func ambiguous(text string, found []Target) error {
 
 // notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app.
 func (f *finder) notFound(text string, known []Target) error {
-	hint := cmp.Or(appname.Similar(text, f.files.Apps()), "; print the objects of an app with kubectl apl render APP")
+	hint := cmp.Or(f.similar(text), "; print the objects of an app with kubectl apl render APP")
 	if similar := similarObjects(workload.ParseName(text), known); similar != nil {
 		hint = "; did you mean " + phrase.List(similar, maxChoices) + "?"
 	}
@@ -75,10 +84,18 @@ func similarObjects(name workload.Name, known []Target) (similar []string) {
 
 // failures returns the errors of the apps that could not be read or rendered so far.
 func (f *finder) failures() (failures []error) {
-	for _, id := range f.files.Apps() {
-		if c := f.apps[id]; c != nil && c.err != nil {
+	for _, id := range slices.SortedFunc(maps.Keys(f.apps), app.Compare) {
+		if c := f.apps[id]; c.err != nil {
 			failures = append(failures, c.err)
 		}
 	}
 	return failures
+}
+
+// warnOfFailures says that an object was found, but that an app which could not be searched may have one of the same name.
+func (f *finder) warnOfFailures() {
+	if failures := f.failures(); failures != nil {
+		const format = "%s could not be searched for an object of the same name, so name yours with --app (%v)"
+		f.repo.Deps.Warn(format, finding.Count(len(failures), "app"), failures[0])
+	}
 }

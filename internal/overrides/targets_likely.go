@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -19,18 +20,7 @@ import (
 // first. The error wraps errNoObject if the object is not found.
 func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) {
 	stem := workload.ParseName(text).Stem()
-	named := f.namedLike(stem)
-	var inNamespace, namedInNamespace []app.ID
-	for _, id := range f.deployed() {
-		if id.Namespace != f.namespace {
-			continue
-		}
-		inNamespace = append(inNamespace, id)
-		if slices.Contains(named, id) {
-			namedInNamespace = append(namedInNamespace, id)
-		}
-	}
-	for _, ids := range [][]app.ID{namedInNamespace, inNamespace, named} {
+	for _, ids := range f.likeliest(stem) {
 		if target, err := f.among(ctx, ids, text); !errors.Is(err, errNoObject) {
 			return target, err
 		}
@@ -42,6 +32,17 @@ func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) 
 		}
 	}
 	return f.among(ctx, withWords, text)
+}
+
+// likeliest returns the groups of apps in which to look for an object first. Outside a values repo there are none, because
+// each environment can have the object under any release name, and the first that is found need not be the one that is meant.
+func (f *finder) likeliest(name string) [][]app.ID {
+	if f.repo.Argo != nil {
+		return nil
+	}
+	named := f.namedLike(name)
+	isInNamespace := func(id app.ID) bool { return id.Namespace == f.namespace }
+	return [][]app.ID{group.Where(named, isInNamespace), group.Where(f.deployed(), isInNamespace), named}
 }
 
 // namedLike returns the apps that are likely to have an object with the given name.
@@ -92,11 +93,11 @@ func (f *finder) sharingCharts(ids []app.ID) []app.ID {
 // files.
 func (f *finder) hasWords(ctx context.Context, id app.ID, name string) bool {
 	c := f.read(ctx, id)
-	if c.err != nil {
-		return false
+	if c.err != nil || c.app.Chart == nil { // Only its objects tell what an app without a chart has.
+		return c.err == nil
 	}
 	effective, _ := c.app.Effective() // The render reports this error.
-	nameAndValues := id.Name() + c.app.Chart.Title() + phrase.JSON(effective)
+	nameAndValues := id.Name() + c.app.ID.Name() + c.app.Chart.Title() + phrase.JSON(effective)
 	for word := range strings.SplitSeq(name, "-") {
 		if !strings.Contains(nameAndValues, word) && c.app.Chart.FilesWith(word) == nil {
 			return false

@@ -34,6 +34,9 @@ func (t Target) explain(err error) error {
 
 // editCommand returns the command that opens the object in an editor.
 func (t Target) editCommand() string {
+	if t.app.argo != nil {
+		return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " --app " + phrase.ShellQuote(t.app.Name)
+	}
 	return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " -n " + t.namespace()
 }
 
@@ -63,7 +66,7 @@ func (t Target) inPatch(typed merge.Path) (configMap Target, found []any) {
 // has its collectors among the artifacts of the app that defines the kind. The result is "" if that is not the cause.
 func (f *finder) unmovedCollector(name workload.Name, known []Target) string {
 	collector, fits := name.Collector()
-	if !fits || slices.ContainsFunc(known, func(t Target) bool { return t.Object.ID.Kind == collector.Kind }) {
+	if !fits || f.repo.Argo != nil || slices.ContainsFunc(known, func(t Target) bool { return t.Object.ID.Kind == collector.Kind }) {
 		return ""
 	}
 	crd := "name: " + strings.ToLower(collector.Kind) + "s." + collector.Group

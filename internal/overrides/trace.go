@@ -24,6 +24,10 @@ func traceAll(ctx context.Context, a App, hidden hider) (*origin.Report, error) 
 // chart does not know, which the report lists too.
 func trace(a App, hidden hider, unknown []finding.Finding) (*origin.Report, error) {
 	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: keysOf(unknown)}
+	if isMerged := a.editable().File == mergedFile; a.stack != nil && !isMerged {
+		in.Stack = a.userLayers()
+		locateKeys(in.Unknown, a.stack)
+	}
 	if a.Chart != nil {
 		in.Folder = cmp.Or(a.Source.Path, a.Chart.Name())
 	}
@@ -32,8 +36,21 @@ func trace(a App, hidden hider, unknown []finding.Finding) (*origin.Report, erro
 		return nil, err
 	}
 	report.App = a.Name
+	if in.Stack != nil {
+		dropRepeatedOrigins(report.Values)
+	}
 	report.Removed = append(report.Removed, removedLeaves(a, hidden.texts)...)
 	return report, nil
+}
+
+// dropRepeatedOrigins keeps a value from overriding itself. Helm passes a wrapper chart's value for a nested subchart down twice.
+func dropRepeatedOrigins(leaves []origin.Leaf) {
+	for i, leaf := range leaves {
+		isRepeated := func(o origin.Overridden) bool {
+			return o.File == leaf.Origin.File && o.Line == leaf.Origin.Line && o.Layer == leaf.Origin.Layer
+		}
+		leaves[i].Overrides = slices.DeleteFunc(leaf.Overrides, isRepeated)
+	}
 }
 
 // traceAt is like trace, but reports only the values at or below some keys.

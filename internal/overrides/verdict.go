@@ -98,11 +98,19 @@ func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 // effectOn returns the effect on an edited app, or nil.
 func (e *Edits) effectOn(edited *EditResult) *result.App {
 	for i, entry := range e.Effect.Apps {
-		if entry.Name == edited.App || entry.Application == edited.before.applicationName() {
+		if edited.before.isListedAs(entry) {
 			return &e.Effect.Apps[i]
 		}
 	}
 	return nil
+}
+
+// isListedAs reports whether an entry of a preview is that of the app.
+func (a App) isListedAs(entry result.App) bool {
+	if a.argo != nil { // Several of its Applications can have one name.
+		return entry.Name == a.argo.Pair.Name()
+	}
+	return entry.Name == a.Name || entry.Application == a.applicationName()
 }
 
 // hasProblem reports whether the app was not compared, its sync may fail, or the API server's dry run objects to one of
@@ -131,6 +139,7 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 // add records findings about the app's objects. An error among them refuses the edit.
 func (e *EditResult) add(found []finding.Finding) {
 	e.hidden.findings(found) // masks the secrets in them
+	e.locate(found)
 	// The findings of the checks come first. The rest only describes the edit.
 	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindingCount, found...)
 	e.checkFindingCount += len(found)

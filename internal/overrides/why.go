@@ -27,6 +27,8 @@ type FieldOrigin struct {
 	Hint  string `json:"-"`
 	// Template is the chart's file that renders the object.
 	Template string `json:"template"`
+	// Source describes the source of an app that is no chart, and so has no keys.
+	Source string `json:"source,omitempty"`
 	// Place names the line of the template that has the field, with the keys that it reads there. IsConstant is true if
 	// the line has the field's value itself.
 	Place      string     `json:"-"`
@@ -48,6 +50,8 @@ type FieldKey struct {
 	Origin      *origin.Origin  `json:"origin,omitempty"`
 	LastChange  *history.Commit `json:"lastChange,omitempty"`
 	Uncommitted bool            `json:"uncommitted,omitempty"`
+	// Hides holds the values of the lower layers, the highest first. It is nil in a values repo.
+	Hides []origin.Overridden `json:"hides,omitempty"`
 	// Command changes the key, once its placeholder in capitals is replaced.
 	Command string `json:"command"`
 }
@@ -62,9 +66,16 @@ type WhyRequest struct {
 
 // Why finds the keys that set a field of a rendered object.
 func Why(ctx context.Context, repo Repo, request WhyRequest) (*FieldOrigin, error) {
-	target, err := findObject(ctx, repo, request.Namespace, request.Object)
+	targets, err := findObjects(ctx, repo, request.Namespace, request.Object)
 	if err != nil {
 		return nil, err
+	}
+	if len(targets) > 1 {
+		return nil, ambiguous(request.Object, targets)
+	}
+	target := targets[0]
+	if repo.Argo != nil {
+		return target.whyAsTyped(ctx, request.Field, nil)
 	}
 	past, err := repo.readHistory(ctx, target.app.App)
 	if err != nil && ctx.Err() == nil {
@@ -78,6 +89,17 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 	masked, err := t.maskedFor(ctx, field)
 	if err != nil {
 		return nil, err
+	}
+	result := &FieldOrigin{
+		APIVersion: "kubectl-apl/v1", Kind: "FieldOrigin", ObjectName: t.objectName(), Field: t.app.shownPath(field), Template: t.template,
+		Keys: []FieldKey{}, Hint: suggestMissingKey(masked, field),
+	}
+	if value := merge.At(masked, field); !merge.IsAbsent(value) {
+		result.Value = value
+	}
+	if t.app.Chart == nil {
+		result.Source = t.app.argo.Source()
+		return result, nil
 	}
 	searcher, err := t.app.searcher()
 	if err != nil {
@@ -93,17 +115,13 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 		return nil, err
 	}
 	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
-	result := &FieldOrigin{
-		APIVersion: "kubectl-apl/v1", Kind: "FieldOrigin", ObjectName: t.objectName(), Field: hidden.path(field), Template: t.template,
-		Keys: d.describeAll(traced.Sources), Incomplete: !traced.IsComplete, Hint: suggestMissingKey(masked, field),
-	}
+	result.Field = hidden.path(field)
+	result.Keys = d.describeAll(ctx, traced.Sources)
+	result.Incomplete = !traced.IsComplete
 	result.Place = t.app.describePlace(traced.Place)
 	if traced.Place.IsConstant {
 		result.Place = traced.Place.String()
 		result.IsConstant = true
-	}
-	if value := merge.At(masked, field); !merge.IsAbsent(value) {
-		result.Value = value
 	}
 	return result, nil
 }

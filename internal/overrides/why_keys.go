@@ -1,6 +1,7 @@
 package overrides
 
 import (
+	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
@@ -29,17 +30,22 @@ type keyDescriber struct {
 }
 
 // describeAll returns each key once, with all the fields that it reaches.
-func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
+func (d keyDescriber) describeAll(ctx context.Context, sources []keysearch.Source) []FieldKey {
 	keys := []FieldKey{}
 	for _, source := range sources {
 		name := d.hidden.path(source.Key)
 		i := slices.IndexFunc(keys, func(k FieldKey) bool { return k.Key == name })
 		if i < 0 {
 			i = len(keys)
-			keys = append(keys, d.describe(source))
+			keys = append(keys, d.describe(ctx, source))
 		}
 		if source.IsSet {
 			keys[i].Value = d.shownValue(source, keys[i].Value)
+		}
+		if keys[i].Value == redact.Mask { // The values that a secret hides can be secrets too.
+			for j := range keys[i].Hides {
+				keys[i].Hides[j].Value = redact.Mask
+			}
 		}
 		keys[i].Fields = append(keys[i].Fields, d.hidden.path(source.Field))
 	}
@@ -48,7 +54,7 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 
 // describe returns the source's key with the command that changes it. If a values file has the key, the result also has
 // the value, the file and, if the history is known, the last commit.
-func (d keyDescriber) describe(source keysearch.Source) FieldKey {
+func (d keyDescriber) describe(ctx context.Context, source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
 	listed := *d.valuesReport // Copy the report of all values, and narrow the copy to this key.
 	listed.Removable, listed.Unknown, listed.Removed = nil, nil, nil
@@ -58,6 +64,10 @@ func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	}
 	key.Value = listed.Values[0].Value
 	key.Origin = &listed.Values[0].Origin
+	if d.app.stack != nil {
+		key.Hides = listed.Values[0].Overrides
+		key.LastChange, key.Uncommitted = d.lastChange(ctx, *key.Origin)
+	}
 	if d.past == nil {
 		return key
 	}

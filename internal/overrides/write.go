@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -55,7 +56,8 @@ func (r OverrideRequest) begin(repo *gitrepo.Repo) (git.Plan, error) {
 		return plan, err
 	}
 	commits := len(plan.Changes) > 0 && !r.NoCommit
-	if commits || r.Push {
+	mayResume := len(r.edits) > 0 && r.edits[0].placed == nil // Unfinished knows an app by its overrides.yaml.
+	if mayResume && (commits || r.Push) {
 		_ = r.noteUnfinished(repo) // If the git folder is not writable, the commit fails too, and reports why.
 	}
 	return plan, nil
@@ -81,9 +83,11 @@ func (r OverrideRequest) checkEarlierCommits(ctx context.Context, deps workflow.
 func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 	plan := git.Plan{Message: r.Message, Edit: true, NoCommit: r.NoCommit}
 	for _, edited := range r.edits {
-		plan.Inputs = append(plan.Inputs, pathsOf(edited.files.all())...)
-		plan.Inputs = append(plan.Inputs, edited.files.application)
+		plan.Inputs = append(plan.Inputs, edited.files.judgedBy()...)
 		for _, f := range edited.files.written() {
+			if slices.ContainsFunc(plan.Changes, func(c gitrepo.Change) bool { return c.Path == f.path }) {
+				continue
+			}
 			if err := planEdit(repo, &plan, f); err != nil {
 				return git.Plan{}, err
 			}

@@ -252,7 +252,7 @@ func (e *editor) followAndKeep(ctx context.Context) (err error) {
 	// A key that now follows or is kept needs no note about a copied value.
 	e.Findings = slices.DeleteFunc(e.Findings, func(f finding.Finding) bool {
 		key, _ := values.ParsePath(f.Path) // A finding has a valid path.
-		return f.Rule == ruleCopied && e.Choices.Answers(key, e.managed.Values)
+		return f.Rule == RuleCopied && e.Choices.Answers(key, e.managed.Values)
 	})
 	if !bytes.Equal(text, e.Text) {
 		e.App.Custom, err = e.parser.Parse(e.file, e.Text)

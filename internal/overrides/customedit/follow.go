@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// ruleCopied is the rule of the note that an edit copies a list or a text, which then does not follow.
-const ruleCopied = "override-copies"
+// RuleCopied is the rule of the note that an edit copies a list or a text, which then does not follow.
+const RuleCopied = "override-copies"
 
 // currentApp returns the app with the edits so far.
 func (e *editor) currentApp() (state.App, error) {
@@ -140,7 +140,7 @@ func (e *editor) writeOverride(key values.Path, value any) (err error) {
 }
 
 func (e *editor) noteCopyOfDefault(key values.Path) {
-	e.note(finding.Info, ruleCopied, key, "the override is a copy of the chart's default, which is watched but not followed",
+	e.note(finding.Info, RuleCopied, key, "the override is a copy of the chart's default, which is watched but not followed",
 		"copy the change when an upgrade reports one")
 }
 
@@ -244,7 +244,7 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 // has copied the chart's default.
 func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignment) {
 	if state.IsMergeable(tree.At(e.managed.Values, key)) {
-		e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
+		e.note(finding.Info, RuleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
 			"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
 		return
 	}

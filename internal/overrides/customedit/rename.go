@@ -101,7 +101,7 @@ func (e *editor) moveEdits(ctx context.Context, before state.App, from, to value
 	platformHasOldKeyOnly := merge.IsAbsent(managed) && !merge.IsAbsent(tree.At(e.managed.Values, from))
 	value, fits := before.Replay(ctx, from, managed)
 	if platformHasOldKeyOnly || !fits {
-		e.note(finding.Warning, ruleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
+		e.note(finding.Warning, RuleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
 			"once the platform sets that key, check the override and use --follow "+phrase.ShellQuote(e.name(to)))
 		return nil
 	}

@@ -60,13 +60,13 @@ func Terms() []Term {
 	}
 }
 
-// States returns the states of an override, for docs/guide/override.md.
+// States returns the states of an override, for docs/reference/values.md.
 func States() []Term {
 	return []Term{
 		{Name: "ok", Meaning: "the override applies"},
 		{Name: "following", Meaning: "your edits are made again on each new managed value"},
 		{"stale", "the managed value has changed since you wrote or kept the override; this is a warning for a list or a multi-line string, and otherwise a note", "`--follow`, `--keep` or `--unset`"},
-		{"conflict", "a followed edit no longer fits", "[`--follow`, `--keep` or another edit](#answer-a-conflict)"},
+		{"conflict", "a followed edit no longer fits", "[`--follow`, `--keep` or another edit](../guide/override.md#answer-a-conflict)"},
 		{"dead", "the chart does not read the key", "`--rename OLD=NEW` or `--unset`"},
 		{"idle", "the chart reads the key, but it reaches no object now, as when its feature is off", "set the switch that the report names, or `--unset`"},
 		{"redundant", "the app has the same value without the override", "`--unset` or `--keep`"},

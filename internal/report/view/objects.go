@@ -94,6 +94,12 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 	summary := "It is " + v.pick(phrase.Cut(value, maxFieldValue), value) + ", in the app " + o.App + "."
 	r := &report.Report{Doubtful: o.Incomplete, Summary: summary}
 	switch {
+	case o.Source != "" && o.Value != nil:
+		r.Verdict = subject + " comes from " + o.Template + ", and from no Helm value."
+		r.Summary += " Its source is " + o.Source + "."
+	case o.Source != "":
+		r.Verdict = fmt.Sprintf("%s has no field %s%s", o.Object, o.Field, cmp.Or(o.Hint, "."))
+		r.Summary = "It is in the app " + o.App + ", whose source is " + o.Source + "."
 	case len(set) > 0:
 		r.Verdict = subject + " comes from " + names(set) + "."
 	case o.IsConstant:
@@ -143,6 +149,9 @@ func (v View) fieldKey(key overrides.FieldKey, field string) report.Group {
 		g.Line("It is not committed.")
 	case key.LastChange != nil:
 		g.Line("%s", phrase.Join(": ", commitTitle(*key.LastChange), strings.TrimSuffix(key.LastChange.Subject, " [ci skip]")))
+	}
+	for _, hidden := range key.Hides {
+		g.Line("It hides %s of %s.", v.value(hidden.Value), View{Wide: true}.Origin(hidden.Origin))
 	}
 	return g
 }

@@ -28,9 +28,16 @@ func (v View) Values(o *origin.Report) *report.Report {
 
 // ValuesWith reports where each value of an app comes from. It starts with findings about the overrides.
 func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.Report {
-	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
+	verdict := o.App + ": showing " + tally(o.Values, "value", layerName)
 	groups := append(v.valueTables(o), v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
 	return newReport(verdict, findings, groups...)
+}
+
+func layerName(l origin.Leaf) string {
+	if isOfStack(l.Origin) {
+		return "user-supplied"
+	}
+	return string(l.Origin.Layer)
 }
 
 // valueTables lists the values of a report and its removed keys, each with its origin.
@@ -83,8 +90,16 @@ func (v View) history(l origin.Leaf) string {
 	return text
 }
 
-// Origin returns the layer and the position that a value comes from. It shows the file's full path only with v.Wide.
+// Origin returns the layer and the position that a value comes from. It shows the file's full path only with v.Wide,
+// unless the layer is not the platform's: many files of another repository are called values.yaml.
 func (v View) Origin(o origin.Origin) string {
+	if isOfStack(o) {
+		place := finding.Finding{File: o.File, Line: o.Line}.Place()
+		if o.Layer != fileLayer {
+			place = "helm." + string(o.Layer) + " in " + place
+		}
+		return place
+	}
 	layer, file := string(o.Layer), o.File
 	if o.Chart != "" {
 		layer = "chart " + o.Chart
@@ -93,6 +108,14 @@ func (v View) Origin(o origin.Origin) string {
 		file = path.Base(file)
 	}
 	return phrase.Join(" ", layer, finding.Finding{File: file, Line: o.Line}.Place())
+}
+
+// fileLayer is the layer of a value file outside a values repo. The other layers there are named after the Application's fields.
+const fileLayer = origin.Layer("file")
+
+// isOfStack reports whether a value is user-supplied, and comes from a repository that is no values repo.
+func isOfStack(o origin.Origin) bool {
+	return !slices.Contains([]origin.Layer{"", origin.Helm, origin.Default, origin.Managed, origin.Custom}, o.Layer)
 }
 
 func (v View) value(value any) string {

@@ -27,6 +27,7 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	r.Failed = edits.Refused() || isSevere || effect.Uncertain()
 	r.Add(v.missedFields(wanted.Missed)...)
 	r.Add(report.Group{Findings: found.errors})
+	r.Add(v.withoutPlace(edits)...)
 	r.Add(risks...)
 	r.Add(v.notCompared(effect.Apps, false), v.changedFiles(effect.Apps), v.assumed(effect.Apps))
 	r.Add(v.unreadKeys(edits)...)
@@ -35,7 +36,7 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 
 	r.Groups = append(r.Groups, v.editedObjects(effect.Apps)...) // Add would drop a workload that only restarts.
 	for _, a := range edits.Apps {
-		r.Add(v.editedFile(a.Report)...)
+		r.Add(v.editedFiles(a)...)
 		setsKeys := a.Sets // false if the edit only removes keys
 		if setsKeys || v.Wide {
 			r.Add(v.keys("CUSTOM KEYS WITHOUT EFFECT", a.Removable))
@@ -53,6 +54,7 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	if len(edits.Apps) == 0 {
 		r.Next = stepsAfterMiss(wanted)
 	}
+	r.Next = append(r.Next, stepsWithoutPlace(edits)...)
 	return r
 }
 
@@ -157,6 +159,7 @@ func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
 func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 	isPreviewed := edits.Effect != nil && !edits.Effect.Uncertain()
 	for _, a := range edits.Apps {
+		lines = append(lines, a.Notes...)
 		if a.Choices != nil && !a.Change.Refused {
 			lines = append(lines, v.choices(a.Choices)...)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -14,21 +15,28 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// editedFile lists the lines that an edit changes in a custom file. By default it shortens them: nested keys become one
+// editedFiles lists the lines that an edit changes in each file. By default it shortens them: nested keys become one
 // path, such as "a.b.c: 1", and a list or text that was copied from a lower layer shows only its differences. With
 // Wide, it shows the lines as they are in the file, and where each value comes from.
-func (v View) editedFile(o *origin.Report) []report.Group {
-	file := report.Group{Title: o.Change.File}
+func (v View) editedFiles(a *overrides.EditResult) (groups []report.Group) {
+	files := slices.Concat([]overrides.EditedFile{{File: a.Change.File, Lines: a.Change.Lines}}, a.OtherFiles)
 	if v.Wide {
-		file.Diff = numbered(o.Change.Lines)
-		return append([]report.Group{file}, v.valueTables(o)...)
+		for _, f := range files {
+			groups = append(groups, report.Group{Title: f.File, Diff: numbered(f.Lines)})
+		}
+		return append(groups, v.valueTables(a.Report)...)
 	}
-	d := &fileDiff{view: v, leaves: slices.Concat(o.Values, o.Removed), isShown: map[string]bool{}}
-	for _, h := range hunksOf(o.Change.Lines) {
-		d.addHunk(h)
+	d := &fileDiff{view: v, leaves: slices.Concat(a.Values, a.Removed), isShown: map[string]bool{}}
+	for _, f := range files {
+		d.file, d.lines = f.File, nil
+		for _, h := range hunksOf(f.Lines) {
+			d.addHunk(h)
+		}
+		groups = append(groups, report.Group{Title: f.File, Diff: v.first(d.lines, maxDiffLines)})
 	}
-	file.Diff = slices.Concat(v.first(d.lines, maxDiffLines), v.first(d.otherValues(), maxValueLines))
-	return []report.Group{file}
+	last := &groups[len(groups)-1]
+	last.Diff = append(last.Diff, v.first(d.otherValues(), maxValueLines)...)
+	return groups
 }
 
 // numbered returns changed lines as the file has them, each with its number.
@@ -49,6 +57,7 @@ func signOf(line origin.Line) string {
 // fileDiff shortens the changed lines of a custom file. It reads only lines and values whose secrets are masked.
 type fileDiff struct {
 	view    View
+	file    string
 	leaves  []origin.Leaf   // the values at the edited keys, after the edit
 	isShown map[string]bool // has the path of each leaf that the lines show
 	lines   []string
@@ -125,7 +134,7 @@ func (d *fileDiff) leafAt(line origin.Line) *origin.Leaf {
 		return nil
 	}
 	for i, leaf := range d.leaves {
-		isSetOnLine := isInLines(leaf, line, line)
+		isSetOnLine := d.isInLines(leaf, line, line)
 		if !isSetOnLine {
 			continue
 		}
@@ -139,16 +148,21 @@ func (d *fileDiff) leafAt(line origin.Line) *origin.Leaf {
 
 // isInLines reports whether the custom file sets leaf on a line from first to last, inclusive. It reports false if
 // first is a removed line.
-func isInLines(leaf origin.Leaf, first, last origin.Line) bool {
+func (d *fileDiff) isInLines(leaf origin.Leaf, first, last origin.Line) bool {
 	isInRange := first.Number <= leaf.Origin.Line && leaf.Origin.Line <= last.Number
-	return isInRange && isOfCustomFile(leaf) && !first.Gone
+	return isInRange && d.isOfFile(leaf) && !first.Gone
 }
 
-// isOfCustomFile reports whether a line of the custom file sets a leaf under the leaf's own path. That is not so for a
+// isOfFile reports whether a line of the edited file sets a leaf under the leaf's own path. That is not so for a
 // subchart's copy of a global value, which has an Origin.Path, nor for a key that overrides.yaml removes, which has no
 // line.
-func isOfCustomFile(leaf origin.Leaf) bool {
-	return leaf.Origin.Layer == origin.Custom && leaf.Origin.Path == "" && leaf.Origin.Line > 0
+func (d *fileDiff) isOfFile(leaf origin.Leaf) bool {
+	return d.isEdited(leaf.Origin) && leaf.Origin.Path == "" && leaf.Origin.Line > 0
+}
+
+// isEdited reports whether a value comes from the custom layer, or from the edited file of another repository.
+func (d *fileDiff) isEdited(source origin.Origin) bool {
+	return source.Layer == origin.Custom || (d.file != "" && source.File == d.file)
 }
 
 // addValue adds the lines that set a value to the diff. An override is often a copy of a long list or text with a small
@@ -160,7 +174,7 @@ func (d *fileDiff) addValue(block []origin.Line, leaf origin.Leaf) {
 		d.addKey(block, leaf.Path, d.noteOnOverridden(leaf))
 		return
 	}
-	d.add(withNote("  "+leaf.Path+":", "a copy of "+ownerOf(leaf.Overrides[0].Origin)+", apart from this"))
+	d.add(withNote("  "+leaf.Path+":", "a copy of "+setterOf(leaf.Overrides[0].Origin)+"'s, apart from this"))
 	d.add(differences...)
 }
 
@@ -169,7 +183,7 @@ func (d *fileDiff) itemsIn(block []origin.Line) (items []origin.Leaf) {
 	for _, leaf := range d.leaves {
 		path := leaf.At
 		isInList := slices.ContainsFunc(path, func(step values.Step) bool { return step.IsIndex })
-		if isInList && isInLines(leaf, block[0], block[len(block)-1]) {
+		if isInList && d.isInLines(leaf, block[0], block[len(block)-1]) {
 			items = append(items, leaf)
 		}
 	}
@@ -213,7 +227,7 @@ func (d *fileDiff) noteOnOverridden(leaf origin.Leaf) string {
 // noteOnRemoval names the value that applies once a line is removed, or returns "".
 func (d *fileDiff) noteOnRemoval(line origin.Line, path values.Path) string {
 	for _, leaf := range d.leaves {
-		isInherited := leaf.Origin.Layer != origin.Custom
+		isInherited := !d.isEdited(leaf.Origin)
 		if line.Gone && isInherited && leaf.Path == path.String() {
 			d.isShown[leaf.Path] = true
 			return d.whoSets(leaf.Origin, leaf.Value)
@@ -223,19 +237,16 @@ func (d *fileDiff) noteOnRemoval(line origin.Line, path values.Path) string {
 }
 
 func (d *fileDiff) whoSets(source origin.Origin, value any) string {
-	if source.Layer == origin.Managed {
-		return "the platform sets " + d.view.value(value)
-	}
-	return "the chart sets " + d.view.value(value)
+	return setterOf(source) + " sets " + d.view.value(value)
 }
 
 // otherValues returns a line for each value at an edited key that the diff does not show yet, such as a default that
 // applies again.
 func (d *fileDiff) otherValues() (lines []string) {
 	for _, leaf := range d.leaves {
-		isRemoved := leaf.Value == nil && leaf.Origin.Layer == origin.Custom
+		isRemoved := leaf.Value == nil && d.isEdited(leaf.Origin)
 		// Origin.Path is set if the file has the value under another path. Helm copies a global into each subchart.
-		isCopyOfGlobal := leaf.Origin.Layer == origin.Custom && leaf.Origin.Path != ""
+		isCopyOfGlobal := d.isEdited(leaf.Origin) && leaf.Origin.Path != ""
 		if d.isShown[leaf.Path] || isRemoved || isCopyOfGlobal {
 			continue
 		}
@@ -273,11 +284,15 @@ func differencesOfCopy(leaf origin.Leaf) (lines []string) {
 	return lines
 }
 
-func ownerOf(source origin.Origin) string {
-	if source.Layer == origin.Managed {
-		return "the platform's"
+// setterOf names who sets a value: the platform, the chart, or a file of another repository.
+func setterOf(source origin.Origin) string {
+	switch {
+	case source.Layer == origin.Managed:
+		return "the platform"
+	case isOfStack(source):
+		return source.File
 	}
-	return "the chart's"
+	return "the chart"
 }
 
 func longValue(value any) string { return phrase.Cut(phrase.JSON(value), maxLineLength) }

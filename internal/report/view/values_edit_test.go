@@ -93,7 +93,7 @@ func TestEditedFile(t *testing.T) {
 			[]string{"+   9 | ***", "  replicas: 3   (custom custom.yaml:9)"},
 		},
 	} {
-		groups := View{}.editedFile(&origin.Report{Values: c.leaves, Change: &origin.Change{Lines: c.lines}})
+		groups := View{}.editedFiles(&overrides.EditResult{Report: &origin.Report{Values: c.leaves, Change: &origin.Change{Lines: c.lines}}})
 		if diff := cmp.Diff(c.want, groups[0].Diff); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}

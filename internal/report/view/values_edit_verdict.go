@@ -42,6 +42,8 @@ func (v View) refusal(edits *overrides.Edits, errors int) string {
 		}
 	}
 	switch {
+	case refusing != nil && errors == 0: // Only the lack of a place refuses an edit without an error.
+		return "no file that only " + v.list(refusing) + " reads can take the edit"
 	case refusing != nil:
 		return "the edit of " + v.list(refusing) + " has " + finding.Count(errors, "error")
 	case edits.MissesFields():

@@ -1,0 +1,67 @@
+package view
+
+import (
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// withoutPlace describes each edit that no layer can take: what a person has to write, and the places where that can go.
+// Apps with the same edit and the same places share their groups.
+func (v View) withoutPlace(edits *overrides.Edits) (groups []report.Group) {
+	unplaced := group.Where(edits.Apps, func(a *overrides.EditResult) bool { return a.NoPlace != nil })
+	for _, same := range group.By(unplaced, func(a *overrides.EditResult) string { return phrase.JSON(a.NoPlace) }) {
+		noPlace := same[0].NoPlace
+		wanted := report.Group{Title: "THE EDIT OF " + v.list(report.Distinct(same, func(a *overrides.EditResult) string { return a.App }))}
+		if noPlace.Values != "" {
+			wanted.Diff = strings.Split(strings.TrimSuffix(noPlace.Values, "\n"), "\n")
+		}
+		if noPlace.Remove != nil {
+			wanted.Line("Remove %s.", strings.Join(noPlace.Remove, ", "))
+		}
+		places := report.Table("NOT WRITTEN: "+noPlace.Reason, "PLACE", "READ BY", "WHY NOT").With(report.Name, report.Name, report.Prose)
+		for _, place := range noPlace.Places {
+			places.Row(place.String(), v.list(place.Apps), whyNotWritten(place))
+		}
+		groups = append(groups, places, wanted)
+	}
+	return groups
+}
+
+func whyNotWritten(place argoapps.Place) string {
+	switch {
+	case place.Obstacle != "":
+		return place.Obstacle
+	case place.IsShared():
+		return "it is shared"
+	}
+	return "it cannot take this key"
+}
+
+// stepsWithoutPlace suggests the file that changes the fewest apps, if --file can name one.
+func stepsWithoutPlace(edits *overrides.Edits) []string {
+	var best *argoapps.Place
+	for _, a := range edits.Apps {
+		if a.NoPlace == nil {
+			continue
+		}
+		for _, place := range a.NoPlace.Places {
+			isOffered := place.IsShared() || place.IsMissing()
+			if isOffered && (best == nil || len(place.Apps) <= len(best.Apps)) {
+				best = &place
+			}
+		}
+	}
+	switch {
+	case best == nil:
+		return nil
+	case best.IsShared():
+		return []string{"to change the " + finding.Count(len(best.Apps), "app") + " that read the file, add --file " + phrase.ShellQuote(best.File)}
+	}
+	return []string{"to create the file, add --file " + phrase.ShellQuote(best.File)}
+}

@@ -1,0 +1,78 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+)
+
+// printSources lists the apps of an Argo CD repository that is no values repo. The template can be nil.
+func (o *getOptions) printSources(ctx context.Context, names []string, template printers.ResourcePrinter) error {
+	switch {
+	case o.overrides:
+		return errForPlatform("--overrides", "kubectl apl values APP lists each value with its file")
+	case o.workloads:
+		return errForPlatform("--workloads", "kubectl apl render prints all objects")
+	}
+	list, err := o.readSources(ctx, names)
+	if err != nil {
+		return err
+	}
+	var data any = list
+	r := o.view().Sources(list)
+	switch {
+	case template != nil:
+		data = printWith(template, data)
+	case o.format == formatName:
+		data = printSourceNames(list)
+	case o.output.noHeaders:
+		table := o.view().SourceTable(list)
+		table.Header = nil
+		r = &report.Report{Groups: []report.Group{table}}
+	}
+	isBroken := slices.ContainsFunc(list.Items, func(a argoapps.Listed) bool { return a.Broken })
+	return o.finish(r, data, isBroken, outcome{})
+}
+
+// readSources returns the apps that the names and -n select.
+func (o *getOptions) readSources(ctx context.Context, names []string) (*argoapps.List, error) {
+	silenceHelm()
+	tree, err := repotree.Open(o.argoRoot)
+	if err != nil {
+		return nil, err
+	}
+	defer tree.Close()
+	repo, err := o.finder().repoToRender(ctx, tree)
+	if err != nil {
+		return nil, err
+	}
+	defer repo.Argo.Close()
+	apps, err := argoapps.Named(repo.Argo.Apps, names)
+	if err != nil {
+		return nil, err
+	}
+	if o.namespace != "" && !o.everywhere {
+		apps = group.Where(apps, func(a *argoapps.App) bool { return a.Namespace() == o.namespace })
+	}
+	return argoapps.ListApps(apps), nil
+}
+
+// printSourceNames returns a function that prints each app in the form that --app takes.
+func printSourceNames(list *argoapps.List) printFunc {
+	return func(out io.Writer) error {
+		for _, a := range list.Items {
+			if _, err := fmt.Fprintln(out, a.App); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}

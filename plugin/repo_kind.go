@@ -1,0 +1,82 @@
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// worksAnywhere is the annotation of a command that also works outside a values repo.
+const worksAnywhere = "kubectl-apl/works-anywhere"
+
+// findArgoRepo tells the two kinds of repository apart. It returns the top of the git work tree around --repo, or around the
+// working directory, if that is an Argo CD repository and no values repo of App Platform. Otherwise it returns "".
+//
+// A folder env/ alone decides nothing: it is a new values repo only if no file declares an Application.
+func (c *command) findArgoRepo(ctx context.Context) string {
+	if found, err := findRepo(c.repo.dir); err == nil && hasPlatformFiles(found) {
+		return ""
+	}
+	root, err := gitcmd.FindReader(cmp.Or(c.repo.dir, ".")).Line(ctx, "rev-parse", "--show-toplevel")
+	if err != nil || hasPlatformFiles(root) {
+		return ""
+	}
+	root = filepath.FromSlash(root)
+	// For a command of the platform, -f has the live Applications instead.
+	hasOutsideRoots := c.has("filename") && c.cmd.Annotations[worksAnywhere] != ""
+	if hasOutsideRoots && !isValuesRepo(root) {
+		return root
+	}
+	// A chart can have its Applications from the dependency argocd-apps.
+	const declaration = `kind["']?[[:space:]]*:[[:space:]]*["']?Application(Set)?([^[:alnum:]]|$)|name:[[:space:]]*["']?argocd-apps`
+	if gitcmd.FindReader(root).Run(ctx, "grep", "--quiet", "--untracked", "--extended-regexp", declaration, "--", ":!*.md") != nil {
+		return ""
+	}
+	return root
+}
+
+// hasPlatformFiles reports whether a folder has the settings, the manifests or the value files of App Platform.
+func hasPlatformFiles(dir string) bool {
+	files := os.DirFS(dir)
+	return slices.ContainsFunc([]string{"env/settings", layout.NamespacesDir, layout.GlobalDir, layout.ValuesDir + "/*/*/values.[mc]*.yaml"}, func(pattern string) bool {
+		found, _ := fs.Glob(files, pattern) // The patterns are valid.
+		return found != nil
+	})
+}
+
+// refuseInArgoRepo returns an error in an Argo CD repository that is no values repo. The feature is a command or a flag, and
+// instead says what does its job there, or is "".
+func (c *command) refuseInArgoRepo(ctx context.Context, feature, instead string) error {
+	if c.findArgoRepo(ctx) == "" {
+		return nil
+	}
+	return errForPlatform(feature, instead)
+}
+
+func errForPlatform(feature, instead string) error {
+	const works = "get, values, why, set, edit, validate, render and diff --base work here"
+	return fmt.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))
+}
+
+// explainMissingRepo says that a command is for App Platform, if it has failed for lack of a values repo in another Argo CD
+// repository. It returns any other error as it is.
+func (c *command) explainMissingRepo(ctx context.Context, err error) error {
+	lacksRepo := errors.Is(err, errNoRepo) || errors.Is(err, errNoEnv)
+	if !lacksRepo || c.findArgoRepo(ctx) == "" {
+		return err
+	}
+	feature := strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()+" ")
+	if feature == "diff" {
+		feature = "diff without --base"
+	}
+	return fmt.Errorf("%w\n%w", errForPlatform(feature, ""), err)
+}

@@ -1,0 +1,125 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// isInArgoRepo reports whether the command is to check an Argo CD repository that is no values repo, and has no environments.
+func (o *validateOptions) isInArgoRepo(ctx context.Context, paths []string) bool {
+	probe := *o // findRepos sets the flags of the environments that it finds.
+	probe.findRepos(paths)
+	if o.argoRoot == "" && probe.inputs.Empty() {
+		o.argoRoot = o.findArgoRepo(ctx)
+	}
+	return o.argoRoot != ""
+}
+
+// runInArgoRepo reports what the preview would say if each app were new. names holds files, folders and apps.
+func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) error {
+	for _, flag := range []string{"skip-render", "strict-keys", "releases"} {
+		if o.cmd.Flags().Changed(flag) && o.has(flag) { // The pre-commit hook passes --releases without a value.
+			return errForPlatform("--"+flag, "leave it out")
+		}
+	}
+	tree, err := repotree.Open(o.argoRoot)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	settings, err := tree.Config()
+	if err != nil {
+		return err
+	}
+	result, err := withEachHelm(o.helm, func(major helm.Major) (*check.Result, error) {
+		o.helm = major
+		return o.checkApps(ctx, tree, names)
+	})
+	if err != nil {
+		return err
+	}
+	result.Findings = withSeverities(result.Findings, settings)
+	// The work tree's lines may not be the staged ones, and a file of manifests can have a Secret, so no excerpt is shown.
+	noExcerpts := func(string) ([]byte, error) { return nil, fs.ErrNotExist }
+	return o.printResult(result, rulesOf(result.Findings), noExcerpts)
+}
+
+// checkApps renders and checks the selected apps with one version of Helm.
+func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, names []string) (*check.Result, error) {
+	flags := argoFlags{filenames: o.filenames, repos: o.argo.repos, target: o.target}
+	options := o.previewOptions(o.charts, flags)
+	options.base.schemaDir = o.schemaDir
+	p, err := options.openPreview(ctx, o.openChanges)
+	if err != nil {
+		return nil, err
+	}
+	defer p.repo.Close()
+	o.known = p.request.Cluster
+	hasBase := p.repo.Commit != "" // Before the first commit, all apps are new.
+	selection := preview.Selection{OnlyChanged: hasBase && (o.staged || o.changedSince != ""), MayLackCharts: o.skipCharts}
+	for _, name := range names {
+		switch path, err := tree.Within(name); {
+		case err == nil:
+			selection.Paths = append(selection.Paths, path)
+		case errors.Is(err, fs.ErrNotExist):
+			p.request.Apps = append(p.request.Apps, name)
+		default:
+			return nil, err
+		}
+	}
+	found, err := preview.Validate(ctx, p.repo, p.request, selection)
+	if err != nil {
+		return nil, err
+	}
+	o.unchecked = found.Unchecked
+	return &check.Result{Findings: found.Findings, Checked: found.Checked, Rendered: len(found.Checked), Objects: found.Objects}, nil
+}
+
+// openChanges opens the files that --staged selects, with the base that --changed-since names.
+func (o *validateOptions) openChanges(ctx context.Context, options source.Options) (*source.Repo, error) {
+	options.Base = o.changedSince
+	options.MergeBase = o.changedSince != ""
+	if o.staged {
+		options.Staged = true
+		options.IndexFile = o.getenv(gitIndexFile)
+	}
+	repo, err := source.OpenWorkTree(ctx, options)
+	if err != nil && o.changedSince != "" {
+		return nil, errors.New(strings.ReplaceAll(err.Error(), "--base", "--changed-since"))
+	}
+	return repo, err
+}
+
+// withSeverities returns findings with the severities that .apl.yaml gives their rules, and without those that it turns off.
+func withSeverities(found []finding.Finding, settings *config.Config) []finding.Finding {
+	for _, rule := range settings.Rules {
+		for i := range found {
+			if found[i].Rule == rule.Rule {
+				found[i].Severity = rule.Severity
+			}
+		}
+	}
+	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == config.Off })
+}
+
+// rulesOf describes the rules of some findings, for the formats that list them.
+func rulesOf(found []finding.Finding) (described []finding.Rule) {
+	for _, same := range group.By(found, func(f finding.Finding) string { return f.Rule }) {
+		rule, _ := rules.Lookup(same[0].Rule)
+		described = append(described, finding.Rule{ID: same[0].Rule, Severity: same[0].Severity, Summary: rule.Meaning})
+	}
+	return described
+}

@@ -1,0 +1,2 @@
+# One pod for each zone.
+replicas: 3
