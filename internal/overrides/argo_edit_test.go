@@ -150,6 +150,9 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			chart: "own", files: files{"more.yaml": previewtest.App("more", "path: own") + "\tproject: other\n"},
 			want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
+		"a file in the folder that the root app applies": {
+			helm: own, files: files{"root.yaml": previewtest.App("root", "path: values")}, want: []string{ownFile + " +size: new"},
+		},
 		"a file without a final newline": {
 			files: files{appsFile: strings.TrimSuffix(shopAndBlog("web", "valuesObject:\n  size: a\n"), "\n")},
 			want:  []string{appsFile + " -size: a", appsFile + " +size: new"},

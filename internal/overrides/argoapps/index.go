@@ -142,6 +142,9 @@ func (x *Index) add(a *App) {
 		x.broken = append(x.broken, a)
 		return
 	}
+	if a.Input.Tool == render.ToolDirectory && !a.Input.HasJsonnet { // It opens each file of its folder, and passes over values.
+		return
+	}
 	a.reads = map[string]bool{}
 	for _, read := range a.Input.Reads.Paths {
 		// A chart's folder counts as read whole, but of the value files in it Helm takes only values.yaml by itself.
