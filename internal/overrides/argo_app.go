@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
@@ -114,13 +113,13 @@ func (a App) merged() (App, error) {
 }
 
 // userLayers returns the layers of a stack for package origin, or nil for an app of a values repo.
-func (a App) userLayers() (layers []valuesinput.Layer) {
+func (a App) userLayers() (layers []origin.Source) {
 	if a.stack == nil {
 		return nil
 	}
 	for _, layer := range a.stack.Layers {
 		if !layer.IsDefaults() {
-			layers = append(layers, layer.Layer)
+			layers = append(layers, origin.Source(layer.Layer))
 		}
 	}
 	return layers

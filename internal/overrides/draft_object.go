@@ -95,7 +95,8 @@ func editFor(object, other map[string]any, change merge.Change) (edit customedit
 	last := change.Path[len(change.Path)-1]
 	parent := change.Path[:len(change.Path)-1]
 	isThere := !merge.IsAbsent(merge.At(object, change.Path))
-	isNewItem := merge.IsAbsent(change.Before) && (last.IsIndex || (last.Item != nil && !isThere))
+	lacksNamedItem := last.Item != nil && !isThere
+	isNewItem := merge.IsAbsent(change.Before) && (last.IsIndex || lacksNamedItem)
 	switch {
 	case isNewItem:
 		return customedit.ItemEdit{Operation: customedit.Append, Path: parent, Value: change.After}, true

@@ -12,7 +12,8 @@ import (
 )
 
 // AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". A
-// pattern stands for the charts that it fits. Any other unknown name is returned unchanged: it is usually a typo, which the caller reports.
+// pattern stands for the charts that it fits. Any other unknown name is returned unchanged: it is usually a typo, which the
+// caller reports.
 func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([]string, error) {
 	f, err := newFinder(ctx, repo, namespace)
 	if err != nil {

@@ -6,7 +6,6 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -27,7 +26,17 @@ type Input struct {
 	Hidden secret.Texts
 	// Stack takes the place of the app's two files, if it is set. Its layers are named after their field, or else "file".
 	// The report then has no Removable keys.
-	Stack []valuesinput.Layer
+	Stack []Source
+}
+
+// Source is one layer of user-supplied values: a value file, or a field of an Application.
+type Source struct {
+	Values map[string]any
+	File   string
+	// Field is the field of the Application's Helm options that has the values. It is "" for a file of values.
+	Field string
+	// Line returns the line of File that sets a value, or 0.
+	Line func(values.Path) int
 }
 
 // New traces the values of an app to their files. It wraps the errors of chart.Chart.Trace.

@@ -228,7 +228,9 @@ func (a *App) missingPlaces() (places []Place) {
 func placeForNewKey(places []Place, named string) int {
 	best := -1
 	for i, p := range places {
-		if p.takesEdit(named) && p.kind != parameters && (best < 0 || p.kind <= places[best].kind) {
+		takesNewKey := p.takesEdit(named) && p.kind != parameters
+		ranksFirst := best < 0 || p.kind <= places[best].kind
+		if takesNewKey && ranksFirst {
 			best = i
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
@@ -30,7 +29,7 @@ type Stack struct {
 
 // Layer is one source of a chart's values, with the place that has it.
 type Layer struct {
-	valuesinput.Layer
+	rendered.Layer
 	Place Place
 }
 
@@ -62,7 +61,7 @@ func (a *App) stackOf(n *graph.Node, in *graph.Input, edited map[string][]byte) 
 	places := a.places(n, in)
 	layers := release.Layers
 	if a.isInThisRepo() {
-		noDefaults := valuesinput.Layer{File: places[0].File, Line: noLine}
+		noDefaults := rendered.Layer{File: places[0].File, Line: noLine}
 		layers = slices.Insert(slices.Clone(layers), 0, append(release.Defaults, noDefaults)[0])
 	}
 	for i, layer := range layers {
@@ -100,7 +99,7 @@ func (a *App) KustomizedCharts() (stacks []*Stack) {
 	for _, release := range a.Input.KustomizedCharts() {
 		file := release.Layers[0].Name
 		place := Place{File: file, Apps: []string{a.Name}, Obstacle: "the values of helmCharts are not edited"}
-		layer := Layer{Layer: valuesinput.Layer{Values: release.Values, File: file, Line: noLine}, Place: place}
+		layer := Layer{Layer: rendered.Layer{Values: release.Values, File: file, Line: noLine}, Place: place}
 		stacks = append(stacks, &Stack{App: a, Application: a.Pair.After.App, Release: release, Layers: []Layer{layer}})
 	}
 	return stacks

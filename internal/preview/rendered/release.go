@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -21,7 +20,13 @@ type Release struct {
 }
 
 // Layer is a value file, the inline values or the parameters of a source.
-type Layer = valuesinput.Layer
+type Layer struct {
+	Values object
+	File   string
+	// Field is the field of the Application's Helm options that has the values. It is "" for a file of values.
+	Field string
+	Line  func(values.Path) int
+}
 
 // NewRelease returns nil if the source is no chart, or does not load.
 func NewRelease(n *graph.Node, in *graph.Input) *Release {
