@@ -21,7 +21,7 @@ inputs:
     description: Arguments for diff only, such as the names of apps. Each pair of path and diff-args has its own comment.
     default: ""
   fail-on:
-    description: What fails the job in a pull request, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
+    description: What fails the job in a pull request or a merge queue, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
     default: ""
   validate:
     description: Set it to false to get only the preview. An Argo CD repository that is no values repo gets only that anyway.
@@ -33,7 +33,7 @@ inputs:
     description: The token for the comment. It needs write access to pull requests.
     default: ${{ github.token }}
   version:
-    description: The release to install (vX.Y.Z), or "source" for a build. By default, the action's ref if that is a release, or else "source".
+    description: The release to install (vX.Y.Z), or "source" for a build. By default, the action's ref if that is a release, or else "source". Gitea does not tell the ref.
     default: ""
   repository:
     description: The URL of a fork or mirror to download the release from. By default, the one in release.env.
@@ -96,7 +96,7 @@ runs:
 
     - name: Preview the change
       id: preview
-      if: ${{ !cancelled() && steps.install.outcome == 'success' && github.event_name == 'pull_request' }}
+      if: ${{ !cancelled() && steps.install.outcome == 'success' && steps.choose.outputs.previews == 'true' }}
       shell: sh
       run: sh "$GITHUB_ACTION_PATH/ci/github.sh" preview
       env:
@@ -108,10 +108,12 @@ runs:
         APL_BRANCH: ${{ github.event.pull_request.base.ref }}
         APL_HEAD: ${{ github.event.pull_request.head.sha }}
         APL_BASE: ${{ github.event.pull_request.base.sha }}
+        APL_QUEUE_REF: ${{ github.event.merge_group.base_ref }}
+        APL_QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
 
     # The steps that read the pull request's files do not get the token.
     - name: Comment on the pull request
-      if: ${{ !cancelled() && steps.preview.outputs.file != '' && inputs.comment == 'true' }}
+      if: ${{ !cancelled() && steps.preview.outputs.file != '' && inputs.comment == 'true' && github.event_name == 'pull_request' }}
       shell: sh
       run: sh "$GITHUB_ACTION_PATH/ci/github.sh" comment
       env:

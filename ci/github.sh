@@ -8,6 +8,10 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 # shellcheck source=ci/lib.sh
 . "$root/ci/lib.sh"
 
+# Gitea shows the summary of a job only since 1.27, so the log gets the report too.
+report_place="the job's summary"
+[ "${GITEA_ACTIONS:-}" != true ] || report_place="the log of the preview"
+
 # annotate LEVEL MESSAGE takes one line of this script's own text.
 annotate() {
 	printf '::%s title=kubectl-apl::%s\n' "$1" "$2"
@@ -32,6 +36,7 @@ choose() {
 	for value in "$APL_VALIDATE" "$APL_COMMENT"; do
 		case $value in true | false) ;; *) fail 'the inputs validate and comment take true or false' ;; esac
 	done
+	case $GITHUB_EVENT_NAME in pull_request | merge_group) echo previews=true >>"$GITHUB_OUTPUT" ;; esac
 	# The runner unpacks an action into _actions/OWNER/NAME/REF. github.action_ref is of no use: inside another
 	# composite action, it is the ref of that one.
 	ref=${GITHUB_ACTION_PATH##*/_actions/}
@@ -87,8 +92,12 @@ find_base() {
 		problem='the input path is not in a git clone; run actions/checkout first, with git installed'
 		return 1
 	}
+	if [ -n "${APL_QUEUE_BASE:-}" ]; then
+		APL_BRANCH=${APL_QUEUE_REF#refs/heads/}
+		problem='the base of the merge queue is not in this shallow clone, and cannot be fetched; give actions/checkout fetch-depth: 0'
+		fetch_base "$APL_QUEUE_BASE"
 	# Gitea makes no merge: its GITHUB_SHA is the head of the branch, which can be a merge of another kind.
-	if [ "$head" = "$GITHUB_SHA" ] && [ "$head" != "${APL_HEAD:-}" ] && base=$(merged_into) && [ -n "$base" ]; then
+	elif [ "$head" = "$GITHUB_SHA" ] && [ "$head" != "${APL_HEAD:-}" ] && base=$(merged_into) && [ -n "$base" ]; then
 		problem='the target branch is not in this shallow clone, and cannot be fetched; give actions/checkout fetch-depth: 2'
 		fetch_base "$base"
 	else # the workflow checked out the branch itself, not GitHub's merge of it
@@ -125,11 +134,12 @@ preview() {
 	show "$tmp/log"
 	if has_report "$code" "$tmp/report"; then
 		problem=''
-		[ "$code" -ne 2 ] || annotate warning "the change can affect apps that were not compared; the job's summary lists them"
+		[ "$code" -ne 2 ] || annotate warning "the change can affect apps that were not compared; $report_place lists them"
 	fi
 	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
 	comment_text "$tmp/report" "$problem" >"$file"
 	summarize "$file"
+	[ "${GITEA_ACTIONS:-}" != true ] || show "$file"
 
 	# With nothing to show, a comment is only updated: what it said before is out of date.
 	create=true
@@ -137,7 +147,7 @@ preview() {
 	printf 'file=%s\ncreate=%s\n' "$file" "$create" >>"$GITHUB_OUTPUT"
 	[ -z "$problem" ] || fail "$problem"
 	if blocks "$code"; then
-		annotate error "the change has what fail-on names; the job's summary shows it"
+		annotate error "the change has what fail-on names; $report_place shows it"
 		exit "$code"
 	fi
 }
@@ -145,17 +155,34 @@ preview() {
 # denied ends the step after the host refused the token, which is expected for forks and Dependabot.
 denied() {
 	if [ "$APL_HEAD_REPOSITORY" != "$GITHUB_REPOSITORY" ] || [ "$GITHUB_ACTOR" = 'dependabot[bot]' ]; then
-		annotate notice "this pull request's token cannot comment; the preview is in the job's summary"
+		annotate notice "this pull request's token cannot comment; the report is in $report_place"
 		exit 0
 	fi
 	fail 'the token cannot comment; give the job the permission pull-requests: write, or set comment: false'
 }
 
-# ask METHOD URL [CURL_FLAG...] sets $status, and leaves the response in $tmp/response.
+# is_limited succeeds if the last request has met a rate limit, for which GitHub also answers 403. It sets $pause to the
+# seconds after which the host allows another try, if it names them.
+is_limited() {
+	case $status in 403 | 429) ;; *) return 1 ;; esac
+	pause=$(tr -d '\r' <"$tmp/headers" | awk 'tolower($1) == "retry-after:" && $2 ~ /^[0-9]+$/ { last = $2 } END { print last }')
+	[ "$status" = 429 ] || [ -n "$pause" ] || grep -qi 'rate limit' "$tmp/response"
+}
+
+# ask METHOD URL [CURL_FLAG...] sets $status, and leaves the response in $tmp/response. It waits for a short rate limit to
+# end. The host has not acted on such a request, so even a POST can be sent again.
 ask() {
 	method=$1
-	status=$(request "$token" "$@" --header 'Accept: application/vnd.github+json' --header 'Content-Type: application/json') ||
-		fail 'the API did not answer; run the job again'
+	for tries_left in 2 1 0; do
+		status=$(request "$token" "$@" --dump-header "$tmp/headers" --retry-max-time 120 \
+			--header 'Accept: application/vnd.github+json' --header 'Content-Type: application/json') ||
+			fail 'the API did not answer; run the job again'
+		is_limited || return 0
+		if [ "$tries_left" -eq 0 ] || [ -z "$pause" ] || [ "$pause" -gt 120 ]; then
+			fail "the API's rate limit is used up; the report is in $report_place; for the comment, run the job again later"
+		fi
+		sleep "$pause"
+	done
 }
 
 # check_status ends the step unless the last request has succeeded.

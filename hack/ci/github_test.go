@@ -181,6 +181,19 @@ func TestActionCases(t *testing.T) {
 			j.inputs = files{"charts": "apl-core"}
 		}, summary: "1 changed", comment: `+ data.motto: "one"`},
 		"a push has no preview": {prepare: func(j *job) { j.event = "push" }},
+		"a merge queue has a preview, and no comment": {prepare: func(j *job) {
+			j.event = "merge_group"
+			reclone(j, pr.merge, 1)
+		}, summary: "1 changed"},
+		"fail-on blocks a merge queue": {prepare: func(j *job) {
+			j.event = "merge_group"
+			j.inputs = files{"validate": "false", "fail-on": "not-compared"}
+		}, fails: true, commands: []string{"::error " + own + "the change has what fail-on names"}, summary: "1 not compared"},
+		"a short rate limit": {prepare: func(j *job) { j.api.limited, j.api.retryAfter = 2, "0" }, summary: "1 changed", comment: "1 changed"},
+		"a rate limit that lasts": {prepare: func(j *job) { j.api.limited, j.api.retryAfter = 3, "0" },
+			fails: true, commands: []string{"::error " + own + "the API's rate limit"}, summary: "1 changed"},
+		"a rate limit without an end": {prepare: func(j *job) { j.api.limited = 1 },
+			fails: true, commands: []string{"::error " + own + "the API's rate limit"}, summary: "1 changed"},
 		"pull_request_target": {prepare: func(j *job) { j.event = "pull_request_target" },
 			fails: true, commands: []string{"::error " + own + "pull_request_target"}},
 		"no comment wanted": {prepare: func(j *job) { j.inputs["comment"] = "false" }, summary: "1 changed"},

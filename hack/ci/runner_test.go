@@ -40,6 +40,9 @@ type commentAPI struct {
 	comments []comment
 	refuse   int // the status of every write, unless 0
 	writes   int
+	// limited counts the writes that meet a rate limit first, and retryAfter is the header of those answers.
+	limited    int
+	retryAfter string
 }
 
 func (a *commentAPI) add(login, body string) {
@@ -67,7 +70,7 @@ func startAPI(t *testing.T) *commentAPI {
 			var request struct{ Body string }
 			err := json.NewDecoder(r.Body).Decode(&request)
 			writes := r.Method != http.MethodGet
-			if writes {
+			if writes && a.limited == 0 {
 				a.writes++
 			}
 			var status int
@@ -75,6 +78,10 @@ func startAPI(t *testing.T) *commentAPI {
 			switch {
 			case r.Header.Get("Authorization") != "Bearer "+token:
 				status, result = http.StatusUnauthorized, files{"message": "Bad credentials"}
+			case writes && a.limited > 0:
+				a.limited--
+				w.Header().Set("Retry-After", a.retryAfter)
+				status, result = http.StatusForbidden, files{"message": "You have exceeded a secondary rate limit."}
 			case writes && a.refuse != 0:
 				status, result = a.refuse, files{"message": "Resource not accessible by integration"}
 			case writes && (err != nil || request.Body == "" || len(utf16.Encode([]rune(request.Body))) > 65536):
@@ -167,6 +174,12 @@ func (j *job) ends(passes bool) result {
 		"github.token": cmp.Or(j.token, token), "github.event_name": j.event, "github.event.pull_request.number": strconv.Itoa(cmp.Or(j.number, 7)),
 		"github.event.pull_request.base.sha": j.pr.base, "github.event.pull_request.base.ref": "main",
 		"github.event.pull_request.head.repo.full_name": j.headRepository, "github.event.pull_request.head.sha": j.pr.head,
+		"github.event.merge_group.base_ref": "refs/heads/main", "github.event.merge_group.base_sha": j.pr.base,
+	}
+	for name := range context {
+		if strings.HasPrefix(name, "github.event.") && !strings.HasPrefix(name, "github.event."+j.event) {
+			context[name] = ""
+		}
 	}
 	lookup := func(name string) string {
 		value, ok := context[name]
