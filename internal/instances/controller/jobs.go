@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const veleroNamespace = "velero"
@@ -46,7 +47,9 @@ func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, tar
 	case ops.Runbook:
 		return withSpec(job, workflowSpec(p, target)), nil
 	case ops.Backup:
-		velero["ttl"], velero["storageLocation"], velero["snapshotVolumes"] = p.Retention, cmp.Or(p.StorageLocation, "default"), p.SnapshotVolumes
+		velero["ttl"] = p.Retention
+		velero["storageLocation"] = p.StorageLocation // Without one, Velero takes its default, which can have any name.
+		velero["snapshotVolumes"] = p.SnapshotVolumes
 		return withSpec(job, velero), r.setSnapshotClass(ctx, job, p.SnapshotClassName)
 	case ops.Restore:
 		backup, err := r.finishedBackup(ctx, o.Namespace, p.BackupName)
@@ -109,7 +112,7 @@ func observeJob(job *object) progress {
 	if strings.Contains(message, "templateReferencing restriction") {
 		message += "; have the instance's owner annotate it with " + templateAnnotation + "=true, and name no service account"
 	}
-	message = phrase.Join(": ", job.GetKind()+" "+job.GetName(), phase, message)
+	message = phrase.Join(": ", job.GetKind()+" "+job.GetName(), phase, phrase.Join("; ", message, veleroWarnings(job)))
 	switch phase {
 	case "Complete", "Completed", "Succeeded":
 		return progress{ops.Succeeded, ops.Succeeded, message}
@@ -117,4 +120,17 @@ func observeJob(job *object) progress {
 		return progress{ops.Failed, phase, message}
 	}
 	return progress{ops.Running, ops.Running, ""}
+}
+
+// veleroWarnings counts the warnings of a Backup or a Restore, and says where to read them. It returns "" if there are none.
+func veleroWarnings(job *object) string {
+	count := int(field[int64](job, "status", "warnings"))
+	if count == 0 {
+		return ""
+	}
+	text := finding.Count(count, "warning")
+	if job.GetKind() == ops.Restore {
+		text += " (an object or a volume that exists already may not be restored)"
+	}
+	return fmt.Sprintf("%s; read them with velero %s describe %s", text, strings.ToLower(job.GetKind()), job.GetName())
 }

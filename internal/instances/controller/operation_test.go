@@ -21,7 +21,7 @@ func testJobSpecs(w world) {
 		{"Runbook", `workflowTemplate: drain, serviceAccountName: db, workflowTemplateParameters: {node: a, count: 2}`,
 			`{workflowTemplateRef: {name: drain}, podMetadata: {labels: {velero.io/exclude-from-backup: "true"}},
   serviceAccountName: db, arguments: {parameters: [{name: count, value: "2"}, {name: node, value: a}]}}`},
-		{"Backup", `ttl: 1h, includedNamespaces: [other]`, `{includedNamespaces: [$NS], ttl: 1h, storageLocation: default, excludedResources: [operations.ops.vworkspace.io]}`},
+		{"Backup", `ttl: 1h, includedNamespaces: [other]`, `{includedNamespaces: [$NS], ttl: 1h, excludedResources: [operations.ops.vworkspace.io]}`},
 		{"Backup", `retention: 30d, storageLocation: s3, snapshotVolumes: false, includedResources: [pods], excludedResources: [events]`,
 			`{includedNamespaces: [$NS], ttl: 720h, storageLocation: s3, snapshotVolumes: false, includedResources: [pods], excludedResources: [events, operations.ops.vworkspace.io]}`},
 	} {
@@ -84,8 +84,10 @@ func testRestore(w world) {
 	restore := w.job(o)
 	w.has(restore, "metadata.namespace", "velero")
 	w.has(restore, "spec", "{"+parameters+", includedNamespaces: [$NS], excludedResources: [operations.ops.vworkspace.io]}")
-	w.report(restore, "phase: Completed")
+	w.report(restore, "phase: Completed, warnings: 14")
 	w.becomes(o, succeeded)
+	w.check(contains(at(o, "status"), "Completed: 14 warnings"))
+	w.check(contains(at(o, "status"), "velero restore describe "+restore.GetName()))
 }
 
 func testOperationDeletion(w world) {
