@@ -26,7 +26,8 @@ type handoffOptions struct {
 func NewCmdHandoff(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &handoffOptions{command: newCommand(streams, env, connection)}
 	long := `Patches one field so that only git manages a component, and prints the patch
-that undoes it. Exits 1 if the change would be reverted or is not safe.
+that undoes it. Exits 1 if the change is not safe, or if apl-operator would
+revert it. If another tool would, such as Flux, it warns and exits 0.
 
 Components:`
 	for _, c := range handoff.Components() {
