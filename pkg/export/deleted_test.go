@@ -1,11 +1,15 @@
 package export_test
 
 import (
+	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
@@ -59,5 +63,27 @@ func TestGone(t *testing.T) {
 	}
 	if found := exported(items("kept"), kinds(t, export.Platform, "ApplicationSet")).Findings; len(found) > 0 {
 		t.Errorf("nobody asked for projects: %v", found)
+	}
+}
+
+func TestMachineThatIsNoLongerApproved(t *testing.T) {
+	files := folder{}
+	for _, step := range []struct {
+		state string
+		warns bool
+	}{{"pending", false}, {"approved", false}, {"approved", false}, {"rejected", true}} {
+		c := holding(t, `{items: [
+		 {apiVersion: ichor.maesh.dev/v1alpha1, kind: TalosCluster, metadata: {name: prod, namespace: ichor}, spec: {}},
+		 {apiVersion: ichor.maesh.dev/v1alpha1, kind: TalosMachine, metadata: {name: a, namespace: ichor},
+		  spec: {clusterRef: {name: prod}, approvalState: `+step.state+`}}]}`)
+		in := export.Input{Cluster: c, ArgoCD: "argocd", Detector: secret.New(), Files: files, Paths: slices.Sorted(maps.Keys(files))}
+		plan, err := export.New(t.Context(), in, kinds(t, export.Ichor))
+		fixture.Check(t, err)
+		for _, change := range plan.Changes() {
+			files[change.Path] = change.Data
+		}
+		if warns := strings.Contains(fmt.Sprint(plan.Findings), "would approve it again"); warns != step.warns {
+			t.Errorf("%s: got %v", step.state, plan.Findings)
+		}
 	}
 }

@@ -28,7 +28,7 @@ const (
 const (
 	// RuleFile reports an existing file that differs from the object and was written or edited outside export.
 	RuleFile = "export-file-edited"
-	// RuleGone reports an exported file whose object no longer exists in the cluster.
+	// RuleGone reports an exported file whose object no longer exists in the cluster, or whose machine is no longer approved.
 	RuleGone = "export-object-gone"
 	// RuleObject reports an object that cannot be encoded, or an Application that was requested by name but is not
 	// exportable. As a warning, it reports a project that is exported with tokens.
@@ -37,6 +37,8 @@ const (
 	RuleTracked = "export-tracked"
 	// RuleUnknown reports that Argo CD's tracking settings could not be read.
 	RuleUnknown = "export-tracking-unknown"
+
+	ruleIncomplete = "export-incomplete"
 )
 
 // Cluster reads live objects. cluster.Client implements it.
@@ -116,7 +118,7 @@ type Object struct {
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Objects are in the order of Kinds, then by namespace and name.
+	// Objects are in the order of Kinds, then by namespace and name. Those outside Argo CD's namespace come last.
 	Objects []*Object `json:"objects"`
 	// NotServed lists the selected kinds that the cluster does not serve.
 	NotServed []string `json:"notServed,omitempty"`

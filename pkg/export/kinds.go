@@ -28,7 +28,9 @@ const (
 	argoGroup  = "argoproj.io"
 	ichorGroup = "ichor.maesh.dev"
 
+	kindSet          = "ApplicationSet"
 	kindTalosCluster = "TalosCluster"
+	kindTalosMachine = "TalosMachine"
 )
 
 // Kind is an entry in the allow-list of exportable kinds.
@@ -47,10 +49,10 @@ func Kinds() []Kind {
 	return []Kind{
 		{argoGroup, "AppProject", Platform, nil, skipProject},
 		{argoGroup, argocd.Kind, Platform, named, skipApplication},
-		{argoGroup, "ApplicationSet", Platform, nil, skipApplicationSet},
+		{argoGroup, kindSet, Platform, nil, skipApplicationSet},
 		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, skipTeamInstance}, // no Operation: applying reruns it
 		{ichorGroup, kindTalosCluster, Ichor, isTalosCluster, nil},
-		{ichorGroup, "TalosMachine", Ichor, ofTalosCluster, skipTalosMachine},
+		{ichorGroup, kindTalosMachine, Ichor, ofTalosCluster, skipTalosMachine},
 		{ichorGroup, "TalosConfigPatch", Ichor, ofTalosCluster, nil},
 		{ichorGroup, "TalosStorage", Ichor, ofTalosCluster, nil},
 		{ichorGroup, "TalosEtcdBackup", Ichor, ofTalosCluster, nil},

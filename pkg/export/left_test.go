@@ -1,12 +1,14 @@
 package export_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -79,5 +81,37 @@ func TestSuggestsApp(t *testing.T) {
 		if _, err := run(t, c, wanted); err == nil || !strings.HasSuffix(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", typed, err, want)
 		}
+	}
+}
+
+// inOneNamespace is a cluster whose user may list nothing in all namespaces.
+type inOneNamespace struct{ memory }
+
+func (c inOneNamespace) Objects(ctx context.Context, group, kind string, options cluster.ListOptions) ([]map[string]any, error) {
+	if options.Namespace == "" {
+		return nil, cluster.ErrForbidden
+	}
+	return c.memory.Objects(ctx, group, kind, options)
+}
+
+func TestOtherNamespaces(t *testing.T) {
+	c := holding(t, `{items: [
+	 {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web, namespace: shop}, spec: {}},
+	 {apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: all, namespace: shop}, spec: {}}]}`)
+	wanted := kinds(t, export.Platform, "Application", "ApplicationSet")
+	plan, err := run(t, c, wanted)
+	fixture.Check(t, err)
+	want := []string{
+		"skipped Application.argoproj.io/shop/web: outside Argo CD's namespace",
+		"skipped ApplicationSet.argoproj.io/shop/all: outside Argo CD's namespace",
+	}
+	if diff := cmp.Diff(want, outcome(plan)); diff != "" || plan.Summary.Skipped != len(want) {
+		t.Errorf("%d are counted (-want +got)\n%s", plan.Summary.Skipped, diff)
+	}
+
+	plan, err = run(t, inOneNamespace{c}, wanted)
+	fixture.Check(t, err)
+	if len(plan.Findings) != 1 || !strings.HasPrefix(plan.Findings[0].Message, "only the namespace argocd was read") {
+		t.Errorf("without the permission, got %v", plan.Findings)
 	}
 }

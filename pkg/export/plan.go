@@ -53,8 +53,11 @@ func New(ctx context.Context, in Input, wanted Selection) (*Plan, error) {
 		return nil, err
 	}
 	p.warnTracked(objects)
+	if err := p.skipOtherNamespaces(ctx); err != nil {
+		return nil, err
+	}
 	p.plan.count()
-	if in.ArgoCD != argocd.Namespace && p.plan.Summary.Skipped == len(objects) &&
+	if in.ArgoCD != argocd.Namespace && p.plan.Summary.Skipped == len(p.plan.Objects) &&
 		slices.ContainsFunc(objects, func(o object) bool { return o.app != nil }) {
 		return nil, fmt.Errorf("-n %s: nothing to export: only Applications in namespace %s are the platform's; leave out -n",
 			in.ArgoCD, argocd.Namespace)

@@ -25,7 +25,7 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 		case optional && errors.Is(err, cluster.ErrUnserved): // most clusters lack this CRD
 			continue
 		case optional && errors.Is(err, cluster.ErrForbidden): // older RBAC roles do not grant this kind
-			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "export-incomplete", Severity: finding.Warning, Message: err.Error()})
+			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: ruleIncomplete, Severity: finding.Warning, Message: err.Error()})
 			p.forbiddenKind = kind.Kind
 			continue
 		case errors.Is(err, cluster.ErrUnserved) && !p.wanted.Named:
@@ -57,7 +57,12 @@ func (p *planner) namespace(kind Kind) string {
 
 // list returns the objects of a kind, sorted by namespace and name.
 func (p *planner) list(ctx context.Context, kind Kind) ([]object, error) {
-	options := cluster.ListOptions{Namespace: p.namespace(kind)}
+	return p.listIn(ctx, kind, p.namespace(kind))
+}
+
+// listIn is like list for a namespace, or for all if that is "".
+func (p *planner) listIn(ctx context.Context, kind Kind, namespace string) ([]object, error) {
+	options := cluster.ListOptions{Namespace: namespace}
 	if p.in.Progress != nil {
 		options.Progress = func(done int) { p.in.Progress("reading "+kind.String(), done, 0) }
 	}

@@ -23,8 +23,8 @@ rules:
 
 - id: export-object-gone
   severity: warning
-  meaning: exported resource no longer exists
-  cause: An earlier export wrote the file. Applying it would recreate the resource.
+  meaning: exported resource is gone, or no longer approved
+  cause: An earlier export wrote the file. Applying it would recreate the resource, or approve the machine again.
   fix: Remove the file, unless you want the resource back.
   example: |-
     git rm env/manifests/namespaces/argocd/appproject/shop.yaml
@@ -49,9 +49,11 @@ rules:
     kubectl get configmap argocd-cm -n argocd -o yaml
 
 - id: export-incomplete
-  severity: warning
-  meaning: instances were not exported
-  cause: You may not list them in all namespaces. The other kinds were exported.
+  severity: warning, info
+  meaning: a kind was not read in all namespaces
+  cause: >-
+    You may not list it there. Instances were not exported, or the Applications outside Argo CD's namespace were not
+    counted. The rest was exported.
   fix: Ask for that permission, or name the kinds that you want.
   example: |-
     kubectl apl export --kinds AppProject,Application,ApplicationSet
