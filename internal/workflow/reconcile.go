@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -276,6 +277,7 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 		in.findings = append(in.findings, valuesinput.Unreadable(err, "fix the file; until then, no app counts as disabled"))
 	} else {
 		in.Gate = gates.Gate
+		in.findings = append(in.findings, ignoredFlags(gates, read)...)
 	}
 	apps, operator, err := r.applicationsAndOperator(ctx, in)
 	if err != nil {
@@ -283,6 +285,21 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 	}
 	in.Registry, in.Managed, err = fromApplications(apps, operator)
 	return apps, err
+}
+
+// ignoredFlags warns of each disabled app whose Application stays in git, because the platform may install it anyway.
+func ignoredFlags(flags enabled.Flags, read func(path string) ([]byte, bool, error)) (warnings []finding.Finding) {
+	for _, gate := range settings.Gates() {
+		warning, isIgnored := flags.IgnoredFlag(gate.ID)
+		if !isIgnored {
+			continue
+		}
+		if _, isInGit, _ := read(warning.File); isInGit { // The plan reports a file that cannot be read.
+			warning.Rule = check.RuleOrphanApplication
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
 }
 
 // applicationsAndOperator returns a nil operator for a snapshot that is not a recording.

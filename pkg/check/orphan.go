@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -11,13 +12,8 @@ import (
 
 // checkOrphans reports Applications of apps that the platform does not install, and values without an Application.
 func (r *run) checkOrphans(context.Context) error {
-	switches, unreadable := settings.Read(func(path string) ([]byte, bool, error) { // other rules report bad files
-		if !r.has(path) {
-			return nil, false, nil
-		}
-		data, err := r.in.Read(path)
-		return data, err == nil, err
-	})
+	r.checkIgnoredFlags()
+	switches, unreadable := settings.Read(r.readSetting) // other rules report bad files
 	for _, u := range r.units {
 		// Any of these settings files can enable or disable any app.
 		if !r.selected.touches(append(u.files(), layout.AppsFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile)...) {
@@ -52,4 +48,29 @@ func (r *run) checkOrphans(context.Context) error {
 		}
 	}
 	return nil
+}
+
+// checkIgnoredFlags reports the Applications of disabled apps that the known versions of the platform install anyway.
+func (r *run) checkIgnoredFlags() {
+	flags, err := enabled.Read(r.readSetting)
+	if err != nil || r.in.Registry != nil { // A registry shows what this platform makes of the flag.
+		return
+	}
+	for _, u := range r.units {
+		if u.application == nil || !r.selected.touches(append(u.files(), layout.AppsFile, enabled.SettingsFile(u.id))...) {
+			continue
+		}
+		if warning, isIgnored := flags.IgnoredFlag(u.id); isIgnored {
+			warning.Rule = RuleOrphanApplication
+			r.found = append(r.found, warning)
+		}
+	}
+}
+
+func (r *run) readSetting(path string) (data []byte, found bool, err error) {
+	if !r.has(path) {
+		return nil, false, nil
+	}
+	data, err = r.in.Read(path)
+	return data, err == nil, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -37,7 +38,7 @@ func (f Flags) Gate(id app.ID) (on, known bool, why string) {
 	verdict, _ := f.settings.Evaluate(id)
 	switch {
 	case !listed:
-		gate.Flags = []settings.Flag{{Root: "apps", Path: values.Path{}.Key(id.Release).Key("enabled")}}
+		gate.Flags = []settings.Flag{enabledFlag(id.Release)}
 		verdict.Readings = []settings.Reading{{State: settings.Unknown}}
 	case gate.Always():
 		return true, true, verdict.Why()
@@ -62,7 +63,7 @@ func (f Flags) readAppFlag(flag settings.Flag, other settings.Reading) settings.
 	if flag.Root != "apps" || other.State == settings.On && other.File == platform.ClusterFile {
 		return other
 	}
-	file := layout.AppsDir + "/" + flag.Path[0].Key + ".yaml"
+	file := appFile(flag.Path[0].Key)
 	data, _, readErr := f.read(file)
 	doc, err := values.Parse(file, data)
 	if readErr != nil || err != nil {
@@ -80,4 +81,47 @@ func (f Flags) readAppFlag(flag settings.Flag, other settings.Reading) settings.
 		reading.State = settings.On
 	}
 	return reading
+}
+
+// IgnoredFlag returns a warning without a rule, and reports true, if the settings disable an app that the known versions of
+// the platform always install. A newer version may read that flag, and its operator then deletes the app in each round.
+func (f Flags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
+	if gate, isListed := settings.GateOf(id); !isListed || !gate.Always() {
+		return finding.Finding{}, false
+	}
+	flag := enabledFlag(appOf(id))
+	reading := settings.Reading{State: settings.Unknown}
+	if value, _ := f.settings.Apps.Lookup(appOf(id), flag.Path[1:]); value == false {
+		reading = settings.Reading{State: settings.Off, Text: flag.String() + " is false in " + layout.AppsFile}
+	}
+	reading = f.readAppFlag(flag, reading)
+	warning := finding.Finding{
+		Severity: finding.Warning, App: id.String(), File: layout.ApplicationFile(id),
+		Message: reading.Text + ", but App Platform up to v6.2 always installs the app, so its Application stays in git",
+		Next:    "remove the flag; if your platform reads it, remove the Applications of the app from git, or the operator deletes them in each round",
+	}
+	return warning, reading.State == settings.Off
+}
+
+// SettingsFile returns the file of env/apps that IgnoredFlag reads for a release.
+func SettingsFile(id app.ID) string { return appFile(appOf(id)) }
+
+// appOf returns the name under which the settings have a release that is always installed.
+func appOf(id app.ID) string {
+	switch release := artifactapps.Owner(id).Release; release {
+	case "keycloak-otomi-db", "apl-keycloak-operator":
+		return "keycloak"
+	case "istiod", "istio-base":
+		return "istio"
+	case "cloudnative-pg", "cloudnative-pg-plugin-barman-cloud":
+		return "cnpg"
+	default:
+		return release
+	}
+}
+
+func appFile(name string) string { return layout.AppsDir + "/" + name + ".yaml" }
+
+func enabledFlag(name string) settings.Flag {
+	return settings.Flag{Root: "apps", Path: values.Path{}.Key(name).Key("enabled")}
 }

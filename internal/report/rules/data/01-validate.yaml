@@ -363,7 +363,8 @@ rules:
   cause: >-
     The repo has an Application for an app that is disabled in `env/settings`, or is unknown or not installed in the
     release registry (`--releases`). Argo CD keeps running the app while apl-operator removes its Application. Platform
-    defaults are not in the repo, so only explicit settings count.
+    defaults are not in the repo, so only explicit settings count. App Platform up to v6.2 ignores `enabled: false` for
+    some apps, such as Keycloak. `reconcile` keeps their files, so remove those yourself if your platform reads the flag.
   fix: >-
     Enable the app, or run `reconcile` to remove its file and then `remove` to delete the protected live Application.
     `reconcile` keeps the file of an unknown app: check that the registry is from this platform, then delete the file
