@@ -39,7 +39,7 @@ func (s State) Levels() map[string]podsecurity.Level {
 	levels := map[string]podsecurity.Level{}
 	if s.App != nil && s.policy().CreatesNamespace {
 		labels := kube.NestedMap(s.App.Object(), "spec", "syncPolicy", "managedNamespaceMetadata", "labels")
-		if level := podsecurity.LevelOf(labels); level.Name != "" {
+		if level := podsecurity.LevelOf(labels); level.IsValid() {
 			levels[s.Namespace] = level
 		}
 	}

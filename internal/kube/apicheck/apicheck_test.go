@@ -107,6 +107,8 @@ func TestUnchecked(t *testing.T) {
 	const binding = "apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: a, validationActions: [deny]}"
 	for name, tc := range map[string]struct{ object, kubeVersion, unchecked, want string }{
 		"NoCRD":        {cache + "spec: {size: x}", "", "no CRD", ""},
+		"NameOfAny":    {strings.Replace(cache, "NAME", "x86_64", 1), "", "no CRD", "metadata.name"},
+		"Aggregated":   {"apiVersion: user.openshift.io/v1, kind: Group, metadata: {name: Team_A}", "", "no CRD", ""},
 		"LabelOfAny":   {strings.Replace(cache, "default", "default, labels: {a: b c}", 1), "", "no CRD", "metadata.labels.a"},
 		"Application":  {application, "", "", "spec.source.helm.skipCrds"},
 		"ScaleToZero":  {autoscaler + hpa, "", "depends on a feature gate", ""},

@@ -3,11 +3,13 @@ package apicheck
 import (
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/validate/content"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -74,14 +76,27 @@ func decodeMetadata(manifest map[string]any) (*metav1.PartialObjectMetadata, []d
 	return decoded, problems
 }
 
-// checkMetadata returns the problems that an object has whatever its kind.
+// checkMetadata returns the problems that an object has whatever the schema of its kind.
 func checkMetadata(manifest map[string]any) []dryrun.Problem {
 	decoded, problems := decodeMetadata(manifest)
 	if refuses(problems) {
 		return problems
 	}
 	admit(decoded, true)
-	return slices.Concat(problems, describeAll(validateMetadata(decoded), manifest))
+	errs := validateMetadata(decoded)
+	if needsDefinition(kindOf(manifest).Group) {
+		errs = apivalidation.ValidateObjectMetaAccessor(decoded, true, apivalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
+	}
+	return slices.Concat(problems, describeAll(errs, manifest))
+}
+
+// needsDefinition reports whether the kinds of an API group are taken to come from CRDs, which allow only DNS subdomains as
+// names. An aggregated API server has its own rules: that of OpenShift takes a group named "Team A", and a tag named "web:1".
+func needsDefinition(group string) bool {
+	aggregated := []string{
+		"apiregistration.k8s.io", "authorization.openshift.io", "image.openshift.io", "oauth.openshift.io", "user.openshift.io",
+	}
+	return strings.Contains(group, ".") && !scheme.Scheme.IsGroupRegistered(group) && !slices.Contains(aggregated, group)
 }
 
 func refuses(problems []dryrun.Problem) bool { return dryrun.Result{Problems: problems}.Refused() }

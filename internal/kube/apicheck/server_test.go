@@ -20,6 +20,11 @@ func claimTemplate(head, size string) string {
 	return "volumeClaimTemplates: [{" + head + "metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: " + size + "}}}}]"
 }
 
+// labelled returns a Namespace with one label of Pod Security.
+func labelled(label string) string {
+	return "apiVersion: v1, kind: Namespace, metadata: {name: NAME, labels: {pod-security.kubernetes.io/" + label + "}}"
+}
+
 // Each case goes to a real API server too, by server-side apply.
 func TestDryRun(t *testing.T) {
 	server := testcluster.Start(t)
@@ -55,6 +60,10 @@ func TestDryRun(t *testing.T) {
 		"LocalLB":    {"", service + "spec: {type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}", ""},
 		"SecretKey":  {"", secret + "type: kubernetes.io/tls, stringData: {tls.crt: a}", `data["tls.key"]`},
 		"Job":        {"", job("", "a"), ""},
+		"CustomName": {"", strings.Replace(cache, "NAME", "x86_64", 1) + "spec: {size: 1}", "metadata.name"},
+		"Level":      {"", labelled("warn: restricted"), ""},
+		"LevelCase":  {"", labelled("warn: Restricted"), `metadata.labels["pod-security.kubernetes.io/warn"]`},
+		"LevelPin":   {labelled("enforce: baseline"), labelled(`enforce-version: "1.33"`), `metadata.labels["pod-security.kubernetes.io/enforce-version"]`},
 		"Defaulted":  {"", cache + "spec: {size: 10}", ""},
 		"CELRule":    {"", cache + "spec: {size: 11}", "spec"},
 		"Required":   {"", cache + "spec: {limit: 1}", "spec.size"},

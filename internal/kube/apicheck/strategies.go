@@ -27,6 +27,8 @@ import (
 	rbacvalidation "k8s.io/kubernetes/pkg/apis/rbac/validation"
 	schedulingvalidation "k8s.io/kubernetes/pkg/apis/scheduling/validation"
 	storagevalidation "k8s.io/kubernetes/pkg/apis/storage/validation"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 )
 
 // strategy calls the validation of one kind as its strategy in k8s.io/kubernetes/pkg/registry does. Those packages
@@ -140,7 +142,7 @@ func validateNamespace(namespace, old *core.Namespace) field.ErrorList {
 	if old != nil {
 		namespace.Spec.Finalizers = old.Spec.Finalizers
 	}
-	return corevalidation.ValidateNamespace(namespace)
+	return append(corevalidation.ValidateNamespace(namespace), podsecurity.InvalidLabels(namespace.Labels)...)
 }
 
 func validateNetworkPolicy(policy, old *networking.NetworkPolicy) field.ErrorList {

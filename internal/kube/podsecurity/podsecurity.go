@@ -3,12 +3,14 @@
 package podsecurity
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"slices"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/pod-security-admission/api"
 	"k8s.io/pod-security-admission/policy"
@@ -40,11 +42,28 @@ func LevelOf[V any](labels map[string]V) Level {
 	return Level{Name: name, Version: pinned}
 }
 
+// InvalidLabels returns the errors for which the admission refuses a Namespace with some labels.
+func InvalidLabels(labels map[string]string) field.ErrorList {
+	_, errs := api.PolicyToEvaluate(labels, api.Policy{})
+	return errs
+}
+
+// IsValid reports whether the level is set, and the admission takes a Namespace with it.
+func (l Level) IsValid() bool {
+	return len(InvalidLabels(map[string]string{Label: l.Name, api.EnforceVersionLabel: cmp.Or(l.Version, api.VersionLatest)})) == 0
+}
+
+// IsStricter reports whether the level is above another one, whatever their versions.
+func (l Level) IsStricter(other Level) bool {
+	rank := func(of Level) api.Level { return cmp.Or(api.Level(of.Name), api.LevelPrivileged) }
+	return api.CompareLevels(rank(l), rank(other)) > 0
+}
+
 // AddLevels adds the levels of the Namespaces among some objects to a map, by their names.
 func AddLevels(levels map[string]Level, objects []manifest.Object) {
 	for _, o := range objects {
 		level := LevelOf(kube.NestedMap(o.Tree, "metadata", "labels"))
-		if o.ID.Group == "" && o.ID.Kind == "Namespace" && level != (Level{}) {
+		if o.ID.Group == "" && o.ID.Kind == "Namespace" && level.IsValid() {
 			levels[o.ID.Name] = level
 		}
 	}
