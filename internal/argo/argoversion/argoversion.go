@@ -46,16 +46,21 @@ const (
 	ValueFilePatterns
 	// ServerSideRBAC means that server-side apply of a binding goes without kubectl auth reconcile.
 	ServerSideRBAC
+	// HelmVersion4 means that helm.version of a source can be v4.
+	HelmVersion4
 )
 
-func (f Feature) since() string {
+// since returns the first version with a feature, and the first patch of an older minor version that has got it too, or "".
+func (f Feature) since() (first, backport string) {
 	switch f {
 	case ChartNamespaces, PreDeleteHooks, NamedClusterResources, OptionsOfLiveObject:
-		return "3.3"
+		return "3.3", ""
 	case ServerSideRBAC:
-		return "3.5"
+		return "3.4.5", "3.3.13"
+	case HelmVersion4:
+		return "3.5", ""
 	}
-	return "3.4"
+	return "3.4", ""
 }
 
 // Version is a version of Argo CD. The zero value is the Reference. It is safe for concurrent use.
@@ -85,7 +90,8 @@ func (v Version) IsKnown() bool { return v.number != nil }
 
 // Has reports whether the version has a feature. Call it only where the answer can change a result; see Mattered.
 func (v Version) Has(f Feature) bool {
-	has := v.atLeast(f.since())
+	first, backport := f.since()
+	has := v.atLeast(first) || v.hasPatch(backport)
 	if has && v.mattered != nil {
 		v.mattered.Store(true)
 	}
@@ -112,4 +118,12 @@ func (v Version) String() string {
 
 func (v Version) atLeast(other string) bool {
 	return version.MustParseGeneric(v.String()).AtLeast(version.MustParseGeneric(other))
+}
+
+// hasPatch reports whether the version is a patch, which may be "", or a later one of the same minor version.
+func (v Version) hasPatch(patch string) bool {
+	if patch == "" || v.number == nil {
+		return false
+	}
+	return v.atLeast(patch) && v.number.Minor() == version.MustParseGeneric(patch).Minor()
 }

@@ -5,6 +5,7 @@ import "testing"
 func TestHas(t *testing.T) {
 	for text, want := range map[string][3]bool{
 		"2.14": {}, "v3.2.11": {}, "3.3.0-rc1": {true}, "3.4": {true, true}, "v3.10.1+abc": {true, true, true},
+		"3.3.12": {true}, "3.3.13": {true, false, true}, "3.4.4": {true, true}, "3.4.5": {true, true, true},
 	} {
 		v, err := Parse(text)
 		if err != nil {

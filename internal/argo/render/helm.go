@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -82,6 +84,7 @@ func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Doc
 // loadHelm reads the files of a chart and its value files. It reads the value files in other repos even if the chart is
 // missing. It also records in s.Declares how likely the source is to declare Applications.
 func (s *loading) loadHelm(ctx context.Context) {
+	isKnownChart := s.checkout.Files != nil || s.Chart != "" || s.options.Helm != nil // Otherwise it may be any folder.
 	if s.options.Helm == nil {
 		s.options.Helm = &helmOptions{}
 	}
@@ -94,7 +97,13 @@ func (s *loading) loadHelm(ctx context.Context) {
 	s.ValueFiles = s.readValueFiles(ctx)
 	s.replaceEncrypted()
 	s.parameterFiles = s.readParameterFiles(ctx)
-	s.fail(s.checkHelmOptions())
+	if isKnownChart {
+		s.fail(s.checkHelmOptions())
+	}
+	s.valueParsers = append(s.valueParsers, func() error {
+		_, _, err := s.layers()
+		return err
+	})
 
 	found := s.searchHelmWords(options)
 	if s.checkout.Files != nil {
@@ -125,8 +134,10 @@ func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseNam
 
 func (s *loading) checkHelmOptions() error {
 	switch name, version := s.releaseName(), s.options.Helm.Version; {
-	case version != "" && version != "v3":
-		return fmt.Errorf("%s.helm.version must be v3", s.At)
+	case version == "v4" && !s.loader.ArgoCD.Has(argoversion.HelmVersion4):
+		return fmt.Errorf("%s.helm.version must be v3 in Argo CD %s; remove it, or name a newer Argo CD with --argocd-version", s.At, s.loader.ArgoCD)
+	case !slices.Contains([]string{"", "v3", "v4"}, version):
+		return fmt.Errorf("%s.helm.version must be v3, or v4 since Argo CD 3.5; remove it", s.At)
 	case strings.Contains(name, "{{"):
 		return Unsupported("a template in helm.releaseName is not supported")
 	case len(name) > maxReleaseName || len(validation.IsDNS1123Subdomain(name)) > 0:

@@ -135,6 +135,10 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 		found = found.with(wordsOf(file.Text))
 		c.valueFiles = append(c.valueFiles, file)
 	}
+	w.valueParsers = append(w.valueParsers, func() error {
+		_, err := c.values()
+		return err
+	})
 	found.declaration = found.declaration || entry.Name == appsChart
 	if checkout.Files == nil {
 		w.Declares = max(w.Declares, found.likelihood())

@@ -35,9 +35,11 @@ type loading struct {
 	instance string
 }
 
-// fail records the first error. Loading goes on where it can, so that the source still reads all its files.
+// fail records the first error, but one that Argo CD has too wins over an unavailable chart or repo. Loading goes on where it
+// can, so that the source still reads all its files.
 func (s *loading) fail(err error) {
-	if s.Err == nil {
+	isWorse := errors.Is(s.Err, ErrUnavailable) && failsInArgoCD(err)
+	if s.Err == nil || isWorse {
 		s.Err = err
 	}
 }

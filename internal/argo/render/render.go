@@ -118,6 +118,8 @@ type Source struct {
 	Declares Likelihood
 
 	renderer renderer
+	// valueParsers holds a function for each chart of the source, which parses the values that need no file of that chart.
+	valueParsers []func() error
 }
 
 // File is a file of a repo, in UTF-8.
@@ -139,14 +141,27 @@ type Options struct {
 	Engine engine.Options
 }
 
-// Render returns the documents of the source. An error that wraps neither ErrUnsupported nor an error of the Repos
-// means that Argo CD fails too.
+// Render returns the documents of the source. An error that wraps neither ErrUnsupported nor ErrUnavailable means that
+// Argo CD fails too.
 func (s *Source) Render(ctx context.Context, options Options) ([]chart.Document, error) {
 	if s.Err != nil {
-		return nil, s.Err
+		return nil, s.orInvalidValues(s.Err)
 	}
 	documents, err := s.renderer.render(ctx, options)
-	return documents, s.inPlugin(err)
+	return documents, s.orInvalidValues(s.inPlugin(err))
+}
+
+// orInvalidValues replaces the error for an unavailable chart by that of values with which no chart renders.
+func (s *Source) orInvalidValues(err error) error {
+	if !errors.Is(err, ErrUnavailable) {
+		return err
+	}
+	for _, parse := range s.valueParsers {
+		if invalid := parse(); failsInArgoCD(invalid) {
+			return s.inPlugin(invalid)
+		}
+	}
+	return err
 }
 
 // Sources returns the sources of an Application that render objects, in Argo CD's order. It returns an error if Argo CD
@@ -195,7 +210,14 @@ func (l *Loader) Load(ctx context.Context, repos Repos, a *argocd.Application, n
 var (
 	ErrUnsupported = errors.New("not supported")
 	ErrPlugin      = fmt.Errorf("%w: it needs a plugin", ErrUnsupported)
+	// ErrUnavailable is the error of Repos for what is not on this machine.
+	ErrUnavailable = errors.New("not available")
 )
+
+// failsInArgoCD reports whether an error of a source is one that Argo CD has too. The error may be nil.
+func failsInArgoCD(err error) bool {
+	return err != nil && !errors.Is(err, ErrUnsupported) && !errors.Is(err, ErrUnavailable)
+}
 
 // refusalError is one of those errors, in words that name the feature.
 type refusalError struct {

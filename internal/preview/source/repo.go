@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
@@ -27,7 +28,7 @@ import (
 
 // ErrUnavailable means that a repo, revision, chart or dependency is not here or not allowed. Any other error of a Side
 // or a Tree means that Argo CD would fail too.
-var ErrUnavailable = errors.New("not available")
+var ErrUnavailable = render.ErrUnavailable
 
 // nextCommit is the placeholder for the commit that a merge of the change will make.
 const nextCommit = "ffffffffffffffffffffffffffffffffffffffff"
