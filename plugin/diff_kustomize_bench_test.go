@@ -47,17 +47,44 @@ func writeKustomizedApps(b *testing.B, r *platformRepo, services int, tag string
 //bench:bound
 func BenchmarkDiffKustomize(b *testing.B) {
 	const services = 25
-	kustomize, err := exec.LookPath("kustomize")
-	if err != nil {
-		b.Fatalf("%v; run make bench", err)
-	}
 	base := &platformRepo{dir: b.TempDir()}
 	overlays := writeKustomizedApps(b, base, services, "1.4.0")
 	r := &platformRepo{dir: b.TempDir()}
 	writeKustomizedApps(b, r, services, "1.4.0")
 	commitApps(b, r.dir)
 	overlays = append(overlays, writeKustomizedApps(b, r, services, "1.5.0")...)
+	holdToKustomize(b, r, overlays, 0.25)
+}
 
+// BenchmarkDiffOverlays is like BenchmarkDiffKustomize for one changed base below 200 overlays, in a repo without Applications.
+//
+//bench:bound
+func BenchmarkDiffOverlays(b *testing.B) {
+	const deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  selector: {matchLabels: {app: web}}\n" +
+		"  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: 'web:%d'}]}}\n"
+	base, changed := &platformRepo{dir: b.TempDir()}, &platformRepo{dir: b.TempDir()}
+	var overlays []string
+	for _, r := range []*platformRepo{base, changed} {
+		r.write(b, r.path("base/kustomization.yaml"), "resources: [web.yaml]\n")
+		r.write(b, r.path("base/web.yaml"), fmt.Sprintf(deployment, 1))
+		for i := range 200 {
+			dir := r.path(fmt.Sprint("overlays/tenant-", i))
+			r.write(b, dir+"/kustomization.yaml", fmt.Sprintf("resources: [../../base]\nnamespace: tenant-%d\n", i))
+			overlays = append(overlays, dir)
+		}
+	}
+	commitApps(b, changed.dir)
+	changed.write(b, changed.path("base/web.yaml"), fmt.Sprintf(deployment, 2))
+	holdToKustomize(b, changed, overlays, 1)
+}
+
+// holdToKustomize fails if the preview of a repo takes more than a share of the CPU time of building the overlays of both sides.
+func holdToKustomize(b *testing.B, r *platformRepo, overlays []string, bound float64) {
+	b.Helper()
+	kustomize, err := exec.LookPath("kustomize")
+	if err != nil {
+		b.Fatalf("%v; run make bench", err)
+	}
 	ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
 	for b.Loop() {
 		for range 3 {
@@ -77,7 +104,7 @@ func BenchmarkDiffKustomize(b *testing.B) {
 	share := float64(ours) / float64(rival)
 	b.ReportMetric(ours.Seconds(), "cpu-s/diff")
 	b.ReportMetric(share, "of-kustomize")
-	if share > 0.25 {
-		b.Errorf("diff --base takes %.2f of the CPU time of kustomize build (%s), want at most a quarter", share, rival)
+	if share > bound {
+		b.Errorf("diff --base takes %.2f of the CPU time of kustomize build (%s), want at most %.2f", share, rival, bound)
 	}
 }

@@ -13,8 +13,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -44,8 +46,8 @@ func (c *command) warnWithoutFacts(tree *repotree.Tree, err error) {
 	}
 }
 
-// readFacts completes the facts of flags or of the cluster by the inputs of -f: a recording, Applications, cluster Secrets,
-// CRDs and AppProjects. If they have no recording, it reads the named one. It resolves --helm=auto by the result.
+// readFacts completes the facts of flags or of the cluster by the inputs of -f: a recording, Applications and their sets, cluster
+// Secrets, CRDs and AppProjects. If they have no recording, it reads the named one. It resolves --helm=auto by the result.
 func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames []string, named namedRecording) (facts.Cluster, error) {
 	plain := slices.DeleteFunc(slices.Clone(filenames), recording.Is)
 	recordings := slices.DeleteFunc(slices.Clone(filenames), func(name string) bool { return slices.Contains(plain, name) })
@@ -65,6 +67,7 @@ func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames 
 	if err != nil {
 		return given, err
 	}
+	known.Sets = map[string][]manifest.Object{}
 	for _, file := range plain {
 		if err := c.addPlainFacts(ctx, &known, file); err != nil {
 			return given, err
@@ -110,10 +113,18 @@ func addKind(o *facts.Cluster, kind, name string, text []byte) (int, error) {
 		o.Clusters = append(slices.DeleteFunc(o.Clusters, isReplaced), found...)
 		return len(found), nil
 	case dryrun.DefinitionKind, project.Kind:
-		objects, err := manifest.Objects([]manifest.Text{{Source: name, Content: string(render.AsUTF8(text))}})
-		objects = slices.DeleteFunc(objects, func(object manifest.Object) bool { return object.ID.Kind != kind })
+		objects, err := objectsOfKind(kind, name, text)
 		o.Add(objects)
 		return len(objects), err
+	case graph.KindSet:
+		sets, err := objectsOfKind(kind, name, text)
+		o.Sets[name] = group.Where(sets, func(set manifest.Object) bool { return set.ID.Group == graph.ArgoGroup })
+		return len(o.Sets[name]), err
 	}
 	return 0, nil
+}
+
+func objectsOfKind(kind, name string, text []byte) ([]manifest.Object, error) {
+	objects, err := manifest.Objects([]manifest.Text{{Source: name, Content: string(render.AsUTF8(text))}})
+	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind }), err
 }

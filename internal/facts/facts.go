@@ -38,6 +38,8 @@ type Cluster struct {
 	Time      time.Time
 	// Applications holds those that are not in git, by the file or the recording that has them.
 	Applications map[string][]*argocd.Application
+	// Sets holds the ApplicationSets that are not in git, by the file that has them.
+	Sets map[string][]manifest.Object
 	// Namespaces and Clusters are nil if they are not known.
 	Namespaces []string
 	Clusters   []clustersecret.Cluster

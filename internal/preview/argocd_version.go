@@ -45,7 +45,7 @@ func assumeVersion(report, older *result.Report) {
 		}
 		effects[key] = ""
 		report.Apps = append(report.Apps, result.App{
-			Name: a.Name, Application: a.Application, Set: a.Set, File: a.File, Line: a.Line,
+			Name: a.Name, LongName: a.LongName, Application: a.Application, Set: a.Set, File: a.File, Line: a.Line,
 			Result: result.Same, Assumptions: []result.Assumption{assumption},
 		})
 		report.Unchanged = max(report.Unchanged-1, 0)

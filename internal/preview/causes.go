@@ -1,7 +1,6 @@
 package preview
 
 import (
-	"slices"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -49,10 +48,7 @@ func (c *description) changedFiles() (files []result.ChangedFile) {
 	if c.Result != result.Changed && c.Result != result.Added && c.Result != result.Removed {
 		return nil
 	}
-	read := changeset.Paths{}
-	for _, reader := range slices.Concat(c.Pair.Before.Readers(), c.Pair.After.Readers()) {
-		read.Add(reader.Paths...)
-	}
+	read := c.Pair.ReadPaths()
 	for _, name := range c.apps.Changes.Paths {
 		isInReadFolder := read.Covers(name) && !changeset.IsDocumentation(name) && !c.causes.valueFiles()[name]
 		if read[name] || isInReadFolder {

@@ -34,6 +34,8 @@ type describer struct {
 	answers  effect.Answers
 	detector *secret.Detector
 	schemas  *schema.Cache
+	// unjudged holds why objects that the change may break could not be judged, by their app.
+	unjudged map[*graph.Pair]error
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
 	// isRollback and history come from the Request.

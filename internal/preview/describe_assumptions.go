@@ -32,8 +32,6 @@ func (c *description) stateAssumptions() {
 	}
 }
 
-const ifDeployed = "if the app is deployed as assumed"
-
 // stateDoubt gives a condition to the risks and the failure of an app that is only assumed to exist.
 func (c *description) stateDoubt() {
 	doubt := c.Pair.Root().Doubt
@@ -43,7 +41,7 @@ func (c *description) stateDoubt() {
 	addTo := func(risks []assess.Risk) {
 		for i, r := range risks {
 			if !strings.Contains(r.Condition, doubt) { // A loss has the more exact one already.
-				risks[i].Condition = phrase.Join(", ", ifDeployed, r.Condition)
+				risks[i].Condition = phrase.Join(", ", result.IfDeployed, r.Condition)
 			}
 		}
 	}
@@ -53,7 +51,7 @@ func (c *description) stateDoubt() {
 	}
 	for i, f := range c.Findings {
 		if f.Severity == finding.Error {
-			c.Findings[i].Message += " (" + ifDeployed + ")"
+			c.Findings[i].Message += " (" + result.IfDeployed + ")"
 		}
 	}
 }

@@ -37,6 +37,7 @@ func entries(descriptions []*description) (apps []result.App) {
 		case isOrphan && (c.Result == result.Failed || c.Result == result.Same): // Its files usually go with its manifest.
 		case p.Recreated:
 			dropped := entryOf(&graph.Pair{Before: p.Before})
+			dropped.LongName = c.LongName
 			dropped.Result = result.Removed
 			apps = append(apps, dropped, c.App)
 		default:
@@ -50,6 +51,9 @@ func entries(descriptions []*description) (apps []result.App) {
 func entryOf(p *graph.Pair) result.App {
 	n := p.Node()
 	entry := result.App{Name: p.Name(), Set: n.Set, File: n.File, Line: n.Line}
+	if p.LongName() != entry.Name {
+		entry.LongName = p.LongName()
+	}
 	if n.App != nil && !n.Guessed {
 		entry.Application = n.Name
 	}
@@ -87,6 +91,7 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 		entry := entryOf(p)
 		entry.Result = result.Same
 		entry.Assume(n.Assumptions...)
+		entry.MayHideApps = true
 		return entry, true
 	}
 	if err == nil {

@@ -3,8 +3,10 @@ package preview
 import (
 	"fmt"
 	"path"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -38,10 +40,27 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		if chart := path.Join(dir, render.ChartFile); !l.Read.Covers(chart) && !apps.Ignores(chart) && render.DeclaresApps(apps.Work.Tree, dir) {
 			entry := unowned(dir, "the chart renders Applications, but not with its default values, and its own Application is not in git; pass that with -f")
 			entry.Untouched = !apps.Changes.AnyDeployable()
+			entry.MayHideApps = !apps.Changes.Touch(dir)
 			entries = append(entries, entry)
 		}
 	}
 	return entries
+}
+
+// excuseRootCharts marks the unchanged root charts as untouched, if the report says of each changed file already that its
+// real Application is unknown. That such a chart may have the Application is no further warning.
+func excuseRootCharts(apps *graph.Graph, report *result.Report, pairs []*graph.Pair) {
+	others := result.Report{Apps: group.Where(report.Apps, func(a result.App) bool { return !a.MayHideApps })}
+	if len(others.Apps) == len(report.Apps) || !others.Incomplete() {
+		return
+	}
+	inGit := apps.NewLedger(group.Where(pairs, func(p *graph.Pair) bool { return !p.Root().Node().Guessed }))
+	if slices.ContainsFunc(apps.Changes.Paths, inGit.Read.Covers) {
+		return
+	}
+	for i, a := range report.Apps {
+		report.Apps[i].Untouched = a.Untouched || a.MayHideApps
+	}
 }
 
 // omissionOf returns the kustomization that passes over an unread file. No app was assumed for the file, so one beside a

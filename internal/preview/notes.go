@@ -19,6 +19,9 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair) (notes []string) {
 			continue
 		}
 		name := p.Node().Name
+		if p.LongName() != p.Name() {
+			name = p.LongName()
+		}
 		if p.Frozen {
 			frozen = append(frozen, name)
 		}

@@ -63,7 +63,7 @@ type Request struct {
 	History func() *filelog.Log
 	// Server judges the added and changed objects.
 	Server dryrun.Server
-	// LongNames gives apps of one name the longer ones of graph.TellApart.
+	// LongNames gives apps of one name the longer ones of graph.UseLongNames.
 	LongNames bool
 	// Inspect is called with all pairs, once those that differ are rendered. It may be nil.
 	Inspect func([]*graph.Pair)
@@ -151,7 +151,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
-		isRollback: request.IsRollback,
+		isRollback: request.IsRollback, unjudged: relations.Unjudged(problems),
 	}
 	descriptions := make([]*description, len(comparisons))
 	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
@@ -168,6 +168,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 		return nil, err
 	}
 	reportUnreadKeys(descriptions)
+	reportIdleTemplates(descriptions)
 	report := request.startReport(apps, others)
 	report.Apps = append(report.Apps, entries(descriptions)...)
 	if len(request.Apps) == 0 {
@@ -175,6 +176,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 	report.Notes = branchNotes(apps, pairs)
 	operated.addTo(report, pairs)
+	excuseRootCharts(apps, report, pairs)
 	reportClusters(ctx, apps, report, pairs, comparisons)
 	secrets.HideInReport(report, contents)
 	sortEntries(report)

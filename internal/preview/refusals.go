@@ -28,8 +28,12 @@ func (c *description) describeDeclaration() {
 	c.noteAnswer(fmt.Sprint(p.After.Tree["kind"], " ", p.After.Name), answer, p.After.Tree)
 }
 
-// describeRelations adds the risks of the Application itself, and the notes about its objects.
+// describeRelations adds the risks of the Application itself, the notes about its objects, and why some were not judged.
 func (c *description) describeRelations(synced assess.Assessment) {
+	if err := c.unjudged[c.Pair]; err != nil && c.Result != result.Failed {
+		c.leaveOut(err, result.NotCompared)
+		c.Untouched = false
+	}
 	for _, r := range synced.Risks {
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(c.After.Tree)))
 		c.Untouched = false

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
@@ -33,7 +34,9 @@ func (r Request) loader(workers *tools.Tools) *render.Loader {
 }
 
 func (r Request) options() graph.Options {
-	return graph.Options{Outside: r.Cluster.Applications, Clusters: r.Cluster.Clusters, Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace}
+	return graph.Options{
+		Outside: r.Cluster.Applications, OutsideSets: r.Cluster.Sets, Clusters: r.Cluster.Clusters, Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace,
+	}
 }
 
 func (r Request) optionsWith(operated *platform) graph.Options {
@@ -55,10 +58,14 @@ func (r Request) selectPairs(ctx context.Context, apps *graph.Graph, base, work 
 	if err := ctx.Err(); err != nil {
 		return nil, nil, err
 	}
-	if len(pairs)+len(unread)+len(apps.Operator.Inputs) == 0 {
+	isEmpty := len(pairs)+len(unread)+len(apps.Operator.Inputs) == 0
+	mayAssumeApps := r.isNew == nil && len(r.Apps) == 0
+	if isEmpty && (!mayAssumeApps || !changeset.HasManifests(apps.Work.Tree)) {
 		return nil, nil, errNoApps(apps.Repo)
 	}
 	if r.LongNames {
+		graph.UseLongNames(pairs)
+	} else {
 		graph.TellApart(pairs)
 	}
 	if err := graph.Select(pairs, r.Apps); err != nil {

@@ -137,7 +137,7 @@ func findingsOf(subject string, r assess.Risk) []finding.Finding {
 	switch r.Kind {
 	case assess.Refused, assess.Immutable:
 		f.Rule = dryrun.RuleRefused
-		if r.FailsSync() || r.Condition == ifDeployed {
+		if r.FailsSync() || r.Condition == result.IfDeployed {
 			f.Severity = finding.Error
 		}
 	case assess.BrokenReference, assess.PodSecurity, assess.BreakingCRD:

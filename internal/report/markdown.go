@@ -254,6 +254,13 @@ var markup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]>|~$!]|:/|www\\.|^[-+]|^[0-9]
 // shortcode matches the start of an emoji such as :key:, and Gitea's reference to a pull request, such as !1.
 var shortcode = regexp.MustCompile(`:[\w+-]+(:[\w+-]+)*:|![0-9]`)
 
+var (
+	wordWithAt = regexp.MustCompile(`\S*@\S*`)
+	// appWithPlace matches the name of one of several apps, such as shop@prod. A mention has no letter before its @, a mail
+	// address has a dot after it, and a commit has only hexadecimal digits there.
+	appWithPlace = regexp.MustCompile(`^[a-z0-9-]*[a-z0-9]@[0-9a-f]{0,5}([g-z/-][a-z0-9/-]*)?[,:;.]?$`)
+)
+
 // prose escapes text so that GitHub, GitLab and Gitea show it literally.
 func prose(text string) string {
 	text = strings.TrimSpace(phrase.Cut(oneLine(text), maxProse))
@@ -266,5 +273,11 @@ func prose(text string) string {
 		last := len(match) - 1
 		return strings.NewReplacer(":", ":\u200b", "!", "!\u200b").Replace(match[:last]) + match[last:]
 	})
-	return strings.NewReplacer("&", "&amp;", "<", "&lt;", "@", "@\u200b", "#", "#\u200b").Replace(text)
+	text = wordWithAt.ReplaceAllStringFunc(text, func(word string) string {
+		if appWithPlace.MatchString(word) { // People copy it into a command.
+			return word
+		}
+		return strings.ReplaceAll(word, "@", "@\u200b")
+	})
+	return strings.NewReplacer("&", "&amp;", "<", "&lt;", "#", "#\u200b").Replace(text)
 }

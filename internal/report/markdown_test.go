@@ -50,3 +50,14 @@ func TestMarkdownCutsTheLongestPartsFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestProseLeavesOnlyTheNameOfAnAppAsItIs(t *testing.T) {
+	for text, isKept := range map[string]bool{
+		"shop@prod, shop@eu-1: x": true, "shop@2": true,
+		"@ann": false, "a-@ann": false, "a@b@ann": false, "ann@example.test": false, "ann@a5c3785": false,
+	} {
+		if got := prose(text); (got == text) != isKept {
+			t.Errorf("%s: got %q", text, got)
+		}
+	}
+}

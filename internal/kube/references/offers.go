@@ -23,6 +23,8 @@ type Offer struct {
 
 	// hasAnyName is true if the name is encrypted.
 	hasAnyName bool
+	// spec is that of a Gateway or a ReferenceGrant, which says what it permits.
+	spec object
 }
 
 // Has reports whether the offer is the object that a reference names, whatever its parts.
@@ -43,11 +45,17 @@ func (o Offer) Has(r Reference) bool {
 
 // Serves reports whether the offer has all that a reference needs.
 func (o Offer) Serves(r Reference) bool {
+	if r.NeedsPermit() {
+		return o.Has(r) && o.permits(r.use)
+	}
 	return o.Has(r) && (r.Part == "" || o.Parts == nil || slices.Contains(o.Parts, r.Part))
 }
 
-// Covers reports whether the offer serves all that another one does.
+// Covers reports whether the offer is known to serve all that another one does.
 func (o Offer) Covers(other Offer) bool {
+	if !values.Equal(o.spec, other.spec) {
+		return false
+	}
 	parts := slices.Sorted(slices.Values(o.Parts))
 	isLost := func(part string) bool {
 		_, has := slices.BinarySearch(parts, part)

@@ -48,6 +48,10 @@ func providerOf(kind string) provider {
 		return issued("tls.*.secretName")
 	case gatewayKind:
 		return gatewayOffers
+	case grant + "." + gatewayGroup:
+		return func(o manifest.Object, spec object) []Offer {
+			return []Offer{{Target: Target{Kind: grant, Namespace: o.ID.Namespace}, spec: spec}}
+		}
 	}
 	return nil
 }
@@ -83,7 +87,9 @@ func issued(path string) provider {
 
 func gatewayOffers(o manifest.Object, spec object) []Offer {
 	parts := slices.Concat(partsAt(spec, "listener", "listeners.*.name"), partsAt(spec, "port", "listeners.*.port"))
-	return append(issued("listeners.*.tls.certificateRefs.*.name")(o, spec), named(o, gateway, "", parts))
+	itself := named(o, gateway, "", parts)
+	itself.spec = spec
+	return append(issued("listeners.*.tls.certificateRefs.*.name")(o, spec), itself)
 }
 
 func externalSecret(o manifest.Object, spec object) []Offer {
@@ -141,7 +147,8 @@ func sopsSecret(o manifest.Object, spec object) (offers []Offer) {
 	return offers
 }
 
-// postgresCluster offers what CloudNativePG makes. It deletes the superuser's Secret unless that access is enabled.
+// postgresCluster offers what CloudNativePG makes. It deletes a disabled Service, and the superuser's Secret unless that
+// access is enabled.
 func postgresCluster(o manifest.Object, spec object) (offers []Offer) {
 	suffixes := []string{"app", "ca", "server", "replication"}
 	if spec["enableSuperuserAccess"] == true {
@@ -151,7 +158,12 @@ func postgresCluster(o manifest.Object, spec object) (offers []Offer) {
 		offers = append(offers, named(o, secret, o.ID.Name+"-"+suffix, nil))
 	}
 	for _, suffix := range []string{"rw", "ro", "r"} {
-		offers = append(offers, named(o, Service, o.ID.Name+"-"+suffix, nil))
+		if !slices.Contains(kube.NestedStrings(spec, "managed", "services", "disabledDefaultServices"), suffix) {
+			offers = append(offers, named(o, Service, o.ID.Name+"-"+suffix, nil))
+		}
+	}
+	for _, name := range find(spec, "managed.services.additional.*.serviceTemplate.metadata.name") {
+		offers = append(offers, named(o, Service, fmt.Sprint(name.value), nil))
 	}
 	return offers
 }

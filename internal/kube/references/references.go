@@ -33,11 +33,15 @@ type Reference struct {
 	Slot string
 	// OnlyIfEdited is true if the object still works once the target is gone, as a binding does without its subject.
 	OnlyIfEdited bool
+
+	// use is what the target has to permit, or the zero value.
+	use use
 }
 
 // Same reports whether two references need the same.
 func (r Reference) Same(other Reference) bool {
-	return r.Target == other.Target && r.Part == other.Part && maps.EqualFunc(r.Selector, other.Selector, values.Equal)
+	needsSame := r.Part == other.Part && r.use == other.use
+	return r.Target == other.Target && needsSame && maps.EqualFunc(r.Selector, other.Selector, values.Equal)
 }
 
 func (t Target) String() string { return t.Kind + " " + t.Name }
@@ -49,7 +53,10 @@ func From(o manifest.Object) (references []Reference) {
 	}
 	for _, r := range rowsOf(kindOf(o.ID)) {
 		for _, found := range find(o.Tree, r.at) {
-			references = append(references, r.read(o.ID, found)...)
+			if named := r.read(o.ID, found); named != nil {
+				references = append(references, named...)
+				references = append(references, permitsFor(o, named[0], kube.NestedMap(found.value))...)
+			}
 		}
 	}
 	return slices.Concat(references, fromPod(o), selected(o))

@@ -36,7 +36,7 @@ func TestFrom(t *testing.T) {
 		{"postgresql.cnpg.io/v1 Cluster", "spec: {envFrom: [{secretRef: {name: s}}]}", "shop/Secret s"},
 		{"v1 Pod", "spec: {volumes: [{persistentVolumeClaim: {claimName: d}}]}", "shop/PersistentVolumeClaim d"},
 		{"networking.k8s.io/v1 Ingress", "spec: {defaultBackend: {service: {name: w, port: {name: http}}}}", "shop/Service w port http"},
-		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {rules: [{backendRefs: [{name: w, namespace: b, port: 80}, {name: x, kind: Bucket}]}]}", "b/Service w port 80"},
+		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {rules: [{backendRefs: [{name: w, namespace: b, port: 80}, {name: x, kind: Bucket}]}]}", "b/Service w port 80; b/ReferenceGrant"},
 		{"autoscaling/v2 HorizontalPodAutoscaler", "spec: {scaleTargetRef: {kind: StatefulSet, name: w}}", "shop/StatefulSet w"},
 		{"rbac.authorization.k8s.io/v1 RoleBinding", "roleRef: {kind: ClusterRole, name: r}, subjects: [{kind: User, name: u}]", "/ClusterRole r"},
 		{"rbac.authorization.k8s.io/v1 RoleBinding", "roleRef: {kind: ClusterRole, name: view}", ""},
@@ -44,7 +44,7 @@ func TestFrom(t *testing.T) {
 		{deployment, pod("containers: [{volumeMounts: [{name: v, subPath: a.ini}]}], volumes: [{name: v, configMap: {name: c}}]"), "shop/ConfigMap c; shop/ConfigMap c key a.ini"},
 		{deployment, pod("containers: [{volumeMounts: [{name: v, subPath: b}]}], volumes: [{name: v, secret: {secretName: s, items: [{key: a, path: b}]}}]"), "shop/Secret s key a"},
 		{"networking.k8s.io/v1 Ingress", "spec: {defaultBackend: {service: {name: w, port: {name: use-annotation}}}}", ""},
-		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {parentRefs: [{name: g, namespace: b, sectionName: https}]}", "b/Gateway g listener https"},
+		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {parentRefs: [{name: g, namespace: b, sectionName: https}]}", "b/Gateway g listener https; b/Gateway g"},
 		{"gateway.networking.k8s.io/v1 Gateway", "spec: {listeners: [{tls: {certificateRefs: [{name: s}]}}]}", "shop/Secret s"},
 		{"networking.istio.io/v1 VirtualService", "spec: {http: [{route: [{destination: {host: w, port: {number: 80}}}]}]}", "shop/Service w port 80"},
 		{"networking.istio.io/v1 VirtualService", "spec: {tcp: [{route: [{destination: {host: w.b.svc.cluster.local}}, {destination: {host: w.example}}]}]}", "b/Service w"},
@@ -69,6 +69,7 @@ func TestOffers(t *testing.T) {
 	pods := func(label, part string) Reference {
 		return Reference{Target: Target{Kind: Pod, Namespace: "shop"}, Selector: map[string]any{"app": label}, Part: part}
 	}
+	readers := Reference{Target: Target{Service, "shop", "a-ro"}}
 	const external = "external-secrets.io/v1 ExternalSecret"
 	for _, c := range []struct {
 		kind, rest string
@@ -100,6 +101,9 @@ func TestOffers(t *testing.T) {
 		{"v1 Service", "spec: {ports: [{port: 80}]}", Reference{Target: Target{SelectedService, "shop", ""}, Part: "port http"}, false},
 		{"cert-manager.io/v1 Certificate", "spec: {secretName: s}", key("s", "tls.crt"), true},
 		{"postgresql.cnpg.io/v1 Cluster", "spec: {}", key("a-app", "uri"), true},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {managed: {services: {disabledDefaultServices: [r]}}}", readers, true},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {managed: {services: {disabledDefaultServices: [ro]}}}", readers, false},
+		{"postgresql.cnpg.io/v1 Cluster", "spec: {managed: {services: {disabledDefaultServices: [ro], additional: [{serviceTemplate: {metadata: {name: a-ro}}}]}}}", readers, true},
 		{"ricoberger.de/v1alpha1 VaultSecret", "spec: {}", key("a", "k"), true},
 		{deployment, pod("containers: [{ports: [{name: http}]}]"), pods("a", "port http"), true},
 		{deployment, pod("containers: [{}]"), pods("a", "port http"), false},

@@ -16,7 +16,7 @@ const (
 	SelectedService = "selected Service"
 )
 
-const gatewayKind = gateway + ".gateway.networking.k8s.io"
+const gatewayKind = gateway + "." + gatewayGroup
 
 // row is one place where a kind names another object. Paths have dots, and a * stands for each item of a list.
 type row struct {

@@ -89,7 +89,7 @@ func Open(ctx context.Context, in Input) (*Index, error) {
 		in.Repo.Close()
 		return nil, err
 	}
-	graph.TellApart(x.found.Pairs)
+	graph.UseLongNames(x.found.Pairs)
 	for _, p := range x.found.Pairs {
 		for _, a := range x.appsOf(p) {
 			x.add(a)

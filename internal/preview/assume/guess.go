@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -29,7 +30,7 @@ type guess struct {
 	// isEnvironment is true if the Application only exists on a side that has the value file.
 	isEnvironment bool
 	// isFolder is true if the folder is neither a chart nor a kustomization.
-	isFolder bool
+	isFolder, isKustomization bool
 	// variables holds the external variables of the folder's Jsonnet files. Each gets a placeholder.
 	variables []string
 	// files holds the files that it is meant to account for.
@@ -124,13 +125,19 @@ func loadGuesses(ctx context.Context, guesses []*guess) {
 // then the report shows it as failed.
 func (g *guess) failure(ctx context.Context) error {
 	before, after := failure(ctx, g.before), failure(ctx, g.after)
-	if before != nil || after == nil || len(g.before.Inputs) == 0 || graph.IsSkipped(after) {
+	isNew := len(g.before.Inputs) == 0
+	if g.isKustomization && !isNew { // It takes no values, so the report can say of each side whether it builds.
+		return nil
+	}
+	startsToFail := before == nil && after != nil && !graph.IsSkipped(after)
+	if isNew || !startsToFail {
 		return graph.Worse(before, after)
 	}
-	isChart := !g.isFolder && !changeset.HasKustomization(g.after.Side.Tree, g.dir)
+	isChart := !g.isFolder
 	takesVariables := g.isFolder && changeset.HasJsonnet(g.after.Side.Tree, g.dir)
 	_, isSyntax := errors.AsType[*values.Error](after)
-	if takesVariables || (isChart && !isSyntax && !strings.Contains(after.Error(), "parse error")) {
+	mayLackValue := isChart && !isSyntax && !strings.Contains(after.Error(), "parse error")
+	if takesVariables || mayLackValue {
 		return after
 	}
 	return nil
@@ -149,6 +156,13 @@ func failure(ctx context.Context, n *graph.Node) error {
 	return err
 }
 
+// showsChange reports whether the report can tell what the change does to a guess: it renders on both sides, or starts to fail.
+func (g *guess) showsChange(ctx context.Context) bool {
+	_, before := g.before.Objects(ctx)
+	_, after := g.after.Objects(ctx)
+	return g.failed == nil && before == nil && !graph.IsSkipped(after)
+}
+
 // readBy returns what some nodes have read.
 func readBy(nodes ...*graph.Node) changeset.Paths {
 	read := changeset.Paths{}
@@ -163,7 +177,8 @@ func readBy(nodes ...*graph.Node) changeset.Paths {
 // withoutOwned drops each guess whose files are all read by the apps that another guess declares.
 func withoutOwned(guesses []*guess) []*guess {
 	owned := map[*guess]changeset.Paths{}
-	for _, g := range guesses {
+	owners := group.Where(guesses, func(g *guess) bool { return len(g.before.Children)+len(g.after.Children) > 0 })
+	for _, g := range owners {
 		owned[g] = readBy(graph.WithOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
 	}
 	var kept []*guess
@@ -172,33 +187,11 @@ func withoutOwned(guesses []*guess) []*guess {
 			isSibling := g.isEnvironment && other.dir == g.dir
 			return other != g && !isSibling && !slices.ContainsFunc(g.files, func(name string) bool { return !owned[other].Covers(name) })
 		}
-		if slices.ContainsFunc(guesses, isOwner) {
+		if slices.ContainsFunc(owners, isOwner) {
 			delete(owned, g) // Of two that own each other, one must stay.
 			continue
 		}
 		kept = append(kept, g)
 	}
 	return kept
-}
-
-// withoutNewBases drops each new kustomization that another guess builds on, since that one shows its objects. A base
-// that existed before stays: an overlay that has not changed may use what the changed one leaves out.
-func withoutNewBases(ctx context.Context, guesses []*guess) []*guess {
-	built := map[*guess]changeset.Paths{}
-	for _, g := range guesses {
-		if _, err := g.after.Objects(ctx); err == nil {
-			built[g] = readBy(g.after)
-		}
-	}
-	return slices.DeleteFunc(guesses, func(g *guess) bool {
-		if len(g.before.Inputs) > 0 || !changeset.HasKustomization(g.after.Side.Tree, g.dir) {
-			return false
-		}
-		for other, read := range built {
-			if other != g && slices.ContainsFunc(g.needs(), read.Covers) && !slices.ContainsFunc(other.needs(), built[g].Covers) {
-				return true
-			}
-		}
-		return false
-	})
 }

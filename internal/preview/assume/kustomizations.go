@@ -41,14 +41,10 @@ func (r guesser) rootKustomizations(ctx context.Context, base, work *graph.Fores
 	if len(rootFiles) == 0 {
 		return nil
 	}
-	read := reachOf(base, work)
-	files := slices.DeleteFunc(slices.Concat(r.Base.Tree.Paths(), r.Work.Tree.Paths()), func(name string) bool {
-		return !render.IsKustomization(path.Base(name)) || read.Covers(name) || r.Ignores(name)
-	})
-	slices.Sort(files)
 	included := changeset.Paths{}
-	for _, file := range slices.Compact(files) {
-		g := &guess{dir: path.Dir(file), what: "the kustomization " + path.Dir(file), files: []string{file}}
+	for _, file := range slices.DeleteFunc(r.kustomizationFiles(), reachOf(base, work).Covers) {
+		g := guessKustomization(path.Dir(file))
+		g.files = []string{file}
 		d := g.declare(defaultNamespace)
 		parts, others := r.partsOf(ctx, d, file)
 		if slices.ContainsFunc(parts, func(part render.File) bool { return rootFiles[part.Name] }) {

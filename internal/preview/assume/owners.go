@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -22,38 +23,76 @@ const defaultNamespace = "default"
 
 // ownerGuesser looks for the apps of unowned files.
 type ownerGuesser struct {
-	guesser
-	// kustomizations holds what the kustomizations above unowned files read, by folder.
-	kustomizations map[string]changeset.Paths
+	overlays
+	// guesses holds the guesses so far, and byWhat the same by their descriptions.
+	guesses []*guess
+	byWhat  map[string]*guess
 }
 
-// Owners returns a root for the chart, kustomization or folder that is nearest to each file that no known pair reads.
-// It also returns why the Application that was assumed for a file is of no use, by the file.
+// Owners returns roots for the changed files that no known pair reads: the outermost kustomizations that include a file or,
+// if none of those shows its change, the nearest chart, kustomization or folder. It also returns why an Application that was
+// assumed for a file is of no use, by the file.
 func Owners(ctx context.Context, apps *graph.Graph, known []*graph.Pair) (roots []*graph.Pair, failed map[string]error) {
-	w := ownerGuesser{guesser{apps}, map[string]changeset.Paths{}}
-	failed = map[string]error{}
-	guesses := w.guessOwners(ctx, known)
-	for _, g := range guesses {
-		w.assumeVariables(ctx, g)
-		d := g.declare(defaultNamespace)
-		g.place(w.guesser, d, d)
-	}
-	loadGuesses(ctx, guesses)
-	_ = concurrent.Each(ctx, guesses, func(_ int, g *guess) { g.failed = g.failure(ctx) })
-	var useful []*guess
-	for _, g := range guesses {
-		if g.failed == nil {
-			useful = append(useful, g)
-			continue
+	w := &ownerGuesser{overlays: newOverlays(guesser{apps}), byWhat: map[string]*guess{}}
+	covered := newCoverage(apps, known)
+	files := group.Where(w.Changes.Paths, covered.lacks)
+	shown := changeset.Paths{}
+	for _, name := range files {
+		for _, dir := range w.outermost(ctx, name) {
+			w.add(guessKustomization(dir), name, covered)
+			if covered.roots[dir] {
+				shown.Add(name)
+			}
 		}
+	}
+	w.try(ctx)
+
+	for _, g := range w.guesses {
+		if g.showsChange(ctx) {
+			shown.Add(g.files...)
+		}
+	}
+	for _, name := range slices.DeleteFunc(files, shown.Covers) {
+		if g := w.guessNearest(ctx, name, covered.Ledger); g != nil {
+			w.add(g, name, covered)
+		}
+	}
+	w.try(ctx)
+
+	failed = map[string]error{}
+	for _, g := range group.Where(w.guesses, func(g *guess) bool { return g.failed != nil }) {
 		for _, name := range g.files {
 			failed[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
 		}
 	}
-	for _, g := range withoutOwned(withoutNewBases(ctx, useful)) {
+	for _, g := range withoutOwned(group.Where(w.guesses, func(g *guess) bool { return g.failed == nil })) {
 		roots = append(roots, &graph.Pair{Before: g.before, After: g.after})
 	}
 	return roots, failed
+}
+
+// add lets a guess account for a file. All files of a chart, a kustomization or a folder share one guess.
+func (w *ownerGuesser) add(g *guess, name string, covered coverage) {
+	if covered.isRoot(g, name) {
+		return
+	}
+	if w.byWhat[g.what] == nil {
+		w.byWhat[g.what] = g
+		w.guesses = append(w.guesses, g)
+	}
+	w.byWhat[g.what].files = append(w.byWhat[g.what].files, name)
+}
+
+// try renders the guesses that were added since its last call.
+func (w *ownerGuesser) try(ctx context.Context) {
+	added := group.Where(w.guesses, func(g *guess) bool { return g.after == nil })
+	for _, g := range added {
+		w.assumeVariables(ctx, g)
+		d := g.declare(defaultNamespace)
+		g.place(w.guesser, d, d)
+	}
+	loadGuesses(ctx, added)
+	_ = concurrent.Each(ctx, added, func(_ int, g *guess) { g.failed = g.failure(ctx) })
 }
 
 // assumeVariables gives a guessed folder the external variables that its Jsonnet files ask for, on either side.
@@ -74,62 +113,21 @@ func (r guesser) assumeVariables(ctx context.Context, g *guess) {
 	}
 }
 
-// guessOwners returns one guess for all the unowned files of a chart, a kustomization or a folder.
-func (w ownerGuesser) guessOwners(ctx context.Context, known []*graph.Pair) (guesses []*guess) {
-	// A root chart with its default values does not show what its other value files do.
-	rootCharts, environments := changeset.Paths{}, changeset.Paths{}
-	l := w.NewLedger(slices.DeleteFunc(slices.Clone(known), func(p *graph.Pair) bool {
-		n := p.Node()
-		switch {
-		case isProgram(n): // It has no other values, so it accounts for all that it reads.
-			return false
-		case n.Guessed && environmentFile.MatchString(path.Base(n.File)):
-			environments.Add(n.File)
-			rootCharts.Add(path.Dir(n.File))
-		case n.Guessed:
-			rootCharts.Add(n.File)
-		}
-		return n.Guessed
-	}))
-	for _, name := range w.Changes.Paths {
-		if !w.IsUnowned(name, l) || l.OnOtherBranch.Covers(name) {
-			continue
-		}
-		if _, isOmitted := w.Omits(name, l); isOmitted {
-			continue
-		}
-		g := w.guessOwner(ctx, name, l)
-		if g == nil || environments[name] {
-			continue
-		}
-		if g.valueFile == "" && rootCharts.Covers(name) { // The root chart is compared with its default values already.
-			continue
-		}
-		i := slices.IndexFunc(guesses, func(other *guess) bool { return other.what == g.what })
-		if i < 0 {
-			i = len(guesses)
-			guesses = append(guesses, g)
-		}
-		guesses[i].files = append(guesses[i].files, name)
-	}
-	return guesses
-}
-
-// guessOwner returns nil for a file that nothing near it reads, such as a value file far from its chart.
-func (w ownerGuesser) guessOwner(ctx context.Context, name string, l graph.Ledger) *guess {
+// guessNearest returns nil for a file that nothing near it reads, such as a value file far from its chart.
+func (w *ownerGuesser) guessNearest(ctx context.Context, name string, l graph.Ledger) *guess {
 	s := w.Work
 	if !changeset.Has(s.Tree, name) {
 		s = w.Base
 	}
 	dir, found := changeset.Nearest(name, func(dir string) bool {
 		if changeset.HasKustomization(s.Tree, dir) {
-			return w.kustomizationReads(ctx, dir, name)
+			return w.reads(ctx, dir, name)
 		}
 		return changeset.IsTopChart(s.Tree, dir)
 	})
 	switch {
 	case found && changeset.HasKustomization(s.Tree, dir):
-		return &guess{dir: dir, what: "the kustomization " + dir}
+		return guessKustomization(dir)
 	case found:
 		return guessChart(dir, name)
 	}
@@ -161,23 +159,6 @@ func guessChart(dir, name string) *guess {
 		return &guess{dir: dir, what: chartWithDefaults(dir)}
 	}
 	return &guess{dir: dir, what: "the chart " + dir + " with " + rest, valueFile: rest}
-}
-
-// kustomizationReads reports whether the kustomization of a folder reads a file, on either side.
-func (w ownerGuesser) kustomizationReads(ctx context.Context, dir, name string) bool {
-	if w.kustomizations[dir] == nil {
-		g := &guess{dir: dir}
-		d := g.declare(defaultNamespace)
-		read := changeset.Paths{}
-		for _, s := range []*graph.Side{w.Base, w.Work} {
-			sources, _ := render.Sources(d.App) // The Application of a guess is valid.
-			reader := s.Reader()
-			w.Loader.Load(ctx, reader, d.App, "", sources[0])
-			read.Add(reader.Paths...)
-		}
-		w.kustomizations[dir] = read
-	}
-	return w.kustomizations[dir].Covers(name)
 }
 
 // isLooseManifest reports whether a file is a manifest that a folder's app could apply. It reports false for an

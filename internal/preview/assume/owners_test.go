@@ -139,17 +139,50 @@ func TestOwnersOfCharts(t *testing.T) {
 func TestOwnersOfKustomizations(t *testing.T) {
 	base := files{"cache/base/kustomization.yaml": "resources: [maps/a.yaml]", "cache/base/maps/a.yaml": configMap("a", "1")}
 	overlay := files{"cache/dev/kustomization.yaml": "{resources: [../base], namePrefix: dev-}"}
+	prod := files{"cache/eu/kustomization.yml": "bases:\r\n- ../base/\r\nnamePrefix: eu-\r\n", "clusters/prod/Kustomization": `{"resources":["../../cache/eu"]}`}
+	edit := files{"cache/base/maps/a.yaml": configMap("a", "2")}
 	testOwners(t, map[string]ownerCase{
-		"the nearest kustomization that reads the file": {
-			base: join(base, overlay), change: files{"cache/base/maps/a.yaml": configMap("a", "2")},
-			want: []guess{{"the kustomization cache/base", "a=1", "a=2"}},
+		"the outermost kustomizations that include the file": {
+			base: join(base, overlay, prod), change: edit,
+			want: []guess{{"the kustomization cache/dev", "dev-a=1", "dev-a=2"}, {"the kustomization clusters/prod", "eu-a=1", "eu-a=2"}},
+		},
+		"an overlay that a change of its base breaks": {
+			base:   join(base, files{"cache/dev/kustomization.yaml": "{resources: [../base], patches: [{path: a.yaml}]}", "cache/dev/a.yaml": configMap("a", "5")}),
+			change: files{"cache/base/maps/a.yaml": configMap("b", "1")},
+			want:   []guess{{"the kustomization cache/dev", "a=5", "fails"}},
+		},
+		"a component is shown by the overlay that uses it": {
+			base: join(base, files{
+				"cache/dev/kustomization.yaml": "{resources: [../base], components: [../../large]}",
+				"large/kustomization.yaml":     "{apiVersion: kustomize.config.k8s.io/v1alpha1, kind: Component, patches: [{path: a.yaml}]}",
+				"large/a.yaml":                 configMap("a", "8"),
+			}),
+			change: files{"large/a.yaml": configMap("a", "9")},
+			want:   []guess{{"the kustomization cache/dev", "a=8", "a=9"}},
+		},
+		"a file outside the folder of its kustomization": {
+			base: files{"dev/kustomization.yaml": "resources: [../maps/a.yaml]", "maps/a.yaml": configMap("a", "1")}, change: files{"maps/a.yaml": configMap("a", "2")},
+			want: []guess{{"the kustomization dev", "a=1", "a=2"}},
+		},
+		"a comment and an ignored example include nothing": {
+			base:   join(base, files{"cache/dev/kustomization.yaml": "resources: [] # ../base", "examples/kustomization.yaml": "resources: [../cache/base]"}),
+			change: edit,
+			want:   []guess{{"the kustomization cache/base", "a=1", "a=2"}},
+		},
+		"the nearest kustomization shows the change if no overlay builds": {
+			base: join(base, files{"cache/dev/kustomization.yaml": "resources: [../base, gone.yaml]"}), change: edit,
+			want: []guess{{"the kustomization cache/dev", "fails", "fails"}, {"the kustomization cache/base", "a=1", "a=2"}},
+		},
+		"a base that starts to include its overlay": {
+			base: join(base, overlay), change: files{"cache/base/kustomization.yaml": "resources: [../dev]"},
+			want: []guess{{"the kustomization cache/dev", "dev-a=1", "fails"}},
 		},
 		"a new base is shown only by the new overlay that builds on it": {
 			change: join(base, overlay),
 			want:   []guess{{"the kustomization cache/dev", "", "dev-a=1"}},
 		},
-		"an old base is shown beside its overlay, since other overlays may use it": {
-			base: base, change: join(overlay, files{"cache/base/maps/a.yaml": configMap("a", "2")}),
+		"an old base is shown beside its first overlay, since an Application may apply it": {
+			base: base, change: join(overlay, edit),
 			want: []guess{{"the kustomization cache/base", "a=1", "a=2"}, {"the kustomization cache/dev", "", "dev-a=2"}},
 		},
 		"a kustomization that the change breaks fails": {

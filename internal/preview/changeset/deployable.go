@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -84,3 +85,17 @@ func IsManifest(text []byte) bool {
 
 // IsInToolFolder reports whether a file is among the settings of a CI system or an editor.
 func IsInToolFolder(name string) bool { return toolFolder.MatchString(name) }
+
+// HasManifests reports whether a tree has a chart, a kustomization or a manifest, which Applications elsewhere may deploy.
+func HasManifests(tree *source.Tree) bool {
+	return slices.ContainsFunc(tree.Paths(), func(name string) bool {
+		if base := path.Base(name); base == render.ChartFile || render.IsKustomization(base) {
+			return true
+		}
+		if !IsData(name) || IsInToolFolder(name) {
+			return false
+		}
+		text, _ := tree.ReadFile(name) // A file that cannot be read is no manifest.
+		return IsManifest(render.AsUTF8(text))
+	})
+}

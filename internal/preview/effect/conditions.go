@@ -43,7 +43,7 @@ func noteTakeovers(apps []*rendered.Comparison, effects []assess.Assessment) {
 				continue
 			}
 			if taker.Node().ID() != c.Pair.Node().ID() { // An app of the same name is only created after the old one is gone.
-				o.Await("unless " + taker.Name() + " syncs first")
+				o.Await("unless " + taker.LongName() + " syncs first")
 			}
 		}
 	}

@@ -22,7 +22,8 @@ import (
 const (
 	// ArgoGroup is the API group of Argo CD and of its sister projects.
 	ArgoGroup = "argoproj.io"
-	kindSet   = "ApplicationSet"
+	// KindSet is the kind of an ApplicationSet.
+	KindSet = "ApplicationSet"
 )
 
 // Declaration is the manifest of an Application or an ApplicationSet, or the error of a file that seems to hold some.
@@ -43,7 +44,7 @@ type Declaration struct {
 }
 
 // isSet reports whether the declaration is an ApplicationSet.
-func (d *Declaration) isSet() bool { return d.Tree["kind"] == kindSet }
+func (d *Declaration) isSet() bool { return d.Tree["kind"] == KindSet }
 
 // spec returns a field of the spec as JSON.
 func (d *Declaration) spec(field ...string) string {
@@ -142,7 +143,7 @@ func Declare(tree object, file string, line int) *Declaration {
 	switch kind := tree["kind"]; {
 	case !strings.HasPrefix(kube.NestedString(tree, "apiVersion"), ArgoGroup+"/"):
 		return nil
-	case kind == kindSet:
+	case kind == KindSet:
 		d.Set = d.Name
 	case kind != argocd.Kind:
 		return nil

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 type object = map[string]any
@@ -20,6 +21,8 @@ type object = map[string]any
 type Options struct {
 	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
 	Outside map[string][]*argocd.Application
+	// OutsideSets is the same for ApplicationSets.
+	OutsideSets map[string][]manifest.Object
 	// Clusters holds the cluster Secrets of -f.
 	Clusters []clustersecret.Cluster
 	// Ignored reports whether .apl.yaml keeps a file from being listed as unowned. It may be nil.
@@ -49,6 +52,8 @@ type Graph struct {
 	// ClustersInFiles returns the clusters whose Secrets are plain manifests.
 	ClustersInFiles func() clusters
 
+	// readHere returns what the known apps read of this repo. PairOwners sets it.
+	readHere func() changeset.Paths
 	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
 	// declaration that has not changed is parsed once, and is the same pointer.
 	parsed    concurrent.Cache[string, *parsedFile]

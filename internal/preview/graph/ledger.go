@@ -55,7 +55,11 @@ func (l Ledger) add(n *Node) {
 
 // ScopedPaths returns the paths that a set accounts for without reading them. It never accounts for the whole repo.
 func (n *Node) ScopedPaths() []string {
-	return slices.DeleteFunc(slices.Clone(n.scope), func(name string) bool { return name == "." })
+	paths := slices.Clone(n.scope)
+	for _, place := range n.scopeElsewhere {
+		paths = append(paths, place.Path)
+	}
+	return slices.DeleteFunc(paths, func(name string) bool { return name == "." })
 }
 
 // FoldersOnOtherBranches returns the folders of the node's sources that follow a branch which the change is not for.
@@ -106,18 +110,10 @@ func (n *Node) MayBeReached() bool {
 	if readsAnything && c.AnyDeployable() {
 		return true
 	}
-	return (readsClusters && c.Clusters()) || slices.ContainsFunc(n.scope, c.Touch)
+	return (readsClusters && c.Clusters()) || n.hasChangeInScope()
 }
 
-// ChangedElsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That
-// repo may be this one after all.
-func (n *Node) ChangedElsewhere() string {
-	for _, reader := range n.Readers() {
-		for _, place := range reader.Elsewhere {
-			if n.Side.Graph.Changes.Touch(place.Path) {
-				return place.URL
-			}
-		}
-	}
-	return ""
+// hasChangeInScope reports whether a set that cannot be generated may read a changed file.
+func (n *Node) hasChangeInScope() bool {
+	return slices.ContainsFunc(n.scope, n.Side.Graph.Changes.Touch) || slices.ContainsFunc(n.scopeElsewhere, n.Side.mayChangeElsewhere)
 }

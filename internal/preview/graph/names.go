@@ -13,17 +13,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// TellApart gives a longer name, NAME@WHERE, to each pair whose name another pair has too, as with one Argo CD for each
+// TellApart gives a LongName, NAME@WHERE, to each pair whose name another pair has too, as with one Argo CD for each
 // environment. WHERE is the first thing in which all of them differ.
 func TellApart(pairs []*Pair) {
 	for _, same := range group.By(pairs, func(p *Pair) string { return fmt.Sprint(p.IsSet(), " ", p.shortName()) }) {
-		if len(same) == 1 {
+		if len(same) == 1 || isOneMovedApp(same) {
 			continue
 		}
 		for i, where := range distinctPlaces(same) {
 			same[i].where = where
 		}
 	}
+}
+
+// isOneMovedApp reports whether the pairs of a name are one app of one cluster, which its owner drops and another one creates.
+func isOneMovedApp(same []*Pair) bool {
+	before := group.Where(same, func(p *Pair) bool { return p.Before != nil })
+	after := group.Where(same, func(p *Pair) bool { return p.After != nil })
+	return len(before) == 1 && len(after) == 1 && before[0].Before.Cluster() == after[0].After.Cluster()
 }
 
 // distinctPlaces returns a text for each pair that no other one has.
@@ -89,8 +96,24 @@ func withoutSharedWords(texts []string) []string {
 }
 
 // Name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app
-// of the platform. After TellApart, no other pair has it.
-func (p *Pair) Name() string { return phrase.Join("@", p.shortName(), p.where) }
+// of the platform. After UseLongNames, it is the LongName.
+func (p *Pair) Name() string {
+	if p.usesLongName {
+		return p.LongName()
+	}
+	return p.shortName()
+}
+
+// LongName returns a name that no other pair has, after TellApart.
+func (p *Pair) LongName() string { return phrase.Join("@", p.shortName(), p.where) }
+
+// UseLongNames makes the Name of each pair its LongName. A preview does without, because scripts read the names of its entries.
+func UseLongNames(pairs []*Pair) {
+	TellApart(pairs)
+	for _, p := range pairs {
+		p.usesLongName = true
+	}
+}
 
 func (p *Pair) shortName() string {
 	n := p.Node()

@@ -58,6 +58,8 @@ type Node struct {
 	// reads holds what a set has read, and scope what it may read if it cannot be generated.
 	reads *source.Reader
 	scope []string
+	// scopeElsewhere holds what such a set may read of other repos.
+	scopeElsewhere []source.Place
 	// Clusters is nil unless the node is a set that has run a cluster generator.
 	Clusters clusters
 	// Assumptions holds what was taken for granted to load the node. They hold for all that it owns too.

@@ -3,8 +3,10 @@ package graph
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 )
 
 // pairing walks the trees of owners of both sides together.
@@ -35,6 +37,8 @@ func (g *Graph) PairOwners(ctx context.Context, base, work *Forest) *pairing {
 	w.followOrphans(ctx)
 	w.walk(ctx)
 	w.dropRepeatedByGiven()
+	known := w.Current()
+	g.readHere = sync.OnceValue(func() changeset.Paths { return readBy(known) })
 	return w
 }
 
@@ -53,11 +57,10 @@ func (w *pairing) AddAssumed(ctx context.Context, roots []*Pair) {
 // dropRepeatedByGiven hides the apps of a root of -f that a root in git has too. That happens if the live root differs
 // a little from its file. An app that the root drops stays, since its fate depends on the root.
 func (w *pairing) dropRepeatedByGiven() {
-	isGiven := func(p *Pair) bool { return p.Owner == nil && w.Outside[p.Node().File] != nil }
 	var inGit, given []*Pair
 	for _, p := range w.Current() {
 		switch {
-		case !p.IsAtOrBelow(isGiven):
+		case !p.IsAtOrBelow(w.isOutsideGit):
 			inGit = append(inGit, p)
 		case p.Owner != nil && p.After != nil:
 			given = append(given, p)

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -31,7 +32,8 @@ type Pair struct {
 	replaced bool
 	Interest interest
 	// where tells the pair from the others of its name, or is "".
-	where string
+	where        string
+	usesLongName bool
 
 	prunings concurrent.Cache[struct{}, *assess.Pruning]
 }
@@ -93,6 +95,15 @@ func (p *Pair) SameInput() bool {
 	}
 	areValidApps := a.App != nil && b.App != nil && a.Broken == nil
 	return areValidApps && values.Equal(Settings(a), Settings(b))
+}
+
+// ReadPaths returns the files and folders of this repo that the pair reads, on either side.
+func (p *Pair) ReadPaths() changeset.Paths {
+	read := changeset.Paths{}
+	for _, reader := range slices.Concat(p.Before.Readers(), p.After.Readers()) {
+		read.Add(reader.Paths...)
+	}
+	return read
 }
 
 // MovesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the

@@ -21,7 +21,7 @@ import (
 type Forest struct {
 	// inFiles holds all declarations in files, and Roots those of them that no known app applies.
 	inFiles, Roots []*Node
-	// Given holds the Applications of -f and of root charts, and operated those that apl-operator creates.
+	// Given holds the roots of -f and of root charts, and operated the Applications that apl-operator creates.
 	Given, operated []*Node
 	// applied holds the manifests that known apps apply, and listed the folders in which they look for them.
 	applied, listed changeset.Paths
@@ -33,20 +33,18 @@ type Forest struct {
 func (g *Graph) FindForests(ctx context.Context) (base, work *Forest) {
 	base = g.Base.findDeclarations(ctx, g.Operator.Before)
 	work = g.Work.findDeclarations(ctx, g.Operator.After)
-	for _, file := range slices.Sorted(maps.Keys(g.Outside)) {
-		for _, a := range g.Outside[file] {
-			d := &Declaration{Name: a.Name(), File: file, Tree: a.Object(), App: a}
-			inGit := func(n *Node) bool { return n.Name == d.Name && n.spec() == d.spec() }
-			if !slices.ContainsFunc(base.inFiles, inGit) {
-				base.Given = append(base.Given, g.Base.Node(d, nil))
-				work.Given = append(work.Given, g.Work.Node(d, nil))
-			}
+	for _, d := range g.outsideGit() {
+		inGit := func(n *Node) bool { return n.Name == d.Name && n.spec() == d.spec() }
+		if !slices.ContainsFunc(base.inFiles, inGit) {
+			base.Given = append(base.Given, g.Base.Node(d, nil))
+			work.Given = append(work.Given, g.Work.Node(d, nil))
 		}
 	}
 	g.Repo.Follow(g.followedBranches(base.Tops()))
 	for _, f := range []*Forest{base, work} {
 		Expand(ctx, f.Tops())
 	}
+	dropGenerated(base, work)
 	return base, work
 }
 

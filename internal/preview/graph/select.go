@@ -27,7 +27,7 @@ const (
 // returns an error for an unknown name.
 func Select(pairs []*Pair, apps []string) error {
 	if slices.ContainsFunc(apps, func(name string) bool { return strings.Contains(name, "@") }) {
-		TellApart(pairs)
+		UseLongNames(pairs)
 	}
 	known := map[string]bool{}
 	for _, p := range pairs {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -65,16 +66,18 @@ func (n *Node) findScope(ctx context.Context) {
 	n.scopePatterns(generators)
 	for _, s := range sources {
 		url, dir := kube.NestedString(s, "repoURL"), kube.NestedString(s, "path")
-		inThisRepo := dir != "" && (strings.Contains(url, "{{") || n.Side.Graph.Repo.Branch(url, "") != "")
+		inThisRepo := dir != "" && n.mayBeThisRepo(url)
 		if inThisRepo {
 			n.scope = append(n.scope, fixedPart(dir))
 			n.readFolders(ctx, url, dir)
 		}
 		for _, item := range kube.Nested[[]any](s, "helm", "valueFiles") {
 			entry, _ := item.(string)
-			_, inRef, _ := strings.Cut(entry, "/")
+			ref, inRef, _ := strings.Cut(entry, "/")
 			switch {
-			case strings.HasPrefix(entry, "$"), inThisRepo && strings.HasPrefix(entry, "/"):
+			case strings.HasPrefix(entry, "$"):
+				n.addScope(urlOfRef(sources, ref[1:]), fixedPart(inRef))
+			case inThisRepo && strings.HasPrefix(entry, "/"):
 				n.scope = append(n.scope, fixedPart(inRef))
 			case strings.HasPrefix(entry, "{{"), strings.Contains(dir, "{{") && strings.Contains(entry, ".."):
 				n.scope = append(n.scope, ".")
@@ -104,15 +107,39 @@ func (n *Node) scopePatterns(value any) {
 
 // scopePattern adds one pattern. Another repo may be this one after all, so the changed files that match count for it.
 func (n *Node) scopePattern(url, pattern string) {
-	if strings.Contains(url+pattern, "{{") || n.Side.Graph.Repo.Branch(url, "") != "" {
-		n.scope = append(n.scope, fixedPart(pattern))
+	if strings.Contains(pattern, "{{") || n.mayBeThisRepo(url) {
+		n.addScope(url, fixedPart(pattern))
 		return
 	}
 	for _, name := range n.Side.Graph.Changes.Paths {
 		if doublestar.MatchUnvalidated(pattern, name) || doublestar.MatchUnvalidated(pattern+"/**", name) {
-			n.scope = append(n.scope, name)
+			n.addScope(url, name)
 		}
 	}
+}
+
+// addScope records that a set may read a path of a repo.
+func (n *Node) addScope(url, name string) {
+	if n.mayBeThisRepo(url) {
+		n.scope = append(n.scope, name)
+		return
+	}
+	n.scopeElsewhere = append(n.scopeElsewhere, source.Place{URL: url, Path: name})
+}
+
+// mayBeThisRepo reports whether a URL in a set is that of this repo, or is not known before its generators have run.
+func (n *Node) mayBeThisRepo(url string) bool {
+	return url == "" || strings.Contains(url, "{{") || n.Side.Graph.Repo.Branch(url, "") != ""
+}
+
+// urlOfRef returns the repo of the source with a ref, or "".
+func urlOfRef(sources []any, ref string) string {
+	for _, s := range sources {
+		if kube.NestedString(s, "ref") == ref {
+			return kube.NestedString(s, "repoURL")
+		}
+	}
+	return ""
 }
 
 // placeholder matches an action in the template of a set.
@@ -158,5 +185,5 @@ func (n *Node) MayReachOtherClusters(ctx context.Context) bool {
 	}
 	scoped := &Node{Declaration: n.Declaration, Side: n.Side, reads: n.Side.Reader()}
 	scoped.findScope(ctx)
-	return slices.ContainsFunc(slices.Concat(scoped.scope, scoped.reads.Paths), changed.Touch)
+	return scoped.hasChangeInScope() || slices.ContainsFunc(scoped.reads.Paths, changed.Touch)
 }

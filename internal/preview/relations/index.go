@@ -70,7 +70,7 @@ func (x *index) node(p *graph.Pair, s *graph.Side) *graph.Node {
 }
 
 // objectsOf returns what an app applies on one side, apart from CRDs, with the IDs that they get in the cluster. An app
-// that does not render has none, but a compared one has those of the sources that were not left out.
+// that fails has none. One with a source that cannot be rendered here has those of its other sources.
 func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []manifest.Object {
 	n := x.node(p, s)
 	if n.Destination() == nil {
@@ -78,7 +78,7 @@ func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []m
 	}
 	return x.objects.Get(n, func() []manifest.Object {
 		texts, err := n.Objects(ctx)
-		if err != nil && x.synced[p] == nil {
+		if err != nil && !graph.IsSkipped(err) {
 			return nil
 		}
 		texts = slices.DeleteFunc(texts, func(t manifest.Text) bool { return assess.OnlyCRDs(t.Content) })

@@ -8,11 +8,14 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // missingNamespaces finds the added objects whose namespace is not known to exist, and that nothing creates. It reports
@@ -123,4 +126,37 @@ func (x *index) isSwapped(ctx context.Context, p *graph.Pair, id manifest.ID) bo
 		hasNamespaceOfName = hasNamespaceOfName || o.ID.Name == id.Namespace
 	}
 	return id.Name != id.Namespace && hasNameOfNamespace && hasNamespaceOfName
+}
+
+// refusedNamespace finds what the API server has against the labels and annotations that an app's sync policy gives to its
+// namespace. A sync applies that Namespace first.
+func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	earlier, now := managedNamespace(p.Before), managedNamespace(p.After)
+	if now.Tree == nil || values.Equal(earlier.Tree, now.Tree) {
+		return nil
+	}
+	for _, invalid := range x.Judge.AskAsNew(ctx, p.Change(), now, earlier.Tree).Invalid {
+		at := tree.Path("spec", "destination", "namespace")
+		if len(invalid.At) > 1 && !invalid.At.HasPrefix(metadataField("name")) {
+			at = append(tree.Path("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
+		}
+		risk := newRisk(assess.Refused, at, "for its Namespace, "+invalid.Message, invalid.Next, p.AwaitedSync())
+		problems = append(problems, Problem{Pair: p, Risk: risk, Blocks: "once its Namespace is valid"})
+	}
+	return problems
+}
+
+// managedNamespace returns the Namespace that Argo CD makes of managedNamespaceMetadata, or one without a tree. The node may
+// be nil.
+func managedNamespace(n *graph.Node) manifest.Object {
+	name := kube.NestedString(n.Destination(), "namespace")
+	if name == "" || !syncrules.PolicyOf(n.App).CreatesNamespace {
+		return manifest.Object{}
+	}
+	managed := kube.NestedMap(n.Tree, "spec", "syncPolicy", "managedNamespaceMetadata")
+	if managed == nil {
+		return manifest.Object{}
+	}
+	metadata := object{"name": name, "labels": managed["labels"], "annotations": managed["annotations"]}
+	return manifest.Object{ID: manifest.ID{Kind: "Namespace", Name: name}, Tree: object{"apiVersion": "v1", "kind": "Namespace", "metadata": metadata}}
 }

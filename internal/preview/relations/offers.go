@@ -99,6 +99,9 @@ func (x *index) resolves(ctx context.Context, p *graph.Pair, s *graph.Side, r re
 // mayBeMade reports whether the change adds a custom resource that has the name which a reference needs, and
 // whose controller may make that object.
 func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
+	if r.Name == "" && r.Selector == nil { // No word tells which resource makes a grant.
+		return false
+	}
 	words := []string{r.Name}
 	for _, value := range r.Selector {
 		words = append(words, fmt.Sprint(value))
@@ -132,7 +135,7 @@ func (x *index) doubtOfUnrendered(p *graph.Pair, namespace string) string {
 			return "unless a source that was not rendered provides it"
 		}
 		if c.After.Failed != nil && isThere && x.areNeighbours(p, c.Pair) {
-			return "unless " + c.Pair.Name() + ", which was not rendered, provides it"
+			return "unless " + c.Pair.LongName() + ", which was not rendered, provides it"
 		}
 	}
 	return ""

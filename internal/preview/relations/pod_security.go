@@ -56,6 +56,12 @@ func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Pr
 		}
 	}
 	levels := map[string][2]podsecurity.Level{}
+	if own := p.After.App.DestinationNamespace(); namespaces[own] {
+		levels[own] = x.levelsOf(ctx, p, own)
+		if levels[own][1].IsStricter(levels[own][0]) {
+			problems = unlessRendered(ctx, p, "the namespace "+own+" gets a stricter Pod Security level")
+		}
+	}
 	for _, o := range workloads {
 		namespace := o.ID.Namespace
 		if _, isKnown := levels[namespace]; !isKnown {

@@ -133,6 +133,9 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 		objects = slices.Concat(all, slices.DeleteFunc(objects, func(o manifest.Object) bool { return o.Tree != nil }))
 	}
 	problems = x.refusedByAll(ctx, p, p.After, now, objects)
+	if problems == nil && mayRefuseMore(earlier, now) {
+		return unlessRendered(ctx, p, "the project "+name+" permits less now")
+	}
 	if problems == nil || earlier == nil {
 		return problems
 	}
@@ -140,6 +143,13 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 	old := x.refusedByAll(ctx, p, p.Before, earlier, before)
 	return slices.DeleteFunc(problems, func(problem Problem) bool {
 		return slices.ContainsFunc(old, func(other Problem) bool { return other.Risk.Reason == problem.Risk.Reason })
+	})
+}
+
+// mayRefuseMore reports whether a project had a definition that permits more objects than each of its present ones.
+func mayRefuseMore(earlier, now []definedProject) bool {
+	return slices.ContainsFunc(earlier, func(old definedProject) bool {
+		return !slices.ContainsFunc(now, func(present definedProject) bool { return !present.MayRefuseMore(old.Project) })
 	})
 }
 

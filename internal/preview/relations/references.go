@@ -83,6 +83,9 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 			if ok || (holder(r, alike) == nil && x.hasUnknownProvider(ctx, p, r)) {
 				continue
 			}
+			if r.NeedsPermit() && !knowsPermits(p, o, r, alike) {
+				continue
+			}
 			replacesWorking := slices.ContainsFunc(before, func(old references.Reference) bool {
 				if old.Slot != r.Slot || slices.ContainsFunc(after, old.Same) {
 					return false
@@ -113,6 +116,18 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 	return onePerReason(problems)
 }
 
+// knowsPermits reports whether git shows that a new reference lacks its permission. It must have the Gateway, or some
+// ReferenceGrant of that namespace, and the namespace of the user must be no guess.
+func knowsPermits(p *graph.Pair, user manifest.Object, r references.Reference, alike []references.Offer) bool {
+	hasAssumedNamespace := p.After.Guessed && user.ID.Namespace == p.After.App.DestinationNamespace()
+	return holder(r, alike) != nil && !hasAssumedNamespace
+}
+
+// isDenied reports whether a reference lacks a permission, and not the Gateway that would give it. A grant has no name.
+func isDenied(r references.Reference, alike []references.Offer) bool {
+	return r.NeedsPermit() && (r.Name == "" || holder(r, alike) != nil)
+}
+
 // broken returns the risk of a reference that worked in the base.
 func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference, alike []references.Offer, condition string) Problem {
 	if p.Root().Doubt != "" {
@@ -133,6 +148,9 @@ func holder(r references.Reference, alike []references.Offer) *references.Offer 
 // lack says what a reference does not find.
 func lack(r references.Reference, alike []references.Offer) string {
 	switch hasObject := holder(r, alike) != nil; {
+	case isDenied(r, alike):
+		cause, _ := r.Denial()
+		return cause
 	case r.Kind == references.Pod && hasObject:
 		return "the selected pods have no " + r.Part
 	case r.Kind == references.Pod:
@@ -157,6 +175,10 @@ func doubtOfOutside(r references.Reference, alike []references.Offer) string {
 
 // hint returns what suggests that a reference is a slip, or "".
 func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.Offer) string {
+	if isDenied(r, alike) {
+		_, next := r.Denial()
+		return next
+	}
 	if offer := holder(r, alike); offer != nil {
 		const few = 5
 		return cmp.Or(question(intended(r.Part, offer.Parts)), "it has "+cmp.Or(phrase.List(offer.Parts, few), "none"))

@@ -6,6 +6,7 @@ package relations
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
@@ -43,9 +44,11 @@ type Problem struct {
 	Pair *graph.Pair
 	// Object has the ID that it gets in the cluster. It is zero for a risk of the Application itself.
 	Object manifest.Object
-	// Either the risk has a kind, or the note has a rule.
+	// Either the risk has a kind, or the note has a rule, or Unjudged is set.
 	Risk assess.Risk
 	Note assess.Note
+	// Unjudged says why objects that the change may break could not be judged.
+	Unjudged error
 	// Blocks is the condition of all that the app would delete, if the problem keeps its sync from starting.
 	Blocks string
 }
@@ -57,7 +60,7 @@ type stage func(x *index, ctx context.Context, p *graph.Pair) []Problem
 func Find(ctx context.Context, c Change) []Problem {
 	x := newIndex(c)
 	stages := []stage{
-		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces,
+		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
 		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).movedSeals,
 		(*index).brokenByLosses, (*index).newReferences,
 	}
@@ -84,6 +87,7 @@ func Apply(problems []Problem, compared []*rendered.Comparison, effects []assess
 		s := syncs[p.Pair]
 		blocked[p.Pair] = cmp.Or(blocked[p.Pair], p.Blocks)
 		switch {
+		case p.Unjudged != nil:
 		case p.Risk.Kind == "":
 			s.Notes = append(s.Notes, p.Note)
 		case p.Object.ID.Kind == "":
@@ -101,6 +105,26 @@ func Apply(problems []Problem, compared []*rendered.Comparison, effects []assess
 			s.AwaitLosses(condition)
 		}
 	}
+}
+
+// Unjudged returns why the objects of some apps could not be judged, although the change may break them.
+func Unjudged(problems []Problem) map[*graph.Pair]error {
+	causes := map[*graph.Pair]error{}
+	for _, p := range problems {
+		if p.Unjudged != nil {
+			causes[p.Pair] = p.Unjudged
+		}
+	}
+	return causes
+}
+
+// unlessRendered returns a problem if an app has a source that cannot be rendered here. The change is a clause that says why
+// its objects have to be judged again.
+func unlessRendered(ctx context.Context, p *graph.Pair, change string) []Problem {
+	if _, err := p.After.Objects(ctx); graph.IsSkipped(err) {
+		return []Problem{{Pair: p, Unjudged: fmt.Errorf("%w (%s)", err, change)}}
+	}
+	return nil
 }
 
 func newRisk(kind assess.RiskKind, at values.Path, reason, next, condition string) assess.Risk {

@@ -65,6 +65,7 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 	}
 	c.doubtClusters()
 	c.doubtGuessedOwner()
+	c.doubtBrokenGuess()
 	if c.HasObjects() {
 		c.compareObjects(ctx)
 	} else if c.After.Failed == nil {

@@ -31,6 +31,14 @@ func (c *Comparison) doubtGuessedOwner() {
 	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
 }
 
+// doubtBrokenGuess leaves out an assumed app that fails before the change too. Most likely nothing deploys it.
+func (c *Comparison) doubtBrokenGuess() {
+	fails := func(side Side) bool { return side.Failed != nil && !graph.IsSkipped(side.Failed) }
+	if c.Pair.Node().Guessed && fails(c.Before) && fails(c.After) {
+		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it does not render, with or without the change"), c.After.Failed)
+	}
+}
+
 // doubtPassedOver leaves out an app that fails, if a known app passes over its Application. Most likely nothing deploys it.
 func (c *Comparison) doubtPassedOver() {
 	if failed := c.After.Failed; failed != nil && !graph.IsSkipped(failed) && c.Pair.IsPassedOver() {

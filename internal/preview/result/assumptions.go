@@ -13,6 +13,9 @@ type Assumption struct {
 	Flag string `json:"flag,omitempty"`
 }
 
+// IfDeployed is the condition of each risk and failure of an app that is only assumed to exist.
+const IfDeployed = "if the app is deployed as assumed"
+
 // AssumptionKind classifies an Assumption by what is unknown.
 type AssumptionKind string
 

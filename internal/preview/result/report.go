@@ -135,7 +135,9 @@ const (
 // deleted and created again has two entries.
 type App struct {
 	// Name is the name of the Application or, for an app of the platform, namespace/release.
-	Name        string `json:"name"`
+	Name string `json:"name"`
+	// LongName is set if other apps have the same Name. It adds what tells them apart, as in shop@prod.
+	LongName    string `json:"longName,omitempty"`
 	Application string `json:"application,omitempty"`
 	Set         string `json:"set,omitempty"` // the ApplicationSet that generates it
 	File        string `json:"file"`
@@ -171,6 +173,8 @@ type App struct {
 
 	// Judged counts the added and changed objects by the reason why they were not checked.
 	Judged gate.Counts `json:"-"`
+	// MayHideApps is true for an unchanged root chart, which is only listed because its real values may yield more apps.
+	MayHideApps bool `json:"-"`
 	// FailsInBase is true if the app does not render without the change.
 	FailsInBase bool `json:"-"`
 }

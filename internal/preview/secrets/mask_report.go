@@ -21,7 +21,7 @@ func HideInReport(report *result.Report, secrets mask.Contents) {
 
 // hideInEntry masks the secrets of all apps in the names and sentences of an entry.
 func hideInEntry(a *result.App, secrets mask.Contents) {
-	for _, name := range []*string{&a.Name, &a.Application, &a.Set} {
+	for _, name := range []*string{&a.Name, &a.LongName, &a.Application, &a.Set} {
 		*name = secrets.HideTokens(*name)
 	}
 	a.Reason = secrets.HideInMessage(a.Reason)

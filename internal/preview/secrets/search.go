@@ -141,7 +141,7 @@ func (c *subject) addShown(shown *marker.Shown) {
 			shown.AddName(id.String())
 		}
 	}
-	shown.AddName(c.Pair.Name())
+	shown.AddName(c.Pair.LongName())
 	for _, err := range []error{c.Before.Failed, c.After.Failed} {
 		if err != nil {
 			shown.AddName(err.Error())

@@ -117,7 +117,7 @@ func (r *Reader) noteElsewhere(url, name string) {
 	}
 	_, isChart := r.side.Tree.files[chartFile]
 	// The path "." exists in every repo. It counts only if this repo is a chart, or resembles the other repo.
-	if name != "." || isChart || r.side.resembles(url) {
+	if name != "." || isChart || r.side.Resembles(url) {
 		r.Elsewhere = append(r.Elsewhere, Place{url, name})
 	}
 }

@@ -34,8 +34,8 @@ func (s *Side) Own(url, revision string) bool {
 	return branch != "" && s.repo.target.includes(branch)
 }
 
-// resembles reports whether a URL ends in the name of the clone's folder or of a remote, as for a mirror or fork.
-func (s *Side) resembles(url string) bool {
+// Resembles reports whether a URL ends in the name of the clone's folder or of a remote, as for a mirror or fork.
+func (s *Side) Resembles(url string) bool {
 	same := func(other string) bool { return path.Base(repoID(other)) == path.Base(repoID(url)) }
 	return same(filepath.ToSlash(s.repo.Root)) || slices.ContainsFunc(s.repo.own.remotes, same)
 }

@@ -147,10 +147,10 @@ func (v View) RollbackWithEffect(planned rollbackeffect.Result) *report.Report {
 	if planned.Effect == nil {
 		return r
 	}
-	summary, risks, _ := v.risks(planned.Effect.Apps)
-	r.Summary = summary
+	risks := v.risks(planned.Effect.Apps)
+	r.Summary = risks.summary
 	if planned.Effect.Uncertain() {
-		r.Summary = phrase.Join(" ", "Its effect on the objects is not fully known.", summary)
+		r.Summary = phrase.Join(" ", "Its effect on the objects is not fully known.", risks.summary)
 	}
 	ofPlan := r.Groups
 	r.Groups = nil
@@ -158,7 +158,7 @@ func (v View) RollbackWithEffect(planned rollbackeffect.Result) *report.Report {
 		errs, _ := splitErrors(a.Findings)
 		r.Add(report.Group{Findings: errs})
 	}
-	r.Add(risks...)
+	r.Add(risks.allTables()...)
 	r.Add(v.notCompared(planned.Effect.Apps, false))
 	r.Add(ofPlan...)
 	return r

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -17,6 +16,7 @@ import (
 
 // Preview reports what a change does: the verdict, failures and risks first, then the changes.
 func (v View) Preview(p *result.Report) *report.Report {
+	p = withLongNames(p)
 	if v.Page && !v.Wide {
 		p = withoutUntouched(p)
 	}
@@ -25,17 +25,19 @@ func (v View) Preview(p *result.Report) *report.Report {
 		findings = append(findings, a.Findings...)
 	}
 	errs, rest := splitErrors(findings)
-	summary, risks, severe := v.risks(p.Apps)
-	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe, RuleURL: finding.RuleURL}
+	risks := v.risks(p.Apps)
+	r := &report.Report{Verdict: previewVerdict(p), Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: finding.RuleURL}
 	r.Doubtful = p.Incomplete() || slices.ContainsFunc(rest, mayFail)
 	behindWarning := Behind(p) // set if the preview shows more than a merge would do
 	r.Outcome = phrase.Join(" ", behindWarning, r.Outcome)
 	r.Add(report.Group{Findings: errs})
-	r.Add(risks...)
+	r.Add(risks.tables...)
 	const touched, untouched = false, true // whether the change leaves the files of an app alone
-	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
+	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), report.Group{Lines: p.Notes})
 	changes, anchors := v.changes(p.Apps)
 	r.Add(changes...)
+	r.Add(risks.laterTables...)
+	r.Add(v.assumed(p.Apps))
 	counted := v.counted(p)
 	counted.Lines = append(counted.Lines, renderedWith(p)...)
 	r.Add(v.notCompared(p.Apps, untouched), counted, v.overridesVerdict(p.Apps))
@@ -72,7 +74,7 @@ func previewVerdict(p *result.Report) string {
 	}
 	caveats := verdictCaveats(p, apps)
 	if len(parts) == 0 {
-		return "No Application was found." + caveats
+		return "No Application was found." + cmp.Or(caveats, " The change has no file that one would deploy.")
 	}
 	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
 }
@@ -106,140 +108,6 @@ func appNames(apps []result.App, wanted func(result.App) bool) (names []string) 
 	}
 	return names
 }
-
-// risk is a risk of an app, in the words of its table.
-type risk struct{ app, object, detail, reason string }
-
-// risks returns a sentence that counts the risks of the apps, and a table for each kind of risk. severe is true if any
-// risk is of a severe kind, such as data loss. The table of a severe kind is never shortened.
-func (v View) risks(apps []result.App) (summary string, tables []report.Group, severe bool) {
-	found := map[assess.RiskKind][]risk{}
-	for _, a := range apps {
-		for _, r := range a.Risks {
-			name := ""
-			if r.Reason != "" {
-				name = declaredKind(a) + " " + cmp.Or(a.Application, a.Name)
-			}
-			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next)})
-		}
-		for _, o := range a.Objects {
-			for _, r := range o.Risks {
-				detail := phrase.Join("; ", r.Detail, r.Condition)
-				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next)})
-			}
-		}
-	}
-	var parts []string
-	for _, kind := range []struct {
-		assess.RiskKind
-		noun, verb, title string
-		isSevere          bool
-	}{
-		{assess.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", true},
-		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
-		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
-		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", true},
-		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", true},
-		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", true},
-		{assess.LeavesNodes, "DaemonSet", "on fewer nodes", "THESE LEAVE SOME NODES", true},
-		{assess.Prune, "object", "pruned", "PRUNED", false},
-		{assess.Restart, "workload", "restarted", "RESTARTED", false},
-		{assess.Image, "image", "changed", "IMAGES", false},
-	} {
-		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
-		table := report.Table(kind.title)
-		if v.Page {
-			table.Header = []string{"App", strings.ToUpper(kind.noun[:1]) + kind.noun[1:]}
-		}
-		key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
-		switch kind.RiskKind {
-		case assess.Image:
-			key = func(r risk) string { return r.detail }
-			count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
-		case assess.Restart:
-			key = func(r risk) string { return r.app }
-			if !v.Wide { // With these column kinds, a terminal cuts a long row instead of wrapping it.
-				table = table.With(report.Name, report.Prose)
-			}
-		case assess.Refused, assess.Immutable, assess.BrokenReference: // An object has a risk for each reason.
-			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
-		}
-		for _, same := range group.By(list, key) {
-			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
-			case kind.RiskKind == assess.Image:
-				table.Row(where, shortImages(same[0].detail))
-			case kind.isSevere:
-				for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
-					table.Row(where, phrase.Join(": ", name, same[0].detail))
-				}
-				if same[0].reason != "" {
-					table.Row("", same[0].reason)
-				}
-			default:
-				table.Row(where, v.objectsByDetail(same))
-			}
-		}
-		if more := len(table.Rows) - v.few(); !kind.isSevere && more > 1 && !v.Wide {
-			table.Rows = append(table.Rows[:v.few()], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
-		}
-		unknown := len(slices.DeleteFunc(slices.Clone(list), func(r risk) bool { return r.object != "" }))
-		if count > unknown {
-			parts = append(parts, finding.Count(count-unknown, kind.noun)+" "+kind.verb)
-		}
-		if unknown > 0 {
-			parts = append(parts, finding.Count(unknown, "app")+" deleted with unknown objects")
-		}
-		if count > 0 {
-			tables = append(tables, table)
-			severe = severe || kind.isSevere
-		}
-	}
-	if len(parts) == 0 {
-		return "", nil, false
-	}
-	return "Risks: " + strings.Join(parts, ", ") + ".", tables, severe
-}
-
-// objectsByDetail names the objects of some risks in one line, with each detail once.
-func (v View) objectsByDetail(risks []risk) string {
-	var parts []string
-	for _, same := range group.By(risks, func(r risk) string { return r.detail }) {
-		objects := report.Distinct(same, func(r risk) string { return r.object })
-		parts = append(parts, phrase.Join(": ", v.pick(phrase.List(objects, 2), v.list(objects)), same[0].detail))
-	}
-	return strings.Join(parts, "; ")
-}
-
-// shortImages shortens a change of an image whose repository stays the same. For example, "nginx:1.0 → nginx:1.1"
-// becomes "nginx:1.0 → 1.1".
-func shortImages(change string) string {
-	before, after, _ := strings.Cut(change, " → ")
-	name, _, _ := strings.Cut(before, "@") // Drop the digest.
-	colon := strings.LastIndex(name, ":")
-	hasTag := colon > strings.LastIndex(name, "/") // A colon before a slash belongs to a registry's port.
-	if hasTag {
-		repository := name[:colon+1] // with the colon, as in "nginx:"
-		if tag := strings.TrimPrefix(after, repository); !strings.Contains(tag, "/") {
-			after = tag
-		}
-	}
-	return phrase.Join(" → ", before, after)
-}
-
-// shortName names an object in a table of risks, whose rows must fit a screen. The changes below have its full name.
-func shortName(o result.Object, kind assess.RiskKind) string {
-	switch {
-	case kind == assess.Restart:
-		return o.Name
-	case o.Kind == "CustomResourceDefinition":
-		return "CRD " + o.Name
-	case kind == assess.Prune:
-		return o.Kind + " " + o.Name
-	}
-	return objectName(o)
-}
-
-func objectName(o result.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
 
 // notCompared lists the apps whose objects could not be compared, grouped by reason. If untouched is true, it lists the
 // apps whose files the change does not touch. Otherwise, it lists the apps that the change can affect.
@@ -291,12 +159,13 @@ func (v View) assumed(apps []result.App) report.Group {
 			}
 			general := assumption.Detail
 			if assumption.Kind == result.AssumedApplication {
-				general = strings.TrimSuffix(general, " "+a.Name)
+				general = strings.TrimSpace(strings.Replace(general+" ", " "+a.Name+" ", " ", 1))
 			}
 			uses = append(uses, use{a.Name, assumption.Detail + advice, general + advice})
 		}
 	}
 	g := report.Group{Title: "ASSUMED, BECAUSE GIT DOES NOT TELL", Anchor: anchorAssumed, Header: []string{"App", "Assumption"}}
+	g.Folded = !v.Wide // The whole page has a link to this section.
 	for _, same := range group.By(uses, func(u use) string { return u.general }) {
 		text := same[0].text
 		if slices.ContainsFunc(same, func(u use) bool { return u.text != text }) {

@@ -20,7 +20,7 @@ import (
 // In text without -o wide, these limit the values and the diff lines of a group, and the lines of one field and their length.
 const maxValueLines, maxDiffLines, maxFieldLines, maxLineLength = 10, 40, 20, 200
 
-// maxOpen is the number of groups of changes up to which a page shows them unfolded.
+// maxOpen is the number of groups of changes up to which a page shows all of them unfolded.
 const maxOpen = 3
 
 // change is one changed value, object or field of an app.
@@ -47,9 +47,11 @@ type changeSet struct {
 // changeSets groups the changes by the exact set of apps that have them. For example, a change that apps A and B share
 // goes into one set, and a change that only A has goes into another. The sets with the most apps come first.
 func (v View) changeSets(apps []result.App) (sets []changeSet) {
-	listed := map[string]bool{} // the Applications that have their own entry in the report
+	listed := map[string]bool{} // the Applications whose own entry in the report shows their change
 	for _, a := range apps {
-		listed[a.Application] = true
+		if a.Result != result.NotCompared || len(a.Settings)+len(a.Values) > 0 {
+			listed[a.Application] = true
+		}
 	}
 	var all []change
 	for i, a := range apps {
@@ -90,7 +92,8 @@ func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int
 		g := v.changeGroup(set.changes)
 		g.Anchor = anchorOf(n)
 		g.Folded = true
-		g.Open = len(sets) <= maxOpen
+		isFirstAndShort := n == 0 && len(g.Diff) <= maxDiffLines
+		g.Open = len(sets) <= maxOpen || isFirstAndShort
 		var members []result.App
 		var files []result.ChangedFile
 		for _, i := range set.apps {
@@ -201,7 +204,7 @@ func (v View) first(lines []string, limit int) []string {
 }
 
 // changesOf lists the changes of an app in this order: the Application and its values, added and removed objects,
-// fields, and CRDs. listed holds the names of all Applications in the report.
+// fields, and CRDs. listed holds the names of the Applications whose own entry shows their change.
 func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == result.Added || a.Result == result.Removed:

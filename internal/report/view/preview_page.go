@@ -88,3 +88,21 @@ func withoutUntouched(p *result.Report) *result.Report {
 	}
 	return &touched
 }
+
+// withLongNames returns a report in which apps of one name, and their findings, have the names that tell them apart.
+func withLongNames(p *result.Report) *result.Report {
+	named := *p
+	named.Apps = slices.Clone(p.Apps)
+	for i, a := range named.Apps {
+		if a.LongName == "" {
+			continue
+		}
+		a.Name = a.LongName
+		a.Findings = slices.Clone(a.Findings)
+		for j := range a.Findings {
+			a.Findings[j].App = a.LongName
+		}
+		named.Apps[i] = a
+	}
+	return &named
+}

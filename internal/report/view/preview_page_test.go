@@ -104,3 +104,21 @@ func TestPreviewAsHTML(t *testing.T) {
 		}
 	}
 }
+
+func TestCommentBeginsWithItsChange(t *testing.T) {
+	previewed := &result.Report{}
+	for _, name := range []string{"dev", "test", "stage", "prod"} {
+		web := result.Object{
+			ID: manifest.ID{Kind: "Deployment", Name: "web"}, Change: manifest.Changed, Fields: []result.Field{{Path: "zone", After: name}},
+			Risks: []assess.Risk{{Kind: assess.Restart, Condition: result.IfDeployed}},
+		}
+		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the chart " + name + " as it is"}
+		app := result.App{Name: name, File: name, Result: result.Changed, Objects: []result.Object{web}, Assumptions: []result.Assumption{assumption}}
+		previewed.Apps = append(previewed.Apps, app)
+	}
+	got := report.Markdown(View{Page: true}.Preview(previewed))
+	inOrder := regexp.MustCompile(`(?s)<details open>.*\+ zone: dev.*RESTARTED.*\| prod \| web \|.*<details>\n<summary><code>ASSUMED`)
+	if !inOrder.MatchString(got) || strings.Count(got, "something applies") != 1 {
+		t.Errorf("want the change, the restarts, and then one folded assumption:\n%s", got)
+	}
+}

@@ -21,14 +21,14 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	effect := cmp.Or(edits.Effect, &result.Report{})
 	found := v.editFindings(edits, effect)
 	wanted := cmp.Or(edits.Objects, &overrides.ObjectChange{}) // empty unless the user asked for fields of objects
-	_, risks, isSevere := v.risks(v.withoutObjectRisks(effect.Apps))
+	risks := v.risks(v.withoutObjectRisks(effect.Apps))
 
 	r := &report.Report{Verdict: v.editVerdict(edits, effect, found), OutcomeLast: true}
-	r.Failed = edits.Refused() || isSevere || effect.Uncertain()
+	r.Failed = edits.Refused() || risks.isSevere || effect.Uncertain()
 	r.Add(v.missedFields(wanted.Missed)...)
 	r.Add(report.Group{Findings: found.errors})
 	r.Add(v.withoutPlace(edits)...)
-	r.Add(risks...)
+	r.Add(risks.allTables()...)
 	r.Add(v.notCompared(effect.Apps, false), v.changedFiles(effect.Apps), v.assumed(effect.Apps))
 	r.Add(v.unreadKeys(edits)...)
 	r.Add(report.Group{Findings: found.warnings}, v.furtherObjects(edits))

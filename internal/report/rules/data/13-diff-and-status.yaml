@@ -55,6 +55,16 @@ rules:
   example: |-
     kubectl apl diff --base main --fetch
 
+- id: template-not-rendered
+  severity: info
+  meaning: the assumed values do not render the changed lines
+  cause: >-
+    With `--base`: the chart's Application is not in git, so the chart got its default values. The real ones may switch
+    the changed lines on.
+  fix: Pass the real Application.
+  example: |-
+    kubectl apl diff --base main -f application.yaml
+
 - id: manifests-unknown
   severity: error
   meaning: cannot compare manifests

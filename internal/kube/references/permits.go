@@ -1,0 +1,130 @@
+package references
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+const (
+	gatewayGroup = "gateway.networking.k8s.io"
+	// grant is the kind of a ReferenceGrant. It is found by what it permits, and so has no name.
+	grant = "ReferenceGrant"
+)
+
+// use is something that the Gateway API lets an object do only if another one permits it: attach to a Gateway, or name an
+// object of another namespace.
+type use struct {
+	// kind and namespace are those of the user.
+	kind, namespace string
+	// target is the object that it names.
+	target Target
+	// listener and port choose among the listeners of a Gateway, unless they are empty.
+	listener, port string
+	// hosts holds host names, with commas between them. A listener must take one of them, unless there are none.
+	hosts string
+}
+
+// NeedsPermit reports whether the reference asks for a permission, and not for an object or a part of one.
+func (r Reference) NeedsPermit() bool { return r.use != use{} }
+
+// Denial says that a reference lacks its permission, and what gives it.
+func (r Reference) Denial() (cause, next string) {
+	u := r.use
+	user := "the " + u.kind + "s of the namespace " + u.namespace
+	if r.Kind == grant {
+		return fmt.Sprintf("no ReferenceGrant lets %s use the %s", user, u.target), "add one to the namespace " + r.Namespace
+	}
+	cause = fmt.Sprintf("no %s of the %s admits %s", phrase.Join(" ", "listener", u.listener), u.target, user)
+	return phrase.Join(" for ", cause, u.hosts), "check the listener's hostname and allowedRoutes"
+}
+
+// permitsFor returns the permissions that an object needs for one of its references. The fields are those beside the name.
+func permitsFor(o manifest.Object, named Reference, fields object) (needed []Reference) {
+	if o.ID.Group != gatewayGroup {
+		return nil
+	}
+	r := Reference{Target: named.Target, At: named.At, Slot: named.Slot, use: use{kind: o.ID.Kind, namespace: o.ID.Namespace, target: named.Target}}
+	parents := kube.Nested[[]any](o.Tree, "spec", "parentRefs")
+	if named.Kind != gateway {
+		isInMesh := slices.ContainsFunc(parents, func(parent any) bool { return kube.NestedString(parent, "kind") == Service })
+		if named.Namespace == o.ID.Namespace || isInMesh {
+			return nil
+		}
+		r.Target = Target{Kind: grant, Namespace: named.Namespace}
+		return []Reference{r}
+	}
+	r.use.listener = kube.NestedString(fields, "sectionName")
+	if port := fields["port"]; port != nil {
+		r.use.port = fmt.Sprint(port)
+	}
+	hosts := kube.NestedStrings(o.Tree, "spec", "hostnames")
+	if len(parents) > 1 || len(hosts) == 0 { // Each parent may be meant for only some of the names.
+		hosts = []string{strings.Join(hosts, ",")}
+	}
+	for _, host := range hosts {
+		r.use.hosts = host
+		needed = append(needed, r)
+	}
+	return needed
+}
+
+// permits reports whether the spec of a Gateway or a ReferenceGrant permits a use.
+func (o Offer) permits(u use) bool {
+	if o.Kind == grant {
+		isUser := func(from any) bool {
+			isKind := kube.NestedString(from, "group") == gatewayGroup && kube.NestedString(from, "kind") == u.kind
+			return isKind && kube.NestedString(from, "namespace") == u.namespace
+		}
+		isTarget := func(to any) bool {
+			return kube.NestedString(to, "kind") == u.target.Kind && isAnyOr(kube.NestedString(to, "name"), u.target.Name)
+		}
+		return slices.ContainsFunc(kube.Nested[[]any](o.spec, "from"), isUser) && slices.ContainsFunc(kube.Nested[[]any](o.spec, "to"), isTarget)
+	}
+	chosen := group.Where(kube.Nested[[]any](o.spec, "listeners"), func(listener any) bool {
+		return isAnyOr(u.listener, kube.NestedString(listener, "name")) && isAnyOr(u.port, fmt.Sprint(kube.Nested[any](listener, "port")))
+	})
+	return len(chosen) == 0 || slices.ContainsFunc(chosen, u.isAdmittedBy) // A missing listener has a reference of its own.
+}
+
+func isAnyOr(wanted, actual string) bool { return wanted == "" || wanted == actual }
+
+func (u use) isAdmittedBy(listener any) bool {
+	kinds := kube.Nested[[]any](listener, "allowedRoutes", "kinds")
+	takesKind := len(kinds) == 0 || slices.ContainsFunc(kinds, func(entry any) bool { return kube.NestedString(entry, "kind") == u.kind })
+	own := kube.NestedString(listener, "hostname")
+	takesHost := slices.ContainsFunc(strings.Split(u.hosts, ","), func(host string) bool { return coversHost(own, host) || coversHost(host, own) })
+	return takesKind && takesHost && u.mayBeIn(kube.NestedMap(listener, "allowedRoutes", "namespaces"))
+}
+
+// coversHost reports whether a host name is empty, or is another one, or has a wildcard that fits it.
+func coversHost(pattern, host string) bool {
+	suffix, hasWildcard := strings.CutPrefix(pattern, "*")
+	return isAnyOr(pattern, host) || (hasWildcard && strings.HasSuffix(host, suffix))
+}
+
+// mayBeIn reports whether a route may be in the namespaces that a listener allows. Of the labels of a namespace, only that
+// with its name is known.
+func (u use) mayBeIn(namespaces object) bool {
+	const nameLabel = "kubernetes.io/metadata.name"
+	switch kube.NestedString(namespaces, "from") {
+	case "All":
+		return true
+	case "Selector":
+		excludes := func(rule any) bool {
+			excluding := "In"
+			if slices.Contains(kube.NestedStrings(rule, "values"), u.namespace) {
+				excluding = "NotIn"
+			}
+			return kube.NestedString(rule, "key") == nameLabel && kube.NestedString(rule, "operator") == excluding
+		}
+		isExcluded := slices.ContainsFunc(kube.Nested[[]any](namespaces, "selector", "matchExpressions"), excludes)
+		return !isExcluded && isAnyOr(kube.NestedString(namespaces, "selector", "matchLabels", nameLabel), u.namespace)
+	}
+	return u.namespace == u.target.Namespace
+}

@@ -1,0 +1,50 @@
+package assume
+
+import (
+	"path"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+)
+
+// coverage holds what the known apps and the assumed roots account for.
+type coverage struct {
+	// Ledger leaves out the assumed charts and kustomizations: a root chart with its default values does not show what its
+	// other value files do.
+	graph.Ledger
+	apps *graph.Graph
+	// roots holds the folders of those, and environments the value files with which a root chart is compared.
+	roots, environments changeset.Paths
+}
+
+func newCoverage(apps *graph.Graph, pairs []*graph.Pair) coverage {
+	c := coverage{apps: apps, roots: changeset.Paths{}, environments: changeset.Paths{}}
+	var complete []*graph.Pair
+	for _, p := range pairs {
+		switch n := p.Node(); {
+		case !n.Guessed, isProgram(n): // A program has no other values, so it accounts for all that it reads.
+			complete = append(complete, p)
+		case environmentFile.MatchString(path.Base(n.File)):
+			c.environments.Add(n.File)
+			c.roots.Add(path.Dir(n.File))
+		default:
+			c.roots.Add(n.File)
+		}
+	}
+	c.Ledger = apps.NewLedger(complete)
+	return c
+}
+
+// lacks reports whether an Application has to be assumed for a changed file.
+func (c coverage) lacks(name string) bool {
+	if !c.apps.IsUnowned(name, c.Ledger) || c.OnOtherBranch.Covers(name) || c.environments[name] {
+		return false
+	}
+	_, isOmitted := c.apps.Omits(name, c.Ledger)
+	return !isOmitted
+}
+
+// isRoot reports whether an assumed root shows already what a guess would show of a file.
+func (c coverage) isRoot(g *guess, name string) bool {
+	return g.valueFile == "" && (c.roots[g.dir] || c.roots.Covers(name))
+}

@@ -1,0 +1,71 @@
+package preview
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+const ruleIdleTemplate = "template-not-rendered"
+
+// reportIdleTemplates names each changed template whose change shows in no app, if an app renders it with assumed values.
+// The real values may switch the changed lines on, so such an app does not count as having the same objects.
+func reportIdleTemplates(descriptions []*description) {
+	shown := map[string]bool{}
+	templates := map[*description][]string{}
+	for _, c := range descriptions {
+		templates[c] = c.changedTemplates()
+		for _, file := range templates[c] {
+			shown[file] = shown[file] || c.showsChangeOf(file)
+		}
+	}
+	for _, c := range descriptions {
+		idle := group.Where(templates[c], func(file string) bool { return !shown[file] })
+		if len(idle) > 0 && c.Pair.Root().Node().Guessed {
+			c.noteIdleTemplates(idle)
+		}
+	}
+}
+
+// changedTemplates returns the changed templates that can make objects of an app, if both its sides have rendered.
+func (c *description) changedTemplates() (files []string) {
+	if !c.HasObjects() || len(c.After.Releases) == 0 {
+		return nil
+	}
+	read := c.Pair.ReadPaths()
+	for _, file := range c.apps.Changes.Paths {
+		isNeverApplied := path.Base(file) == "NOTES.txt" || strings.Contains(file, "templates/tests/") || changeset.IsDocumentation(file)
+		if read.Covers(file) && !isNeverApplied && changeset.TemplatesOf(c.apps.Work.Tree, file) != "" {
+			files = append(files, file)
+		}
+	}
+	return files
+}
+
+// showsChangeOf reports whether a template prints another text after the change. Any template can include a file of helpers.
+func (c *description) showsChangeOf(file string) bool {
+	_, name, _ := strings.Cut("/"+file, "/templates/")
+	hasHelpers := strings.HasPrefix(path.Base(file), "_") || path.Ext(file) == ".tpl"
+	isPrinted := func(t manifest.Text) bool { return hasHelpers || strings.HasSuffix(t.Source, "templates/"+name) }
+	return !slices.Equal(group.Where(c.Before.Texts, isPrinted), group.Where(c.After.Texts, isPrinted))
+}
+
+func (c *description) noteIdleTemplates(files []string) {
+	const cause, next = "the changed lines render nothing with the assumed values", "pass the real Application with -f"
+	if c.Result == result.Same {
+		const few = 10
+		c.leaveOut(fmt.Errorf("%s, in %s; %s", cause, phrase.List(files, few), next), result.NotCompared)
+		return
+	}
+	for _, file := range files {
+		c.Findings = append(c.Findings, finding.Finding{Rule: ruleIdleTemplate, Severity: finding.Info, App: c.Name, File: file, Message: cause, Next: next})
+	}
+}

@@ -1,0 +1,198 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// risk is a risk of an app, in the words of its table.
+type risk struct{ app, object, detail, reason string }
+
+// riskKind holds the words for one kind of risk. The table of a severe kind, such as data loss, is never shortened.
+type riskKind struct {
+	assess.RiskKind
+	noun, verb, title string
+	isSevere          bool
+}
+
+// riskKinds returns the kinds in the order of a report.
+func riskKinds() []riskKind {
+	return []riskKind{
+		{assess.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", true},
+		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
+		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
+		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", true},
+		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", true},
+		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", true},
+		{assess.LeavesNodes, "DaemonSet", "on fewer nodes", "THESE LEAVE SOME NODES", true},
+		{assess.Prune, "object", "pruned", "PRUNED", false},
+		{assess.Restart, "workload", "restarted", "RESTARTED", false},
+		{assess.Image, "image", "changed", "IMAGES", false},
+	}
+}
+
+// isRoutine reports whether most changes have a kind of risk on purpose.
+func isRoutine(kind assess.RiskKind) bool { return kind == assess.Restart || kind == assess.Image }
+
+// riskSection is what a report says of the risks of its apps.
+type riskSection struct {
+	// summary is a sentence that counts them, or "".
+	summary  string
+	isSevere bool
+	// tables has one for each kind. On a page, a long table of routine risks is among the laterTables instead. Those follow
+	// the changes, so that the first screen has room for these.
+	tables, laterTables []report.Group
+}
+
+func (s riskSection) allTables() []report.Group { return slices.Concat(s.tables, s.laterTables) }
+
+func (v View) risks(apps []result.App) (section riskSection) {
+	const fewRows = 3
+	found := v.risksByKind(apps)
+	var parts []string
+	for _, kind := range riskKinds() {
+		list := found[kind.RiskKind]
+		if len(list) == 0 {
+			continue
+		}
+		parts = append(parts, kind.counts(list)...)
+		section.isSevere = section.isSevere || kind.isSevere
+		if table := v.riskTable(kind, list); v.Page && isRoutine(kind.RiskKind) && len(table.Rows) > fewRows {
+			section.laterTables = append(section.laterTables, table)
+		} else {
+			section.tables = append(section.tables, table)
+		}
+	}
+	if len(parts) > 0 {
+		section.summary = "Risks: " + strings.Join(parts, ", ") + "."
+	}
+	return section
+}
+
+func (v View) risksByKind(apps []result.App) map[assess.RiskKind][]risk {
+	found := map[assess.RiskKind][]risk{}
+	for _, a := range apps {
+		for _, r := range a.Risks {
+			name := ""
+			if r.Reason != "" {
+				name = declaredKind(a) + " " + cmp.Or(a.Application, a.Name)
+			}
+			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next)})
+		}
+		for _, o := range a.Objects {
+			for _, r := range o.Risks {
+				if v.Page && isRoutine(r.Kind) { // A page states its assumptions once.
+					r.Condition = strings.TrimLeft(strings.TrimPrefix(r.Condition, result.IfDeployed), ", ")
+				}
+				detail := phrase.Join("; ", r.Detail, r.Condition)
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next)})
+			}
+		}
+	}
+	return found
+}
+
+// counts returns the phrases that count some risks of the kind, such as "2 objects pruned".
+func (kind riskKind) counts(list []risk) (parts []string) {
+	count := len(list)
+	switch kind.RiskKind {
+	case assess.Image:
+		count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
+	case assess.Refused, assess.Immutable, assess.BrokenReference: // An object has a risk for each reason.
+		count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
+	}
+	unknown := len(group.Where(list, func(r risk) bool { return r.object == "" }))
+	if count > unknown {
+		parts = append(parts, finding.Count(count-unknown, kind.noun)+" "+kind.verb)
+	}
+	if unknown > 0 {
+		parts = append(parts, finding.Count(unknown, "app")+" deleted with unknown objects")
+	}
+	return parts
+}
+
+func (v View) riskTable(kind riskKind, list []risk) report.Group {
+	table := report.Table(kind.title)
+	if v.Page {
+		table.Header = []string{"App", strings.ToUpper(kind.noun[:1]) + kind.noun[1:]}
+	}
+	key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
+	switch kind.RiskKind {
+	case assess.Image:
+		key = func(r risk) string { return r.detail }
+	case assess.Restart:
+		key = func(r risk) string { return r.app }
+		if !v.Wide { // With these column kinds, a terminal cuts a long row instead of wrapping it.
+			table = table.With(report.Name, report.Prose)
+		}
+	}
+	for _, same := range group.By(list, key) {
+		switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
+		case kind.RiskKind == assess.Image:
+			table.Row(where, shortImages(same[0].detail))
+		case kind.isSevere:
+			for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
+				table.Row(where, phrase.Join(": ", name, same[0].detail))
+			}
+			if same[0].reason != "" {
+				table.Row("", same[0].reason)
+			}
+		default:
+			table.Row(where, v.objectsByDetail(same))
+		}
+	}
+	if more := len(table.Rows) - v.few(); !kind.isSevere && more > 1 && !v.Wide {
+		table.Rows = append(table.Rows[:v.few()], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
+	}
+	return table
+}
+
+// objectsByDetail names the objects of some risks in one line, with each detail once.
+func (v View) objectsByDetail(risks []risk) string {
+	var parts []string
+	for _, same := range group.By(risks, func(r risk) string { return r.detail }) {
+		objects := report.Distinct(same, func(r risk) string { return r.object })
+		parts = append(parts, phrase.Join(": ", v.pick(phrase.List(objects, 2), v.list(objects)), same[0].detail))
+	}
+	return strings.Join(parts, "; ")
+}
+
+// shortImages shortens a change of an image whose repository stays the same. For example, "nginx:1.0 → nginx:1.1"
+// becomes "nginx:1.0 → 1.1".
+func shortImages(change string) string {
+	before, after, _ := strings.Cut(change, " → ")
+	name, _, _ := strings.Cut(before, "@") // Drop the digest.
+	colon := strings.LastIndex(name, ":")
+	hasTag := colon > strings.LastIndex(name, "/") // A colon before a slash belongs to a registry's port.
+	if hasTag {
+		repository := name[:colon+1] // with the colon, as in "nginx:"
+		if tag := strings.TrimPrefix(after, repository); !strings.Contains(tag, "/") {
+			after = tag
+		}
+	}
+	return phrase.Join(" → ", before, after)
+}
+
+// shortName names an object in a table of risks, whose rows must fit a screen. The changes below have its full name.
+func shortName(o result.Object, kind assess.RiskKind) string {
+	switch {
+	case kind == assess.Restart:
+		return o.Name
+	case o.Kind == "CustomResourceDefinition":
+		return "CRD " + o.Name
+	case kind == assess.Prune:
+		return o.Kind + " " + o.Name
+	}
+	return objectName(o)
+}
+
+func objectName(o result.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
