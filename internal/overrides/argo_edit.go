@@ -137,7 +137,7 @@ func checkPlaced(checked App, placed *argoapps.Stack) error {
 		return nil
 	}
 	file, _ := placed.Locate(differences[0])
-	return fmt.Errorf("%s would get another value than the wanted one, and nothing was written; edit %s by hand",
+	return fmt.Errorf("%s would get another value than the wanted one, as after a $ in a parameter or in a second YAML document; edit %s by hand",
 		checked.Detector.MaskPath(differences[0]), cmp.Or(file, "the app's values"))
 }
 

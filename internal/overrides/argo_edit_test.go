@@ -184,6 +184,10 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: own + parameter, files: files{ownFile: "size: a\n"}, request: &customedit.Request{Unset: keys("size")},
 			want: []string{appsFile + " -parameters:", appsFile + " -- name: size", appsFile + " -value: big # Raised."},
 		},
+		"--unset leaves the values hidden that Argo CD ignores": {
+			helm: "values: 'other: 1'\nvaluesObject:\n  size: a\n", request: &customedit.Request{Unset: keys("size")},
+			want: []string{appsFile + " -valuesObject:", appsFile + " -size: a", appsFile + " +valuesObject: {}"},
+		},
 		"--unset leaves a shared file":  {helm: own, files: files{sharedFile: "size: a\n"}, request: &customedit.Request{Unset: keys("size")}, wantNoPlace: "other apps read it"},
 		"--unset leaves a shared chart": {helm: own, request: &customedit.Request{Unset: keys("size")}},
 		"--remove takes all layers": {
@@ -213,6 +217,17 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestInlineValuesKeepTheirOtherBytes(t *testing.T) {
+	t.Parallel()
+	apps := shopAndBlog("web", "values: |\n  # Saved on Windows.\r\n  \n  size: a\n  other: 1\n")
+	repo := openArgoFolder(t, t.TempDir(), "", previewtest.Join(allValuesChart("web", ""), previewtest.Files{appsFile: apps, sharedFile: ""}))
+	defer repo.Close()
+	edits, err := EditApps(t.Context(), repo, []string{"shop"}, EditRequest{Request: setting("size=new")})
+	fixture.Check(t, err)
+	edited := strings.Replace(string(edits.Apps[0].files.editable().after), "new\r", "new", 1) // The edited line may end either way.
+	same(t, "the file", edited, strings.Replace(apps, "size: a", "size: new", 1))
 }
 
 // drawLayer returns the text of a layer that sets some of a few keys, with comments.

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aymanbagabas/go-udiff"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -86,12 +88,12 @@ func findManifest(file string, text []byte, number int) (manifestText, error) {
 
 // editField returns a YAML document with changes of the values in a field of an Application's Helm options.
 func editField(place Place, document []byte, field values.Path, changes []Change) ([]byte, error) {
-	if place.Field == render.FieldValuesObject {
-		return editValues(place.File, document, field, changes)
-	}
 	parsed, err := values.Parse(place.File, document)
 	if err != nil {
 		return nil, err
+	}
+	if place.Field == render.FieldValuesObject {
+		return editValuesObject(parsed, document, field, changes)
 	}
 	old := tree.At(parsed.Values, field)
 	if place.Field == render.FieldParameters {
@@ -109,25 +111,52 @@ func editField(place Place, document []byte, field values.Path, changes []Change
 		edited = bytes.TrimSuffix(edited, []byte("\n"))
 	}
 	edited, err = editValues(place.File, document, nil, []Change{{Key: field, Value: string(edited)}})
-	return withBlankLinesOf(document, edited), err
-}
-
-// blankLine matches a line that has at most spaces, without its line ending.
-var blankLine = regexp.MustCompile(`(?m)^ *\r?$`)
-
-// withBlankLinesOf gives the blank lines of an edited text the spaces that they had before, if the edit has added and removed
-// none. A block scalar is written again as a whole, and so loses those spaces.
-func withBlankLinesOf(before, edited []byte) []byte {
-	old := blankLine.FindAll(before, -1)
-	if len(old) != len(blankLine.FindAll(edited, -1)) {
-		return edited
+	if err != nil {
+		return nil, err
 	}
-	return blankLine.ReplaceAllFunc(edited, func([]byte) []byte {
-		next := old[0]
-		old = old[1:]
-		return next
-	})
+	return withUnchangedLinesOf(document, edited), nil
 }
+
+// editValuesObject is editField for helm.valuesObject. If that hides helm.values, it stays as {} when it loses its last key,
+// because Argo CD would otherwise start to read those values.
+func editValuesObject(parsed *values.Document, document []byte, field values.Path, changes []Change) ([]byte, error) {
+	edited, err := editValues(parsed.Name, document, field, changes)
+	helm := tree.At(parsed.Values, field[:len(field)-1])
+	if err != nil || kube.NestedString(helm, render.FieldValues) == "" {
+		return edited, err
+	}
+	after, err := values.Parse(parsed.Name, edited)
+	if err != nil {
+		return nil, err
+	}
+	if kube.NestedMap(tree.At(after.Values, field)) != nil {
+		return edited, nil
+	}
+	return editValues(parsed.Name, edited, nil, []Change{{Key: field, Value: map[string]any{}}})
+}
+
+// invisible matches the spaces of a blank line, and the carriage return at the end of a line.
+var invisible = regexp.MustCompile(`(?m)^ *\r?$|\r$`)
+
+// withUnchangedLinesOf gives the lines that an edit has left alone their old bytes. A block scalar is written again as a
+// whole, and so loses the spaces of its blank lines, and any line ending that differs from the others.
+func withUnchangedLinesOf(before, edited []byte) []byte {
+	oldLines, newLines := bytes.SplitAfter(before, []byte("\n")), bytes.SplitAfter(edited, []byte("\n"))
+	old := invisible.ReplaceAllString(string(before), "")
+	var lines [][]byte
+	end := 0
+	for _, change := range udiff.Lines(old, invisible.ReplaceAllString(string(edited), "")) {
+		kept, removed, added := countLines(old[end:change.Start]), countLines(old[change.Start:change.End]), countLines(change.New)
+		lines = append(lines, oldLines[:kept]...)
+		lines = append(lines, newLines[kept:kept+added]...)
+		oldLines = oldLines[kept+removed:]
+		newLines = newLines[kept+added:]
+		end = change.End
+	}
+	return bytes.Join(append(lines, oldLines...), nil)
+}
+
+func countLines(text string) int { return len(slices.Collect(strings.Lines(text))) }
 
 // editValues returns a YAML document with changes of the values below a path.
 func editValues(name string, text []byte, below values.Path, changes []Change) ([]byte, error) {
