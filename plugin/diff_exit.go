@@ -46,9 +46,12 @@ func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions
 	}
 	// The scripts in ci/ look for these words to see that a run passes only because of the flag.
 	passes := "Passes --fail-on " + strings.Join(failOn, ",")
-	failed := slices.ContainsFunc(previewed.Apps, func(a result.App) bool { return a.Result == result.Failed })
-	if failed || previewed.Incomplete() {
+	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && !a.Untouched) }
+	switch {
+	case slices.ContainsFunc(previewed.Apps, isUnknown):
 		return passes + ", but the risks of what failed or was not compared are unknown."
+	case previewed.Incomplete():
+		return passes + ", with the assumptions below."
 	}
 	return passes + "."
 }

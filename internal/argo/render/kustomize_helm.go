@@ -135,10 +135,7 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 		found = found.with(wordsOf(file.Text))
 		c.valueFiles = append(c.valueFiles, file)
 	}
-	w.valueParsers = append(w.valueParsers, func() error {
-		_, err := c.values()
-		return err
-	})
+	w.valueParsers = append(w.valueParsers, c.parseValueFiles)
 	found.declaration = found.declaration || entry.Name == appsChart
 	if checkout.Files == nil {
 		w.Declares = max(w.Declares, found.likelihood())
@@ -273,4 +270,14 @@ func (c *inflatedChart) values() (merged map[string]any, err error) {
 		merged = values.Merge(merged, document.Values)
 	}
 	return merged, nil
+}
+
+// parseValueFiles returns the error of the first value file that does not parse. One inside a missing chart has no text.
+func (c *inflatedChart) parseValueFiles() error {
+	for _, file := range c.valueFiles {
+		if _, err := c.loader.Helm.Parse(file.Name, file.Text); err != nil {
+			return err
+		}
+	}
+	return nil
 }

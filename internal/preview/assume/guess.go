@@ -125,10 +125,13 @@ func loadGuesses(ctx context.Context, guesses []*guess) {
 // then the report shows it as failed.
 func (g *guess) failure(ctx context.Context) error {
 	before, after := failure(ctx, g.before), failure(ctx, g.after)
-	isNew := len(g.before.Inputs) == 0
-	if g.isKustomization && !isNew { // It takes no values, so the report can say of each side whether it builds.
+	switch worse := graph.Worse(before, after); {
+	case worse != nil && g.isComponent():
+		return errors.New("it is a component, and no kustomization that builds here includes it")
+	case g.isKustomization: // It takes no values, so the report can say of each side whether it builds.
 		return nil
 	}
+	isNew := len(g.before.Inputs) == 0
 	startsToFail := before == nil && after != nil && !graph.IsSkipped(after)
 	if isNew || !startsToFail {
 		return graph.Worse(before, after)
@@ -154,6 +157,19 @@ func failure(ctx context.Context, n *graph.Node) error {
 		return nil
 	}
 	return err
+}
+
+// isComponent reports whether the guess is a Kustomize component, which need not build by itself.
+func (g *guess) isComponent() bool {
+	for _, n := range []*graph.Node{g.after, g.before} {
+		for _, name := range render.KustomizationFiles() {
+			text, _ := n.Side.Tree.ReadFile(path.Join(g.dir, name)) // A folder has at most one of them.
+			if fields, _ := values.DecodeObject(name, text); fields["kind"] == "Component" {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // showsChange reports whether the report can tell what the change does to a guess: it renders on both sides, or starts to fail.
@@ -194,4 +210,20 @@ func withoutOwned(guesses []*guess) []*guess {
 		kept = append(kept, g)
 	}
 	return kept
+}
+
+// withoutIncluded drops each kustomization that another of the guesses builds on, if that one shows the change.
+func withoutIncluded(ctx context.Context, guesses []*guess) []*guess {
+	included := changeset.Paths{}
+	for _, g := range guesses {
+		if _, err := g.after.Objects(ctx); err != nil || !g.showsChange(ctx) {
+			continue
+		}
+		for name := range readBy(g.after) {
+			if render.IsKustomization(path.Base(name)) && path.Dir(name) != g.dir {
+				included.Add(path.Dir(name))
+			}
+		}
+	}
+	return group.Where(guesses, func(g *guess) bool { return !included[g.dir] })
 }

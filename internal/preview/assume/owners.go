@@ -24,6 +24,7 @@ const defaultNamespace = "default"
 // ownerGuesser looks for the apps of unowned files.
 type ownerGuesser struct {
 	overlays
+	covered coverage
 	// guesses holds the guesses so far, and byWhat the same by their descriptions.
 	guesses []*guess
 	byWhat  map[string]*guess
@@ -33,31 +34,9 @@ type ownerGuesser struct {
 // if none of those shows its change, the nearest chart, kustomization or folder. It also returns why an Application that was
 // assumed for a file is of no use, by the file.
 func Owners(ctx context.Context, apps *graph.Graph, known []*graph.Pair) (roots []*graph.Pair, failed map[string]error) {
-	w := &ownerGuesser{overlays: newOverlays(guesser{apps}), byWhat: map[string]*guess{}}
-	covered := newCoverage(apps, known)
-	files := group.Where(w.Changes.Paths, covered.lacks)
-	shown := changeset.Paths{}
-	for _, name := range files {
-		for _, dir := range w.outermost(ctx, name) {
-			w.add(guessKustomization(dir), name, covered)
-			if covered.roots[dir] {
-				shown.Add(name)
-			}
-		}
-	}
-	w.try(ctx)
-
-	for _, g := range w.guesses {
-		if g.showsChange(ctx) {
-			shown.Add(g.files...)
-		}
-	}
-	for _, name := range slices.DeleteFunc(files, shown.Covers) {
-		if g := w.guessNearest(ctx, name, covered.Ledger); g != nil {
-			w.add(g, name, covered)
-		}
-	}
-	w.try(ctx)
+	w := &ownerGuesser{overlays: newOverlays(guesser{apps}), covered: newCoverage(apps, known), byWhat: map[string]*guess{}}
+	unshown := w.addOutermost(ctx, group.Where(w.Changes.Paths, w.covered.lacks))
+	w.addNearest(ctx, unshown)
 
 	failed = map[string]error{}
 	for _, g := range group.Where(w.guesses, func(g *guess) bool { return g.failed != nil }) {
@@ -71,9 +50,42 @@ func Owners(ctx context.Context, apps *graph.Graph, known []*graph.Pair) (roots 
 	return roots, failed
 }
 
+// addOutermost assumes the outermost kustomizations of some files, and returns the files whose change none of them shows.
+func (w *ownerGuesser) addOutermost(ctx context.Context, files []string) (unshown []string) {
+	shown := changeset.Paths{}
+	for _, name := range files {
+		for _, dir := range w.outermost(ctx, name) {
+			w.add(guessKustomization(dir), name)
+			if w.covered.roots[dir] {
+				shown.Add(name)
+			}
+		}
+	}
+	w.try(ctx, w.guesses)
+	for _, g := range w.guesses {
+		if g.showsChange(ctx) {
+			shown.Add(g.files...)
+		}
+	}
+	return slices.DeleteFunc(files, shown.Covers)
+}
+
+// addNearest assumes the nearest chart, kustomization or folder of some files.
+func (w *ownerGuesser) addNearest(ctx context.Context, files []string) {
+	first := len(w.guesses)
+	for _, name := range files {
+		if g := w.guessNearest(ctx, name, w.covered.Ledger); g != nil {
+			w.add(g, name)
+		}
+	}
+	added := w.guesses[first:]
+	w.try(ctx, added)
+	w.guesses = slices.Concat(w.guesses[:first], withoutIncluded(ctx, added))
+}
+
 // add lets a guess account for a file. All files of a chart, a kustomization or a folder share one guess.
-func (w *ownerGuesser) add(g *guess, name string, covered coverage) {
-	if covered.isRoot(g, name) {
+func (w *ownerGuesser) add(g *guess, name string) {
+	if w.covered.isRoot(g, name) {
 		return
 	}
 	if w.byWhat[g.what] == nil {
@@ -83,16 +95,15 @@ func (w *ownerGuesser) add(g *guess, name string, covered coverage) {
 	w.byWhat[g.what].files = append(w.byWhat[g.what].files, name)
 }
 
-// try renders the guesses that were added since its last call.
-func (w *ownerGuesser) try(ctx context.Context) {
-	added := group.Where(w.guesses, func(g *guess) bool { return g.after == nil })
-	for _, g := range added {
-		w.assumeVariables(ctx, g)
+// try renders some guesses, and records why one is of no use.
+func (r guesser) try(ctx context.Context, guesses []*guess) {
+	for _, g := range guesses {
+		r.assumeVariables(ctx, g)
 		d := g.declare(defaultNamespace)
-		g.place(w.guesser, d, d)
+		g.place(r, d, d)
 	}
-	loadGuesses(ctx, added)
-	_ = concurrent.Each(ctx, added, func(_ int, g *guess) { g.failed = g.failure(ctx) })
+	loadGuesses(ctx, guesses)
+	_ = concurrent.Each(ctx, guesses, func(_ int, g *guess) { g.failed = g.failure(ctx) })
 }
 
 // assumeVariables gives a guessed folder the external variables that its Jsonnet files ask for, on either side.

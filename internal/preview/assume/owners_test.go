@@ -189,9 +189,14 @@ func TestOwnersOfKustomizations(t *testing.T) {
 			base: base, change: files{"cache/base/kustomization.yaml": "resources: [gone.yaml]"},
 			want: []guess{{"the kustomization cache/base", "a=1", "fails"}},
 		},
-		"a new kustomization that does not build has no owner": {
-			change:  overlay,
-			useless: map[string]string{"cache/dev/kustomization.yaml": "the kustomization cache/dev"},
+		"a new overlay that does not build fails": {change: overlay, want: []guess{{"the kustomization cache/dev", "", "fails"}}},
+		"a component that nothing includes need not build": {
+			change:  files{"large/kustomization.yaml": "{apiVersion: kustomize.config.k8s.io/v1alpha1, kind: Component, replicas: [{name: a, count: 2}]}"},
+			useless: map[string]string{"large/kustomization.yaml": "the kustomization large"},
+		},
+		"below an overlay that is not available, each change is shown once": {
+			change: join(base, overlay, files{"all/kustomization.yaml": "resources: [../cache/dev, 'https://git.example.test/other.git//a']"}),
+			want:   []guess{{"the kustomization all", "", "fails"}, {"the kustomization cache/dev", "", "dev-a=1"}},
 		},
 	})
 }
