@@ -44,7 +44,7 @@ func newProbes(n, other *graph.Node) (probes []*probe) {
 
 // open renders the source, unless that has been done, and reads its Secrets.
 func (p *probe) open(ctx context.Context) {
-	texts, err := p.in.Objects(ctx)
+	texts, err := p.in.ObjectsReusing(ctx, nil, &p.parsed)
 	p.loaded, _ = p.in.Release() // The render has the same error.
 	if p.loaded != nil {
 		p.Supplied = p.loaded.Values

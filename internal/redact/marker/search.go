@@ -36,7 +36,7 @@ type search struct {
 }
 
 // Secrets returns the candidates that reach the data of a Secret, or of a Secret template in another object. The
-// candidates must be from Values(r.Effective). If none of them does, that takes one render, and none without a Secret.
+// candidates must be from Values(r.Effective). If none of them does, that takes one or two renders, and none without a Secret.
 //
 // A candidate that cannot be tested counts as a secret: the chart rejects all its markers, the search is at its limit,
 // or ctx is done.
@@ -61,7 +61,8 @@ func (r Release) Secrets(ctx context.Context, candidates []Value) []Value {
 			open = append(open, v)
 		}
 	}
-	return append(secrets, s.bisect(ctx, open)...)
+	copies, open := s.splitCopies(ctx, open)
+	return slices.Concat(secrets, copies, s.bisect(ctx, open))
 }
 
 // holdsVerbatim reports whether a Secret has the very text of a value, and cannot have it by chance.

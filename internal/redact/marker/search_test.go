@@ -105,6 +105,12 @@ func TestSecrets(t *testing.T) {
 		"a generated key is a secret if it is written, and a word names a setting": {
 			template: secret + "a: {{ toYaml .Values.users | sha1sum }}\n  b: x{{ .Values.hosts.k3j4h5g6f7.tls }}",
 			values:   "{users: {q8w7e6r5t4: true, limit: true}, hosts: {k3j4h5g6f7: {tls: true}}}", want: []string{"users.q8w7e6r5t4"}},
+		"a copied list hides neither a hashed twin, nor one that is cut": {
+			template: secret + "a: {{ toYaml .Values.list | quote }}\n  b: {{ .Values.b | sha1sum }}{{ .Values.c | trunc 5 }}",
+			values:   "{list: [ferry, heron], b: ferry, c: heron, d: ferry}", want: []string{"b", "c", "list[0]", "list[1]"}},
+		"a copied list whose items the chart checks": {
+			template: secret + `a: {{ range .Values.list }}{{ if gt (len .) 5 }}{{ fail "no" }}{{ end }}{{ . }}{{ end }}`,
+			values:   "{list: [ferry, heron], b: ferry}", want: []string{"list[0]", "list[1]"}},
 		"an item of a default list": {
 			template: secret + "a: {{ (index .Values.list 1).x | sha1sum }}", want: []string{"list[1].x"},
 			files: map[string]string{"values.yaml": "list: [{x: ferry}, {x: walnut, z: other}]"}},
@@ -151,7 +157,9 @@ func TestRenders(t *testing.T) {
 	}{
 		"without a Secret, there is nothing to test": {"apiVersion: v1\nkind: Pod\nmetadata: {name: a}", 0, 0},
 		"one render clears all":                      {secret + "a: x", 0, 1},
-		"one secret takes two for each halving":      {secret + "a: {{ .Values.k77 }}", 1, 20},
+		"one secret takes two for each halving":      {secret + "a: {{ .Values.k77 | upper }}", 1, 20},
+		"a copy is told from its twins at once":      {secret + "a: {{ .Values.k77 }}", 1, 2},
+		"one render finds all copies":                {secret + "a: {{ toYaml .Values | quote }}", 512, 1},
 		"what is left at the limit is secret":        {secret + "a: {{ toYaml .Values | sha1sum }}", 512, 100},
 	} {
 		t.Run(name, func(t *testing.T) {
