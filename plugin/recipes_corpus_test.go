@@ -19,28 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// promise says that a field of an object, as helm template renders it, matches a pattern.
-type promise struct{ app, chart, object, field, pattern string }
-
-var recipePromises = map[string]promise{
-	"More memory":             {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "resources.limits.memory", `^"2Gi"$`},
-	"A node pool":             {"harbor/harbor", "harbor", "StatefulSet/harbor-trivy", podSpec + "nodeSelector", `"lke.linode.com/pool-id":"1234"`},
-	"No CPU limit":            {"argocd/argocd", "argocd", "Deployment/argocd-repo-server", mainContainer + "resources.limits", `^\{"memory":"\w+"\}$`},
-	"An environment variable": {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "env[name=LOG_LEVEL].value", `^"debug"$`},
-	"An annotation with dots": {"cert-manager/cert-manager", "cert-manager", "Deployment/cert-manager", "spec.template.metadata.annotations", `"example.com/owner":"platform"`},
-	"Another registry":        {"cert-manager/cert-manager", "cert-manager", "Deployment/cert-manager", mainContainer + "image", `^"registry.example.com/jetstack/`},
-	"A line of configuration": {"argocd/argocd", "argocd", "ConfigMap/argocd-rbac-cm", `data["policy.csv"]`, `role:image-updater.*\\ng, auditors, role:readonly`},
-	// This is "legacy.example.com" in base64, at each of its three offsets.
-	"A scrape job": {
-		"monitoring/prometheus-operator", "kube-prometheus-stack", "Secret/po-prometheus-scrape-confg", "data",
-		"ZWdhY3kuZXhhbXBsZS5j|Z2FjeS5leGFtcGxlLmNv|bGVnYWN5LmV4YW1wbGUu",
-	},
-	"A larger volume":   {"harbor/harbor", "harbor", "StatefulSet/harbor-trivy", "spec.volumeClaimTemplates[0].spec.resources.requests.storage", `^"10Gi"$`},
-	"An extra manifest": {"argocd/argocd", "argocd", "ConfigMap/contacts", "data.team", `^"platform"$`},
-	"An undo":           {"cert-manager/cert-manager", "cert-manager", "Deployment/cert-manager", mainContainer + "image", `^"quay.io/jetstack/`},
-	"The next upgrade":  {"harbor/harbor", "harbor", "Deployment/harbor-core", mainContainer + "resources.limits.memory", `^"2Gi"$`},
-}
-
 // recipeOutputs holds a pattern for all that a recipe prints, if the recipe changes nothing.
 var recipeOutputs = map[string]string{"Containers without limits": `\A(\S+/\S+ +\w+/\S+ .* <none>\n)+\z`}
 
@@ -57,22 +35,13 @@ func TestRecipes(t *testing.T) {
 	if err != nil {
 		t.Skip("neither HELM nor the PATH has the helm program")
 	}
-	page, err := os.ReadFile(filepath.Join("..", "docs", "guide", "recipes.md"))
-	if err != nil {
-		t.Fatal(err)
+	prepareForRecipes(t, r)
+	recipes := readRecipes(t)
+	if known := len(recipePromises) + len(recipeOutputs); len(recipes) != known {
+		t.Fatalf("the page has %d recipes, and the test %d", len(recipes), known)
 	}
-	inClone(t, r, `echo "inputs: {charts: `+r.charts+`}" >>.apl.yaml; git commit -qam 'Name the charts'
-		git clone -q --bare . ../values.git; git remote add origin ../values.git; git push -qu origin main
-		echo 'grep -q auditors "$1" || echo "  g, auditors, role:readonly" >>"$1"' >../editor.sh`)
-
-	sections := strings.Split(string(page), "\n## ")[1:]
-	if known := len(recipePromises) + len(recipeOutputs); len(sections) != known {
-		t.Fatalf("the page has %d recipes, and the test %d", len(sections), known)
-	}
-	for _, section := range sections {
-		title, text, _ := strings.Cut(section, "\n")
-		_, commands, _ := strings.Cut(text, "```sh\n")
-		commands, _, _ = strings.Cut(commands, "```")
+	for _, one := range recipes {
+		title, commands := one.title, one.commands
 		t.Run(title, func(t *testing.T) {
 			if count := strings.Count(commands, "\n") - strings.Count(commands, "\\\n"); count > 2 {
 				t.Errorf("the recipe has %d commands", count)
@@ -100,22 +69,6 @@ func TestRecipes(t *testing.T) {
 			}
 		})
 	}
-}
-
-// inClone runs commands in the values repo, stops at the first that fails, and returns their output.
-func inClone(t *testing.T, r *platformRepo, commands string) string {
-	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "sh", "-ec", strings.ReplaceAll(commands, "kubectl apl ", "kubectl-apl "))
-	cmd.Dir = r.dir
-	cmd.Env = []string{"EDITOR=sh " + filepath.Join(r.dir, "..", "editor.sh")}
-	for name, value := range quietEnv(t) {
-		cmd.Env = append(cmd.Env, name+"="+value)
-	}
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		t.Fatalf("%s: %v\n%.4000s", commands, err, out)
-	}
-	return string(out)
 }
 
 // previewUpgrade runs that recipe, and returns the folder with the charts of the new version.

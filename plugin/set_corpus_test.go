@@ -53,11 +53,6 @@ func renderedField(t *testing.T, r *platformRepo, app, object, field string) str
 	return phrase.JSON(merge.At(objects[i].Tree, path))
 }
 
-const (
-	podSpec       = "spec.template.spec."
-	mainContainer = podSpec + "containers[0]."
-)
-
 // TestWhyOnARealPlatform changes the first key that why names for a field, and expects the field to change.
 func TestWhyOnARealPlatform(t *testing.T) {
 	r, run := realPlatform(t)
