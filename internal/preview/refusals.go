@@ -75,6 +75,7 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]
-		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: "it is invalid in the base too: " + p.Message}, p)
+		const inherited = "it was invalid before your change, and the app cannot sync until that is fixed: "
+		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: inherited + p.Message}, p)
 	}
 }

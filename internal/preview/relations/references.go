@@ -111,7 +111,11 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 	if unknown != nil {
 		const few = 5
 		message := "nothing that was rendered provides " + phrase.List(unknown, few)
-		problems = append(problems, newNote(p, RuleUnknownReference, finding.Info, message, "make sure that the cluster has what git lacks"))
+		next := "create them before this syncs"
+		if len(unknown) == 1 {
+			next = "create the " + unknown[0] + " before this syncs"
+		}
+		problems = append(problems, newNote(p, RuleUnknownReference, finding.Info, message, next))
 	}
 	return onePerReason(problems)
 }

@@ -16,7 +16,7 @@ func (v View) Images(list *export.ImageList) *report.Report {
 	verdict := fmt.Sprintf("%s in %s.", finding.Count(len(images), "image"), finding.Count(len(apps), "app"))
 	r := newReport(verdict, nil, v.ImageTable(list))
 	if slices.ContainsFunc(list.Items, isPassedOn) {
-		r.Summary = "One that is passed on stands in an argument, a variable or a ConfigMap."
+		r.Summary = `The images marked "indirect" are named in an argument, a variable or a ConfigMap.`
 	}
 	return r
 }
@@ -40,7 +40,7 @@ func (v View) ImageTable(list *export.ImageList) report.Group {
 			row = append(row, v.list(item.Objects))
 		}
 		if item.PassedOn {
-			row = append(row, "passed on")
+			row = append(row, "indirect")
 		}
 		table.Row(row...)
 	}

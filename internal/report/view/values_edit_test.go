@@ -183,9 +183,9 @@ func TestCauseComesBeforeChanges(t *testing.T) {
 
 func TestOldMistakeIsTheCauseOfMayNotSync(t *testing.T) {
 	effect := restartedByChecksum()
-	effect.Apps[0].Findings = []finding.Finding{{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: "it is invalid in the base too"}}
+	effect.Apps[0].Findings = []finding.Finding{{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: "it was invalid before your change"}}
 	lines := strings.Split(asText(View{}.Edits(editWith(effect))), "\n")
-	if !strings.HasPrefix(lines[0], "Warning: this change may not sync.") || !strings.Contains(lines[2], "invalid in the base too") {
+	if !strings.HasPrefix(lines[0], "Warning: this change may not sync.") || !strings.Contains(lines[2], "invalid before your change") {
 		t.Errorf("the cause does not follow the verdict:\n%s", strings.Join(lines, "\n"))
 	}
 }
