@@ -141,8 +141,8 @@ check-krew: ## Do what krew does, for this machine's platform alone
 ## Development
 
 .PHONY: demo
-demo: build ## Migrate the recorded platform of testdata/ in a scratch folder, and show every step
-	BIN='$(CURDIR)/$(BIN)' hack/demo/demo.sh
+demo: build ## Show a move, an edit, its undo, a refused mistake and a preview, in a scratch folder
+	@BIN='$(CURDIR)/$(BIN)' hack/demo/demo.sh
 
 .PHONY: check-readme
 check-readme: build ## Fail when the output or the picture in the README is not what the demo prints

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 )
 
-// maxCached limits the schemas in a Cache. A platform has about 60 charts, and a cluster's catalog at most 1,000.
+// maxCached limits the schemas in a Cache. A platform has about 45 charts, and a cluster's catalog at most 1,000.
 const maxCached = 1_000
 
 // Cache holds compiled schemas and compile errors, keyed by the schema's text. The zero Cache is ready to use and safe
