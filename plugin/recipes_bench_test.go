@@ -43,7 +43,7 @@ func BenchmarkSetAllApps(b *testing.B) {
 	r, program := platformForRecipes(b)
 	ours := func() time.Duration {
 		out, took := timedInClone(b, r, program, "kubectl apl set node-selector --all pool=a --keep-going || [ $? = 1 ]")
-		if !strings.Contains(out, "harbor-core") || !strings.Contains(out, "add --write") {
+		if !strings.Contains(out, "harbor/harbor") || !strings.Contains(out, "add --write") {
 			b.Fatalf("want an edit that can be written:\n%.2000s", out)
 		}
 		return took

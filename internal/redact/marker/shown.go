@@ -10,9 +10,11 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Shown holds the texts that a report would show if nothing were masked. The zero value holds none. Once it is filled,
@@ -63,6 +65,14 @@ func (s *Shown) AddName(text string) {
 // mask.Shorten leaves around the first difference.
 func (s *Shown) AddChange(before, after any) {
 	const context = 100 // bytes
+	oldItems, _ := before.([]any)
+	newItems, _ := after.([]any)
+	if skipped := countSkippedItems(oldItems, newItems); skipped > 0 {
+		// Their plain words, such as the "password" of a secretKeyRef, would have many other apps rendered for nothing.
+		s.walk(oldItems[:skipped], s.addContent)
+		s.AddValue([]any{oldItems[skipped:], newItems[skipped:]})
+		return
+	}
 	was, wasText := before.(string)
 	is, isText := after.(string)
 	if !wasText || !isText || !strings.Contains(was, "\n") {
@@ -78,6 +88,20 @@ func (s *Shown) AddChange(before, after any) {
 		s.AddValue(wholeLines(was, first.Start-context, first.End+context))
 		s.AddValue(wholeLines(is, first.Start-context, first.Start+len(first.New)+context))
 	}
+}
+
+// countSkippedItems returns how many items at the start of a changed list no report shows. They have a name, as variables
+// do, and stand well before the first item that differs.
+func countSkippedItems(before, after []any) int {
+	const context = 3 // Even if they are masked, these items fill what mask.Shorten leaves before a difference.
+	same := 0
+	for i := range min(len(before), len(after)) {
+		if kube.NestedString(before[i], "name") == "" || !values.Equal(before[i], after[i]) {
+			break
+		}
+		same++
+	}
+	return max(same-context, 0)
 }
 
 // AddContext adds the unchanged lines that package hunks shows of two strings.
@@ -104,28 +128,46 @@ func wholeLines(text string, from, to int) string {
 
 // AddValue adds all keys and scalars of a value.
 func (s *Shown) AddValue(value any) {
+	s.walk(value, func(text string) {
+		s.addContent(text)
+		s.addWords(text)
+	})
+}
+
+// walk adds the keys of a value as names, and calls add with each spelling of its scalars.
+func (s *Shown) walk(value any, add func(text string)) {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, item := range v {
 			s.AddName(key)
-			s.AddValue(item)
+			s.walk(item, add)
 		}
 	case []any:
 		for _, item := range v {
-			s.AddValue(item)
+			s.walk(item, add)
 		}
 	}
 	for _, text := range mask.Spellings(value) {
-		if s.isNew("value " + text) {
-			s.addContent(text)
-		}
+		add(text)
 	}
 }
 
 func (s *Shown) addContent(text string) {
+	if !s.isNew("content " + text) {
+		return
+	}
 	s.AddName(text)
 	for _, decoded := range mask.Decodings(text) {
 		s.content.WriteString(strings.ToLower(decoded) + "\n")
+	}
+}
+
+// addWords adds the words of a value, which In looks for in the files of other apps.
+func (s *Shown) addWords(text string) {
+	if !s.isNew("value " + text) {
+		return
+	}
+	for _, decoded := range mask.Decodings(text) {
 		for word := range mask.Words(decoded) {
 			if !isSetting(word) {
 				s.words[word] = true
