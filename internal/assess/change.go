@@ -61,6 +61,8 @@ type Change struct {
 	// Everything asks for an edit for each document of the later side, also for an unchanged one. CRDs are then never parsed.
 	// The API server's answers, and what is added and removed, need no Differences.
 	Everything bool
+	// Skips reports whether the caller needs no answer about an edit, which then has none. It may be nil.
+	Skips func(Edit) bool
 
 	// Condition is what the app or its branch needs to exist, and AwaitedSync what its new spec waits for. Each may be "".
 	Condition, AwaitedSync string

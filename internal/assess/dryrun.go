@@ -32,6 +32,7 @@ func (s *syncing) judgeEdits(ctx context.Context) []Edit {
 	for i, e := range edits {
 		switch {
 		case ctx.Err() != nil, !e.IsSent(), e.ID.Kind == "":
+		case s.Skips != nil && s.Skips(e):
 		case e.After.Tree == nil, e.Change == manifest.Changed && e.Before.Tree == nil:
 			edits[i].Answer = answerFromList(e.differences)
 			if s.options.ClientSide(nil) && largeAfter()[e.ID].Tree != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -47,6 +48,15 @@ type App struct {
 	// argo is nil for an app of a values repo. For another app, stack is nil unless it is a chart.
 	argo  *argoapps.App
 	stack *argoapps.Stack
+	// cache is nil unless the app is rendered several times without an edit.
+	cache *renderCache
+}
+
+// renderCache keeps what one render of an app can spare the next. It is not safe for concurrent use.
+type renderCache struct {
+	parsed engine.Parsed
+	// output holds the documents of the app as it is, once renderErrors has rendered them.
+	output []chart.Document
 }
 
 // Layer is one source of an app's values: a file, or a field of its Application. Its Document is nil if the file is missing.
@@ -87,6 +97,10 @@ func (a App) Release() blame.App {
 	}
 	release.Values = a.typedForHelm(a.Supplied())
 	release.SkipSchema = true // Checks has better findings for the schema.
+	if a.cache != nil {
+		release.Engine.Parsed = &a.cache.parsed
+		release.Known = a.cache.output
+	}
 	return release
 }
 

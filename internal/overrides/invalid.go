@@ -41,6 +41,9 @@ func renderErrors(ctx context.Context, a App) []finding.Finding {
 	checker := newChecker(a, recreatingServer{&apicheck.Server{}})
 	result, err := checker.CheckChange(ctx, a.withValues(nil).Release(), a.Release())
 	if err == nil {
+		if a.cache != nil {
+			a.cache.output = result.App.Known
+		}
 		// As for validate, Helm may have installed an object that is too long for a client-side apply.
 		problems := slices.DeleteFunc(result.Problems, func(p blame.Problem) bool { return p.Message == dryrun.TooLongToApply })
 		return errorsOfLayer(a, result.Findings(problems, a.Detector))

@@ -100,6 +100,8 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) ([]ListedOverride,
 		return nil, nil
 	}
 	a.Source, a.Chart = l.loadChart(ctx, a.Application)
+	a.cache = &renderCache{}
+	defer a.cache.parsed.Clear() // The finder of CRDs keeps some renders, which refer to it.
 	loaded.WarningsOnly = l.WarningsOnly
 	loaded.Chart = chartState(ctx, a, loaded)
 	loaded = withRenderedStates(ctx, loaded, a, nil)

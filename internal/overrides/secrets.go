@@ -66,6 +66,10 @@ func generatedSecrets(ctx context.Context, a App, keys []values.Path) (found []m
 
 // secretWords returns the values at keys that look like plain words, but are entries of the app's rendered Secrets.
 func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
+	isRendered := a.cache != nil && a.cache.output != nil
+	if isRendered && !secrets.HasWords(a.searchedForSecrets(), a.cache.output, keys) {
+		return nil
+	}
 	return secrets.Words(ctx, a.searchedForSecrets(), a.Release().Input, keys)
 }
 

@@ -38,10 +38,14 @@ func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[s
 			if ctx.Err() != nil {
 				return nil, ended(ctx)
 			}
+			if d := (Document{Source: name, Text: text}); known[d] && !strings.Contains(text, release.HookAnnotation) {
+				out = append(out, d)
+				continue
+			}
 			if err := limit.YAML(text); err != nil {
 				return nil, fmt.Errorf("%w: %s: %w", ErrRender, name, err)
 			}
-			d, keep, err := document(name, text, known)
+			d, keep, err := document(name, text)
 			if limit.TooDeep(err) {
 				return nil, fmt.Errorf("%w: %s: %w", ErrRender, name, limit.Errorf("its output is nested too deeply"))
 			}
@@ -57,12 +61,9 @@ func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[s
 }
 
 // document checks one document and detects hooks. Like Helm, it drops a document with an unknown hook type.
-func document(name, text string, known map[Document]bool) (d Document, keep bool, err error) {
+func document(name, text string) (d Document, keep bool, err error) {
 	d = Document{Source: name, Text: text}
 	if !strings.Contains(text, release.HookAnnotation) {
-		if known[d] {
-			return d, true, nil
-		}
 		if _, isValid := plainyaml.ReadMap([]byte(text), plainyaml.Digits); isValid {
 			return d, true, nil
 		}

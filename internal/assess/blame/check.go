@@ -5,10 +5,14 @@ package blame
 import (
 	"context"
 	"slices"
+	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -86,9 +90,10 @@ func (c Checker) CheckChange(ctx context.Context, before, after App) (Result, er
 }
 
 func (c Checker) check(ctx context.Context, before *App, after App) (Result, error) {
-	parsed := &engine.Parsed{}
-	defer parsed.Clear() // The result and the Repo keep the app, which refers to it.
-	after.Engine.Parsed = parsed
+	if after.Engine.Parsed == nil {
+		after.Engine.Parsed = &engine.Parsed{}
+		defer after.Engine.Parsed.Clear() // The result and the Repo keep the app, which refers to it.
+	}
 	r := &run{Checker: c}
 	var err error
 	r.after, err = c.repo().render(ctx, after)
@@ -98,7 +103,8 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 	}
 	beforeFails := false
 	if before != nil {
-		before.Engine.Parsed = parsed
+		before.Engine.Parsed = after.Engine.Parsed
+		before.Known = r.after.Known
 		earlier, err := c.repo().render(ctx, *before)
 		beforeFails = err != nil
 		if err == nil {
@@ -106,7 +112,11 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 		}
 	}
 	r.judge = r.newJudge()
-	assessed := r.judge.Objects(ctx, changeOf(r.before, r.after))
+	change := changeOf(r.before, r.after)
+	if c.OnlyChanged && slices.Equal(rulesIn(change.Before), rulesIn(change.After)) {
+		change.Skips = func(e assess.Edit) bool { return e.Change == "" }
+	}
+	assessed := r.judge.Objects(ctx, change)
 	result.Problems = problemsOf(assessed.Edits)
 	result.Counts = assessed.Counts(c.OnlyChanged)
 	result.Lost = assessed.Lost()
@@ -121,6 +131,13 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 		}
 	}
 	return result, ctx.Err()
+}
+
+// rulesIn returns the documents whose change can make an unchanged object invalid: CRDs, and labels of Pod Security.
+func rulesIn(state assess.State) []manifest.Text {
+	return group.Where(state.Texts, func(text manifest.Text) bool {
+		return strings.Contains(text.Content, dryrun.DefinitionKind) || strings.Contains(text.Content, podsecurity.Label)
+	})
 }
 
 // Refusals returns the new problems that fail a sync, whether or not the custom values cause them.

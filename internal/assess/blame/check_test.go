@@ -154,6 +154,42 @@ func TestCheckChange(t *testing.T) {
 	}
 }
 
+func TestOnlyChanged(t *testing.T) {
+	const (
+		definition = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: disks.example.test}
+spec:
+  group: example.test
+  names: {kind: Disk, plural: disks}
+  scope: Namespaced
+  versions:
+  - name: v1
+    served: {{ not .Values.retired }}
+    schema: {openAPIV3Schema: {type: object}}
+`
+		disk  = "{apiVersion: example.test/v1, kind: Disk, metadata: {name: disk}}"
+		wrong = "resources: {limits: {memory: 1GB}}"
+	)
+	loaded := load(t, map[string]string{"templates/a.yaml": deployment, "templates/crd.yaml": definition, "templates/disk.yaml": disk})
+	for name, c := range map[string]struct {
+		before, after string
+		want          []string
+	}{
+		"a changed object":              {after: wrong, want: []string{"resources.limits.memory"}},
+		"an unchanged object":           {before: wrong, after: wrong},
+		"an unchanged object's new CRD": {after: "retired: true", want: []string{"chart"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := blame.Checker{Server: &apicheck.Server{}, OnlyChanged: true}
+			result, err := g.CheckChange(t.Context(), newApp(t, loaded, "", c.before), newApp(t, loaded, "", c.after))
+			if got := causes(result.Problems); err != nil || !slices.Equal(got, c.want) {
+				t.Errorf("the causes are %q, want %q: %v", got, c.want, err)
+			}
+		})
+	}
+}
+
 func TestUpdateThatTheManagedValuesBreak(t *testing.T) {
 	loaded := load(t, map[string]string{"templates/a.yaml": deployment})
 	g := blame.Checker{Server: &apicheck.Server{}}

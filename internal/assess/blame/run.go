@@ -92,8 +92,9 @@ func problemsOf(edits []assess.Edit) (problems []Problem) {
 	return problems
 }
 
-// vary returns the problems that the app has after the same edit of both its states.
-func (r *run) vary(ctx context.Context, edit func(*App)) ([]Problem, error) {
+// vary returns the problems that the app has after the same edit of both its states. It judges only the objects that
+// can have one of the traced problems, because each custom resource needs its CRD.
+func (r *run) vary(ctx context.Context, traced []Problem, edit func(*App)) ([]Problem, error) {
 	again := func(a App) (out rendered, err error) {
 		edit(&a)
 		out.App = a
@@ -112,7 +113,14 @@ func (r *run) vary(ctx context.Context, edit func(*App)) ([]Problem, error) {
 		}
 		before = &earlier
 	}
-	return problemsOf(r.judge.Edits(ctx, changeOf(before, after))), ctx.Err()
+	kinds, templates := map[string]bool{}, map[string]bool{}
+	for _, p := range traced {
+		kinds[p.Object.Kind] = true
+		templates[p.Source] = true
+	}
+	change := changeOf(before, after)
+	change.Skips = func(e assess.Edit) bool { return !kinds[e.ID.Kind] && !templates[e.Source] }
+	return problemsOf(r.judge.Edits(ctx, change)), ctx.Err()
 }
 
 // definitionsFor finds the CRDs in an app's output, and asks those of the checker only for a kind that has none there.

@@ -111,7 +111,7 @@ func (s *search) try(ctx context.Context, edit tree.Edit) ([]Problem, bool) {
 		return nil, false
 	}
 	s.left--
-	problems, err := s.vary(ctx, func(a *App) {
+	problems, err := s.vary(ctx, s.problems, func(a *App) {
 		a.Values = values.Merge(a.Below, tree.Rewrite(a.custom(), edit))
 	})
 	if errors.Is(err, limit.ErrLimit) { // Each further render can take as long.

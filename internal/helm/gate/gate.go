@@ -10,6 +10,7 @@ type Gate struct {
 	Definitions dryrun.Definitions
 	// KubeVersion is the version of the cluster, or "" if it is not known. Never pass one that is only assumed.
 	KubeVersion string
-	// OnlyChanged leaves the unchanged objects out of a change that has no problem, and so out of its counts.
+	// OnlyChanged leaves the unchanged objects out of the counts of a change. They are judged only if the app's CRDs or
+	// its labels of Pod Security change.
 	OnlyChanged bool
 }

@@ -8,9 +8,11 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -34,8 +36,7 @@ func Words(ctx context.Context, a inventory.App, release helmtemplate.Input, pat
 	if err != nil { // The caller's checks report that.
 		return nil
 	}
-	inSecrets := mask.NewContents(marker.Data(output.Texts))
-	words := slices.DeleteFunc(slices.Sorted(maps.Keys(candidates)), func(word string) bool { return !inSecrets.IsWord(word) })
+	words := inSecrets(candidates, output.Texts)
 	if len(words) == 0 {
 		return nil
 	}
@@ -43,6 +44,19 @@ func Words(ctx context.Context, a inventory.App, release helmtemplate.Input, pat
 	objects, _ := manifest.Objects(withoutCRDs) // After an error, no word is known to be public.
 	entries, stated := EntriesOf(objects), statedWords(objects)
 	return slices.DeleteFunc(words, func(word string) bool { return entries.isPublic(word, stated) })
+}
+
+// HasWords reports whether a Secret in an app's output has one of the words that Words looks for. If not, Words finds none.
+func HasWords(a inventory.App, output []chart.Document, paths []values.Path) bool {
+	candidates := wordsAt(a, paths...)
+	texts, _ := helmtemplate.Applied(output, "")
+	return len(candidates) > 0 && len(inSecrets(candidates, texts)) > 0
+}
+
+// inSecrets returns the words that are entries of rendered Secrets, in sorted order.
+func inSecrets(words map[string]bool, output []manifest.Text) []string {
+	entries := mask.NewContents(marker.Data(output))
+	return group.Where(slices.Sorted(maps.Keys(words)), entries.IsWord)
 }
 
 // MayHaveWords reports whether Words can find something at or below a path. It renders nothing.
