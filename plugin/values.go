@@ -319,7 +319,7 @@ func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, sele
 // searchKeys prints the keys that match --search. It looks at the given path and below it, in the named apps. Without
 // names, it searches all apps.
 func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, path merge.Path) error {
-	tuneGCForSmallHeap(o.env)
+	tuneGC(o.env, 200, 270) // All charts stay in memory, and a heap of five times their size costs more than it saves.
 	query := editor.Query{Apps: names, Text: o.search, Below: path, Helm: o.helm, Cluster: o.known}
 	if !o.skipCharts {
 		charts, err := o.charts.withOffer()

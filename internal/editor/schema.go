@@ -3,6 +3,7 @@ package editor
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
 	"regexp"
 	"slices"
@@ -29,8 +30,8 @@ type builder struct {
 	defaults map[string]any
 	// coalesced holds the result of Chart.Defaults.
 	coalesced map[string]any
-	// exactTypes leaves out the types that no schema declares.
-	exactTypes bool
+	// forSearch leaves out the types that no schema declares.
+	forSearch bool
 }
 
 // customSchema returns the schema of a custom file, and the $refs that it does not follow.
@@ -81,11 +82,10 @@ func (b *builder) addChart(c *chart.Chart) error {
 
 func (b *builder) addSchemas(n node, part chart.Part) error {
 	if part.Schema != nil {
-		if _, err := schema.Compile(part.Name, part.Schema); err != nil && !errors.Is(err, schema.ErrReference) {
+		own, err := b.readSchema(part)
+		if err != nil {
 			return err
 		}
-		var own node
-		_ = jsonnum.NewDecoder(bytes.NewReader(part.Schema)).Decode(&own) // it compiles, so only true and false fail
 		draft, _ := own["$schema"].(string)
 		b.oldDraft = strings.Contains(draft, "/draft-0")
 		mergeInto(n, b.partial(own, nil))
@@ -98,6 +98,21 @@ func (b *builder) addSchemas(n node, part chart.Part) error {
 		}
 	}
 	return nil
+}
+
+// readSchema decodes the schema of a chart. An editor validates with the result, so for that it has to compile. A search
+// only reads its keys, and compiles a schema only to say why it cannot be read.
+func (b *builder) readSchema(part chart.Part) (node, error) {
+	onlyReads := b.forSearch && len(part.Schema) <= schema.MaxSize && json.Valid(part.Schema)
+	if !onlyReads {
+		_, err := schema.Compile(part.Name, part.Schema)
+		if err != nil && !errors.Is(err, schema.ErrReference) {
+			return nil, err
+		}
+	}
+	var own node
+	_ = jsonnum.NewDecoder(bytes.NewReader(part.Schema)).Decode(&own) // A schema that is no object declares no key.
+	return own, nil
 }
 
 // addDefault declares the keys that lead to a default, with their comments. In a chart without a schema, it also
@@ -116,13 +131,13 @@ func (b *builder) addDefault(part chart.Part, leaf chart.Leaf) {
 		path = append(path, step)
 		n = property(n, step.Key)
 		below := len(leaf.Path) - 1 - i
-		if guess && !b.exactTypes && n["type"] == nil {
+		if guess && !b.forSearch && n["type"] == nil {
 			mergeInto(n, guessType(step.Key, leaf.Value, below > 0))
 		}
 		for _, e := range leaf.Entries {
 			if e.Defaults != nil && len(e.Path) > below && n["description"] == nil {
 				if b.comments[e.Defaults.File] == nil {
-					b.comments[e.Defaults.File] = readComments(e.Defaults.Text)
+					b.comments[e.Defaults.File] = onceForEachKey(readComments(e.Defaults.Text))
 				}
 				describe(n, b.comments[e.Defaults.File](e.Path[:len(e.Path)-below]))
 			}
@@ -135,6 +150,18 @@ func (b *builder) addDefault(part chart.Part, leaf chart.Leaf) {
 	_, isSet := values.Lookup(b.defaults, path)
 	if len(path) > 0 && (!isSet || len(path) == len(leaf.Path) && len(leaf.Entries) > 0) { // The chart's own global wins over a subchart's.
 		values.Put(b.defaults, path, leaf.Value)
+	}
+}
+
+// onceForEachKey keeps the results of find, because each default asks for the comments of all keys above it.
+func onceForEachKey(find func(values.Path) string) func(values.Path) string {
+	found := map[string]string{}
+	return func(path values.Path) string {
+		key := path.String()
+		if _, isKnown := found[key]; !isKnown {
+			found[key] = find(path)
+		}
+		return found[key]
 	}
 }
 
@@ -152,6 +179,9 @@ func readComments(text []byte) func(values.Path) string {
 	doc.Comments(func(first int, block string) {
 		for i, comment := range strings.Split(block, "\n") {
 			comments[first+i] = comment
+		}
+		if !strings.Contains(block, "@param") && !strings.Contains(block, "@extra") { // The pattern is slow.
+			return
 		}
 		for _, match := range bitnamiParam.FindAllStringSubmatch(block, -1) {
 			params[match[1]] = match[2]

@@ -134,7 +134,7 @@ type Loaded struct {
 func (l *KeyList) Add(ctx context.Context, loaded Loaded, query Query) {
 	reader := appReader{name: loaded.Name, findings: &l.Findings}
 	b := newBuilder()
-	b.exactTypes = true
+	b.forSearch = true
 	if loaded.Release.Chart != nil {
 		if err := b.addChart(loaded.Release.Chart); err != nil {
 			reader.reportChart(err)

@@ -41,12 +41,13 @@ func (c *Chart) Judged(user map[string]any) (map[string]any, Part, error) {
 
 // Defaults is like the Judged method without user values, but includes disabled subcharts and their default values.
 func (c *Chart) Defaults() (map[string]any, Part, error) {
-	own := clone(c.pruner().chart)
+	own, none, stashed := c.pruner().prune(map[string]any{}, c.major)
 	enableAll(own)
-	effective, err := c.coalesce(own, map[string]any{})
+	effective, err := c.coalesce(own, none)
 	if err != nil {
 		return nil, Part{}, err
 	}
+	stashed.restoreCopy(effective)
 	return effective, partOf(own), nil
 }
 

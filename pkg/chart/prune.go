@@ -82,10 +82,15 @@ func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map
 	if s.disabled {
 		return own, user, h
 	}
-	if !major.Is4() { // Helm 4 drops nulls at any depth, so it must see all defaults
+	s.pruneClone(h, own, user, major)
+	return own, s.pruneUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
+}
+
+// pruneClone prunes the defaults in a clone of the chart, where that cannot change Helm's result.
+func (s *pruner) pruneClone(h *stash, own *chart.Chart, user map[string]any, major helm.Major) {
+	if !s.disabled && !major.Is4() { // Helm 4 drops nulls at any depth, so it must see all defaults.
 		s.pruneChart(h, own, []map[string]any{user})
 	}
-	return own, s.pruneUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
 }
 
 // pruneUser prunes the user values for chart c. For a nested map that belongs to no subchart, c is nil. The last
