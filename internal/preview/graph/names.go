@@ -86,11 +86,13 @@ func withoutSharedWords(texts []string) []string {
 		}
 	}
 	short := make([]string, len(texts))
+	isTaken := map[string]bool{"": true}
 	for i := range words {
 		short[i] = strings.TrimLeft(strings.Join(words[i], ""), "-_./:")
-		if short[i] == "" || slices.Contains(short[:i], short[i]) { // They have differed only in their separators.
+		if isTaken[short[i]] { // They have differed only in their separators.
 			return texts
 		}
+		isTaken[short[i]] = true
 	}
 	return short
 }
