@@ -6,6 +6,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -47,8 +48,8 @@ func (c *Chart) Defaults() (map[string]any, Part, error) {
 	if err != nil {
 		return nil, Part{}, err
 	}
-	stashed.restoreCopy(effective)
-	return effective, partOf(own), nil
+	stashed.restore(effective)
+	return deepcopy.Of(effective), partOf(own), nil // The restored maps belong to the chart.
 }
 
 // enableAll removes the conditions and tags that can disable subcharts.
