@@ -52,8 +52,11 @@ func (r *run) checkOrphans(context.Context) error {
 
 // checkIgnoredFlags reports the Applications of disabled apps that the known versions of the platform install anyway.
 func (r *run) checkIgnoredFlags() {
+	if r.in.Registry != nil { // A registry shows what this platform makes of the flag.
+		return
+	}
 	flags, err := enabled.Read(r.readSetting)
-	if err != nil || r.in.Registry != nil { // A registry shows what this platform makes of the flag.
+	if err != nil { // Other rules report bad files.
 		return
 	}
 	for _, u := range r.units {

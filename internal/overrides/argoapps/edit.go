@@ -157,8 +157,11 @@ func (e *editor) give(layer int, c Change) error {
 // canTake reports whether a layer may be written. Parameters take only a scalar, and only for the key of one of them.
 func (e *editor) canTake(layer int, c Change) bool {
 	place := e.Layers[layer].Place
-	if !place.takesEdit(e.named) || place.kind != parameters {
-		return place.takesEdit(e.named)
+	if !place.takesEdit(e.named) {
+		return false
+	}
+	if place.kind != parameters {
+		return true
 	}
 	switch c.Value.(type) {
 	case map[string]any, []any:

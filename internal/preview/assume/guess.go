@@ -125,7 +125,8 @@ func loadGuesses(ctx context.Context, guesses []*guess) {
 // then the report shows it as failed.
 func (g *guess) failure(ctx context.Context) error {
 	before, after := failure(ctx, g.before), failure(ctx, g.after)
-	switch worse := graph.Worse(before, after); {
+	worse := graph.Worse(before, after)
+	switch {
 	case worse != nil && g.isComponent():
 		return errors.New("it is a component, and no kustomization that builds here includes it")
 	case g.isKustomization: // It takes no values, so the report can say of each side whether it builds.
@@ -134,7 +135,7 @@ func (g *guess) failure(ctx context.Context) error {
 	isNew := len(g.before.Inputs) == 0
 	startsToFail := before == nil && after != nil && !graph.IsSkipped(after)
 	if isNew || !startsToFail {
-		return graph.Worse(before, after)
+		return worse
 	}
 	isChart := !g.isFolder
 	takesVariables := g.isFolder && changeset.HasJsonnet(g.after.Side.Tree, g.dir)
