@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -13,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -44,6 +43,9 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	if err != nil {
 		return err
 	}
+	if err := severity.CheckIDs(settings, ruleIDs(), "run kubectl apl explain to list the rules"); err != nil {
+		return err
+	}
 	result, err := withEachHelm(o.helm, func(major helm.Major) (*check.Result, error) {
 		o.helm = major
 		return o.checkApps(ctx, tree, names)
@@ -51,7 +53,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	if err != nil {
 		return err
 	}
-	result.Findings = withSeverities(result.Findings, settings)
+	result.Findings = severity.Configured(settings).Apply(result.Findings)
 	// The work tree's lines may not be the staged ones, and a file of manifests can have a Secret, so no excerpt is shown.
 	noExcerpts := func(string) ([]byte, error) { return nil, fs.ErrNotExist }
 	return o.printResult(result, rulesOf(result.Findings), noExcerpts)
@@ -101,18 +103,6 @@ func (o *validateOptions) openChanges(ctx context.Context, options source.Option
 		return nil, errors.New(strings.ReplaceAll(err.Error(), "--base", "--changed-since"))
 	}
 	return repo, err
-}
-
-// withSeverities returns findings with the severities that .apl.yaml gives their rules, and without those that it turns off.
-func withSeverities(found []finding.Finding, settings *config.Config) []finding.Finding {
-	for _, rule := range settings.Rules {
-		for i := range found {
-			if found[i].Rule == rule.Rule {
-				found[i].Severity = rule.Severity
-			}
-		}
-	}
-	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == config.Off })
 }
 
 // rulesOf describes the rules of some findings, for the formats that list them.

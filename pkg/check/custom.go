@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -18,13 +19,13 @@ import (
 // the exceptions and severities configured in .apl.yaml. It is safe for concurrent use.
 type Custom struct {
 	run        *run
-	severities severities
+	severities severity.ByRule
 }
 
 // NewCustom returns a Custom configured by c. Unlike Run, it ignores entries for unknown rules. It also ignores a
 // severity set for values-parse, because text that Helm misreads cannot be validated.
 func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cache) *Custom {
-	severities, _ := newSeverities(c)   // unknown rules are ignored
+	severities := severity.Configured(c)
 	scanner, _ := scan.New(c, detector) // an exception for an unknown rule matches nothing
 	delete(severities, RuleParse)
 	return &Custom{run: &run{in: Input{Config: c, Detector: detector, Schemas: schemas}, scanner: scanner}, severities: severities}
@@ -82,5 +83,5 @@ func (c *Custom) findings(check *valueCheck) []finding.Finding {
 	if len(check.findings) == 0 {
 		return nil
 	}
-	return c.severities.apply(check.findings)
+	return withSeverities(check.findings, c.severities)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -27,9 +28,8 @@ type Result struct {
 // Run checks a values repo. It returns an error only if .apl.yaml names an unknown rule or ctx is done. Any file or
 // chart that cannot be read or validated becomes a finding.
 func Run(ctx context.Context, in Input, options Options) (*Result, error) {
-	severities, badSeverities := newSeverities(in.Config)
 	scanner, badExceptions := scan.New(in.Config, in.Detector)
-	if err := errors.Join(badSeverities, badExceptions); err != nil {
+	if err := errors.Join(checkRuleIDs(in.Config), badExceptions); err != nil {
 		return nil, err
 	}
 	r := &run{in: in, options: options, selected: newSelection(in.Select), scanner: scanner}
@@ -45,7 +45,8 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 			return nil, err
 		}
 	}
-	return &Result{Findings: severities.apply(r.found), Checked: r.checked, Rendered: int(r.rendered.Load()), Objects: r.counts}, nil
+	found := withSeverities(r.found, severity.Configured(in.Config))
+	return &Result{Findings: found, Checked: r.checked, Rendered: int(r.rendered.Load()), Objects: r.counts}, nil
 }
 
 type run struct {

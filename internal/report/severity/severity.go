@@ -1,0 +1,51 @@
+// Package severity gives findings the severities that .apl.yaml sets for their rules.
+package severity
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// ByRule maps rule ids to their severity. config.Off disables a rule.
+type ByRule map[string]finding.Severity
+
+// Configured returns the severities that c sets, including those of unknown rules.
+func Configured(c *config.Config) ByRule {
+	severities := ByRule{}
+	for _, r := range c.Rules {
+		severities[r.Rule] = r.Severity
+	}
+	return severities
+}
+
+// CheckIDs returns an error with the position of each rule in c that is not known. The message suggests a similar rule, or
+// else ends with the next step.
+func CheckIDs(c *config.Config, known []string, next string) error {
+	var problems []error
+	for _, r := range c.Rules {
+		if !slices.Contains(known, r.Rule) {
+			hint := cmp.Or(phrase.Suggest(r.Rule, known), "; "+next)
+			problems = append(problems, fmt.Errorf("%s:%d:%d: unknown rule %q%s", layout.ConfigFile, r.Line, r.Column, r.Rule, hint))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// Apply returns a copy of the findings with these severities, and without the findings of disabled rules.
+func (s ByRule) Apply(found []finding.Finding) []finding.Finding {
+	kept := make([]finding.Finding, 0, len(found))
+	for _, f := range found {
+		f.Severity = cmp.Or(s[f.Rule], f.Severity)
+		if f.Severity != config.Off {
+			kept = append(kept, f)
+		}
+	}
+	return kept
+}
