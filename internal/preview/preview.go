@@ -67,6 +67,8 @@ type Request struct {
 	LongNames bool
 	// Inspect is called with all pairs, once those that differ are rendered. It may be nil.
 	Inspect func([]*graph.Pair)
+	// Parsed lets several runs on one repo parse each manifest once. It may be nil.
+	Parsed *graph.ParsedFiles
 
 	// isNew selects the apps that Validate takes for new. It is nil in a preview of a change.
 	isNew  func(*graph.Pair) bool

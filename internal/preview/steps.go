@@ -35,7 +35,8 @@ func (r Request) loader(workers *tools.Tools) *render.Loader {
 
 func (r Request) options() graph.Options {
 	return graph.Options{
-		Outside: r.Cluster.Applications, OutsideSets: r.Cluster.Sets, Clusters: r.Cluster.Clusters, Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace,
+		Outside: r.Cluster.Applications, OutsideSets: r.Cluster.Sets, Clusters: r.Cluster.Clusters,
+		Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace, Parsed: r.Parsed,
 	}
 }
 

@@ -75,6 +75,7 @@ type Input struct {
 
 // Open finds the apps of a work tree. It loads only the charts that may render Applications. The caller must call Close.
 func Open(ctx context.Context, in Input) (*Index, error) {
+	in.Request.Parsed = &graph.ParsedFiles{} // The preview of an edit reads the same manifests.
 	x := &Index{
 		Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read,
 		readers: map[string][]string{}, owned: map[*graph.Pair][]string{}, users: map[*graph.Declaration][]*App{},

@@ -71,7 +71,7 @@ func (g *Graph) parse(file render.File) *parsedFile {
 	if !bytes.Contains(file.Text, []byte(ArgoGroup)) || !bytes.Contains(file.Text, []byte(argocd.Kind)) {
 		return &parsedFile{}
 	}
-	return g.parsed.Get(file.Name+"\n"+string(file.Text), func() *parsedFile { return parse(file) })
+	return g.Parsed.files.Get(file.Name+"\n"+string(file.Text), func() *parsedFile { return parse(file) })
 }
 
 // bareAction matches an action of a template where YAML cannot have one. A set's actions are inside strings.

@@ -30,6 +30,14 @@ type Options struct {
 	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.
 	ArgoNamespace string
 	Operator      OperatorActions
+	// Parsed may be shared with other graphs. If it is nil, the graph has its own.
+	Parsed *ParsedFiles
+}
+
+// ParsedFiles holds the declarations of files, by their name and content. Both sides share them, so a declaration that has
+// not changed is parsed once, and is the same pointer.
+type ParsedFiles struct {
+	files concurrent.Cache[string, *parsedFile]
 }
 
 // OperatorActions is what apl-operator does to the apps of a values repo.
@@ -54,15 +62,16 @@ type Graph struct {
 
 	// readHere returns what the known apps read of this repo. PairOwners sets it.
 	readHere func() changeset.Paths
-	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
-	// declaration that has not changed is parsed once, and is the same pointer.
-	parsed    concurrent.Cache[string, *parsedFile]
+	// generated is like Parsed, for the declarations of sets and charts.
 	generated concurrent.Cache[string, *Declaration]
 }
 
 // New returns a graph that has no nodes yet.
 func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, options Options) *Graph {
 	g := &Graph{Options: options, Repo: repo, Changes: changed, Loader: loader}
+	if g.Parsed == nil {
+		g.Parsed = &ParsedFiles{}
+	}
 	g.Base = &Side{Side: repo.Base, Graph: g}
 	g.Work = &Side{Side: repo.Work, Graph: g}
 	g.ClustersInFiles = sync.OnceValue(g.findClusters)

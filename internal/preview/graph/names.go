@@ -119,10 +119,15 @@ func UseLongNames(pairs []*Pair) {
 
 func (p *Pair) shortName() string {
 	n := p.Node()
-	if n.App != nil && !n.Guessed {
-		if form, moved := n.App.InNewForm(); moved {
+	n.naming.Do(func() { n.shortName = n.nameInReports() })
+	return n.shortName
+}
+
+func (d *Declaration) nameInReports() string {
+	if d.App != nil && !d.Guessed {
+		if form, moved := d.App.InNewForm(); moved {
 			return form.ID.String()
 		}
 	}
-	return n.Name
+	return d.Name
 }

@@ -47,6 +47,10 @@ type Node struct {
 	// finder is the first owner among whose objects the node was found, or nil.
 	finder *Node
 
+	naming sync.Once
+	// shortName is set by Pair.shortName, on first use.
+	shortName string
+
 	loading sync.Once
 	// The fields below are set by load.
 	Inputs []*Input
