@@ -45,6 +45,8 @@ type Chart struct {
 
 	varied [sdk.Chance + 1]atomic.Bool // which variances its renders have had
 
+	validDocuments atomic.Pointer[digests] // the large documents of an earlier render that succeeded
+
 	once    sync.Once // initializes the pruning field
 	pruning *pruner
 }

@@ -1,7 +1,9 @@
 package chart
 
 import (
+	"cmp"
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"maps"
 	"path"
@@ -17,9 +19,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
 )
 
+// largeDocument is the size in bytes from which a chart remembers that a document is valid. Such documents are mostly CRDs,
+// which are the same in each render.
+const largeDocument = 16 << 10
+
+// digests is a set of texts that does not keep them, or their secrets, in memory.
+type digests map[[sha256.Size]byte]bool
+
 // documents converts rendered files to Documents. It is like releaseutil.SortManifests, but skips the two slowest
 // steps: it does not sort by install order, and it reads annotations only in documents that can be hooks.
-func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[string][]string) ([]Document, error) {
+func (c *Chart) documents(ctx context.Context, in Rendering, own *chart.Chart, files map[string][]string) ([]Document, error) {
 	var out []Document
 	if !in.SkipCRDs {
 		for _, crd := range own.CRDObjects() {
@@ -30,6 +39,8 @@ func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[s
 	for _, d := range in.Known {
 		known[d] = true
 	}
+	checked := *cmp.Or(c.validDocuments.Load(), &digests{})
+	large := digests{}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if strings.HasSuffix(name, "NOTES.txt") || strings.HasPrefix(path.Base(name), "_") {
 			continue
@@ -38,8 +49,15 @@ func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[s
 			if ctx.Err() != nil {
 				return nil, ended(ctx)
 			}
-			if d := (Document{Source: name, Text: text}); known[d] && !strings.Contains(text, release.HookAnnotation) {
-				out = append(out, d)
+			plain := Document{Source: name, Text: text}
+			isValid := known[plain]
+			if len(text) >= largeDocument && !isValid {
+				digest := sha256.Sum256([]byte(text))
+				isValid = checked[digest]
+				large[digest] = true
+			}
+			if isValid && !strings.Contains(text, release.HookAnnotation) {
+				out = append(out, plain)
 				continue
 			}
 			if err := limit.YAML(text); err != nil {
@@ -56,6 +74,9 @@ func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[s
 				out = append(out, d)
 			}
 		}
+	}
+	if len(in.Known) == 0 { // Otherwise the set lacks the known documents.
+		c.validDocuments.Store(&large)
 	}
 	return out, nil
 }

@@ -122,7 +122,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(own, err))
 	}
 	c.varied[rendered.Variance].Store(true)
-	return in.documents(ctx, own, rendered.Documents)
+	return c.documents(ctx, in, own, rendered.Documents)
 }
 
 // These patterns extract the location from Helm's errors. The rest of an error can quote values.
