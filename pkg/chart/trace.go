@@ -59,12 +59,17 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	if err != nil {
 		return nil, err
 	}
+	pruned := &stash{}
+	if !t.sharesSubchart { // What one alias leaves alone, another can override.
+		c.pruner().pruneClone(pruned, own, marked, c.major)
+	}
 	err = c.library().Process(own, subchartMaps(own)) // applies import-values; user values do not affect them
 	var out map[string]any
 	if err == nil {
 		out, err = c.library().Coalesce(own, marked)
 	}
 	if err == nil {
+		pruned.restore(out)
 		err = t.walk(out, effective, nil)
 	}
 	if err != nil {

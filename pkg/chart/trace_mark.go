@@ -35,6 +35,8 @@ type tracer struct {
 	sources []source
 	leaves  []Leaf
 	err     error // set if a chart's defaults are nested too deep
+	// sharesSubchart is true if two aliases of a chart have the same subchart below them.
+	sharesSubchart bool
 }
 
 // maxNesting is the depth limit of values.Parse. Helm's loader does not apply it to a chart's defaults.
@@ -99,7 +101,9 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 	restore = func(c *chart.Chart, at values.Path) {
 		p := known[c.Lock]
 		p.at = append(p.at, at)
-		if !done[c] {
+		if done[c] {
+			t.sharesSubchart = true
+		} else {
 			done[c], c.Values = true, t.mark(p.values, nil, source{layer: -1, node: p})
 		}
 		for _, d := range c.Metadata.Dependencies { // version "none" matches no subchart, so Helm changes none
