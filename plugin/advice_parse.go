@@ -103,9 +103,7 @@ func wordsFrom(text string, at int) (words []string, ends []int) {
 		}
 		word := match[1] + match[2] // Only one group matches: a word before a colon, or any other word.
 		wordStart := at + strings.Index(match[0], word)
-		commandAt, _ := findUnquoted(commandStart, text[wordStart:])
-		startsNextCommand := word == "kubectl" && commandAt == 0
-		if startsNextCommand {
+		if word == "kubectl" && startsWithCommand(text[wordStart:]) {
 			return words, ends
 		}
 		at = wordStart + len(word)
@@ -115,6 +113,11 @@ func wordsFrom(text string, at int) (words []string, ends []int) {
 			return words, ends
 		}
 	}
+}
+
+func startsWithCommand(text string) bool {
+	start, _ := findUnquoted(commandStart, text)
+	return start == 0
 }
 
 // pluginCommand returns the subcommand of root that words start with, and the number of words that belong to its

@@ -106,8 +106,9 @@ func (n *node) last(path values.Path) *node {
 
 // lastWithPath is like last, and also returns the path in that commit, where an item can have another index.
 func (n *node) lastWithPath(path values.Path) (*node, values.Path) {
+	key := itempath.Key(itempath.Of(path))
 	for n != nil {
-		if earlier, isUntouched := n.earlierPlace(path); isUntouched {
+		if earlier, isUntouched := n.earlierPlace(key, path); isUntouched {
 			n = n.parents[0].node
 			path = earlier
 			continue

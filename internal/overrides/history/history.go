@@ -115,6 +115,9 @@ type History struct {
 func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	player := newPlayer(r, request)
 	defer player.blobs.Close()
+	// In a clone without a remote, this walks all commits too, so it runs beside the log.
+	unpushed := make(chan func(commit string) bool, 1)
+	go func() { unpushed <- r.unpushed(ctx) }()
 	// Without --full-history, git leaves out the commits that a merge has discarded, and that merge too.
 	commits, err := r.log(ctx, player.paths(), "--parents", "--date-order", "-m", "--full-history")
 	if err != nil {
@@ -124,7 +127,7 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &History{id: request.App, nodes: nodes, unpushed: r.unpushed(ctx), masker: newMasker(nodes), lastAt: map[string]*node{}}, nil
+	return &History{id: request.App, nodes: nodes, unpushed: <-unpushed, masker: newMasker(nodes), lastAt: map[string]*node{}}, nil
 }
 
 // Report returns the history entries that can concern path, or all entries if path is empty. dir is the value of --repo to

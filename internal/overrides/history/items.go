@@ -53,8 +53,8 @@ func wholeIfShifted(path values.Path, before, after map[string]any) values.Path 
 
 // earlierPlace reports whether a commit has left the value at a path inside a list as it was, and returns the path that
 // the value had before. Copying a list to the custom file does not count as a change of its items.
-func (n *node) earlierPlace(path values.Path) (values.Path, bool) {
-	key := itempath.Key(itempath.Of(path))
+// key is the part of the path before its first index.
+func (n *node) earlierPlace(key, path values.Path) (values.Path, bool) {
 	if len(key) == len(path) || len(n.parents) > 1 {
 		return nil, false
 	}
