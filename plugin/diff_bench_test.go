@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -58,6 +57,16 @@ func diffBase(b *testing.B, repo, charts string, major helm.Major) (timing, map[
 		results[a.Result]++
 	}
 	return timing{wall: took, cpu: spentCPU(cmd)}, results
+}
+
+// diffOneApp is like diffBase for a repo in which one app was edited.
+func diffOneApp(b *testing.B, repo, charts string, major helm.Major) timing {
+	b.Helper()
+	took, results := diffBase(b, repo, charts, major)
+	if len(results) != 1 || results["changed"] != 1 {
+		b.Fatalf("one app was edited, and the results are %v", results)
+	}
+	return took
 }
 
 func readTree(b *testing.B, name string) (tree map[string]any) {
@@ -140,7 +149,7 @@ func BenchmarkDiffAllApps(b *testing.B) {
 				}
 				return took.cpu
 			}
-			holdToHelm(b, 0.75, ours, func() (sum time.Duration) {
+			holdToRatio(b, 0.75, "x-helm", ours, func() (sum time.Duration) {
 				for _, args := range commands {
 					_, cpu := cpuOf(b, filepath.Join(bin, "helm"), args...)
 					sum += cpu
@@ -193,54 +202,39 @@ spec:
 	return r.dir
 }
 
-// BenchmarkDiffOneApp compares diff --base for one changed app among 1,000 and among 10. The best time of each counts.
+// BenchmarkDiffOneApp compares diff --base for one changed app among 1,000 and among 10.
 //
 //bench:bound
 func BenchmarkDiffOneApp(b *testing.B) {
-	charts, repos := aplCore(b), []string{oneChangedApp(b, 10), oneChangedApp(b, 1000)}
+	charts := aplCore(b)
+	few, many := oneChangedApp(b, 10), oneChangedApp(b, 1000)
 	for _, major := range []helm.Major{helm.V3, helm.V4} {
 		b.Run("Helm"+string(major), func(b *testing.B) {
-			best := []time.Duration{math.MaxInt64, math.MaxInt64}
-			for b.Loop() {
-				for i := range 10 {
-					took, results := diffBase(b, repos[i%2], charts, major)
-					if len(results) != 1 || results["changed"] != 1 {
-						b.Fatalf("one app was edited, and the results are %v", results)
-					}
-					best[i%2] = min(best[i%2], took.wall)
-				}
+			diffIn := func(repo string) func() time.Duration {
+				return func() time.Duration { return diffOneApp(b, repo, charts, major).wall }
 			}
-			growth := float64(best[1]) / float64(best[0])
-			b.ReportMetric(best[1].Seconds(), "s/1000-apps")
-			if b.ReportMetric(growth, "x-of-10-apps"); growth > 3 {
-				b.Errorf("1,000 apps take %.1f times as long as 10, want at most 3", growth)
-			}
+			holdToRatio(b, 3, "x-10-apps", diffIn(many), diffIn(few))
 		})
 	}
 }
 
-// BenchmarkSetOneApp compares the CPU time of set resources --app among 1,000 apps and among 10. The best time of each counts.
+// BenchmarkSetOneApp compares the CPU time of set resources --app among 1,000 apps and among 10.
 //
 //bench:bound
 func BenchmarkSetOneApp(b *testing.B) {
-	charts, repos := aplCore(b), []string{oneChangedApp(b, 10), oneChangedApp(b, 1000)}
-	best := []time.Duration{math.MaxInt64, math.MaxInt64}
-	for b.Loop() {
-		for i := range 6 {
-			cmd := exec.CommandContext(b.Context(), "../bin/kubectl-apl", "set", "resources", "deployment/app-3-cert-manager", "--app", "app-3",
-				"--limits=memory=777Mi", "--repo", repos[i%2], "--charts", charts, "--kube-version", benchKubernetes)
-			cmd.Env = []string{"HOME=" + b.TempDir(), "PATH=" + os.Getenv("PATH")}
-			if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "changes 1 object of app-3") {
-				b.Fatalf("want one changed object: %v; run make bench\n%.2000s", err, out)
+	charts := aplCore(b)
+	few, many := oneChangedApp(b, 10), oneChangedApp(b, 1000)
+	setIn := func(repo string) func() time.Duration {
+		return func() time.Duration {
+			out, took := cpuOf(b, "../bin/kubectl-apl", "set", "resources", "deployment/app-3-cert-manager", "--app", "app-3",
+				"--limits=memory=777Mi", "--repo", repo, "--charts", charts, "--kube-version", benchKubernetes)
+			if !strings.Contains(string(out), "changes 1 object of app-3") {
+				b.Fatalf("want one changed object:\n%.2000s", out)
 			}
-			best[i%2] = min(best[i%2], spentCPU(cmd))
+			return took
 		}
 	}
-	growth := float64(best[1]) / float64(best[0])
-	b.ReportMetric(best[1].Seconds(), "cpu-s/1000-apps")
-	if b.ReportMetric(growth, "x-of-10-apps"); growth > 3 {
-		b.Errorf("1,000 apps take %.1f times the CPU time of 10, want at most 3", growth)
-	}
+	holdToRatio(b, 3, "x-10-apps", setIn(many), setIn(few))
 }
 
 // chartOfParts returns a repo whose chart reads many keys that only a value file has. One other line of that is edited.
@@ -274,23 +268,13 @@ func addOrigin(b *testing.B, dir, url string) {
 }
 
 // BenchmarkDiffFileInChart compares the CPU time for one line of a value file in a chart's folder with that for the same
-// file outside it. The best time of each counts.
+// file outside it.
 //
 //bench:bound
 func BenchmarkDiffFileInChart(b *testing.B) {
-	repos := []string{chartOfParts(b, "values-prod.yaml"), chartOfParts(b, "shop/values-prod.yaml")}
-	best := []time.Duration{math.MaxInt64, math.MaxInt64}
-	for b.Loop() {
-		for i := range 10 {
-			took, results := diffBase(b, repos[i%2], b.TempDir(), helm.V3)
-			if results["changed"] != 1 {
-				b.Fatalf("one app was edited, and the results are %v", results)
-			}
-			best[i%2] = min(best[i%2], took.cpu)
-		}
+	diffOf := func(valueFile string) func() time.Duration {
+		repo := chartOfParts(b, valueFile)
+		return func() time.Duration { return diffOneApp(b, repo, b.TempDir(), helm.V3).cpu }
 	}
-	share := float64(best[1]) / float64(best[0])
-	if b.ReportMetric(share, "of-outside"); share > 1.5 {
-		b.Errorf("the file takes %.1f times as long inside the chart's folder, want at most 1.5", share)
-	}
+	holdToRatio(b, 1.5, "x-outside", diffOf("shop/values-prod.yaml"), diffOf("values-prod.yaml"))
 }

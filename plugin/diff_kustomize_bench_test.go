@@ -3,7 +3,6 @@ package plugin_test
 import (
 	"fmt"
 	"io/fs"
-	"math"
 	"os"
 	"os/exec"
 	"strings"
@@ -42,7 +41,7 @@ func writeKustomizedApps(b *testing.B, r *platformRepo, services int, tag string
 }
 
 // BenchmarkDiffKustomize compares the CPU time of diff --base, after a new image for each of 50 Kustomize apps, with
-// kustomize build of both sides. The best time of each counts. The command waits for its workers, so their time is part of its own.
+// kustomize build of both sides. The command waits for its workers, so their time is part of its own.
 //
 //bench:bound
 func BenchmarkDiffKustomize(b *testing.B) {
@@ -85,26 +84,18 @@ func holdToKustomize(b *testing.B, r *platformRepo, overlays []string, bound flo
 	if err != nil {
 		b.Fatalf("%v; run make bench", err)
 	}
-	ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
-	for b.Loop() {
-		for range 3 {
-			took, results := diffBase(b, r.dir, b.TempDir(), helm.V3)
-			if len(results) != 1 || results["changed"] != len(overlays)/2 {
-				b.Fatalf("%d apps were edited, and the results are %v", len(overlays)/2, results)
-			}
-			var sum time.Duration
-			for _, dir := range overlays {
-				_, cpu := cpuOf(b, kustomize, "build", dir)
-				sum += cpu
-			}
-			ours = min(ours, took.cpu)
-			rival = min(rival, sum)
+	ours := func() time.Duration {
+		took, results := diffBase(b, r.dir, b.TempDir(), helm.V3)
+		if len(results) != 1 || results["changed"] != len(overlays)/2 {
+			b.Fatalf("%d apps were edited, and the results are %v", len(overlays)/2, results)
 		}
+		return took.cpu
 	}
-	share := float64(ours) / float64(rival)
-	b.ReportMetric(ours.Seconds(), "cpu-s/diff")
-	b.ReportMetric(share, "of-kustomize")
-	if share > bound {
-		b.Errorf("diff --base takes %.2f of the CPU time of kustomize build (%s), want at most %.2f", share, rival, bound)
-	}
+	holdToRatio(b, bound, "x-kustomize", ours, func() (sum time.Duration) {
+		for _, dir := range overlays {
+			_, cpu := cpuOf(b, kustomize, "build", dir)
+			sum += cpu
+		}
+		return sum
+	})
 }

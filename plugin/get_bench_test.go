@@ -28,6 +28,9 @@ func BenchmarkOverrides(b *testing.B) {
 		added += addOverrides(b, r, folder, (wanted-added)/(len(folders)-i)+1)
 		commitAll(b, r.dir)
 	}
+	if added < wanted {
+		b.Fatalf("the apps took %d overrides, want %d", added, wanted)
+	}
 	charts := r.charts
 	if os.Getenv("APL_CORE") != "" {
 		charts = aplCore(b)
@@ -40,19 +43,8 @@ func BenchmarkOverrides(b *testing.B) {
 		}
 		return spentCPU(cmd)
 	}
-	var ours, validate time.Duration
-	for b.Loop() {
-		for range rounds {
-			ours += cpu(" overrides: ", "get", "--overrides")
-			validate += cpu(" apps", "validate")
-		}
-	}
-	ratio := float64(ours) / float64(validate)
-	b.ReportMetric(float64(added), "overrides")
-	b.ReportMetric(ratio, "x-validate")
-	if ratio > 1 || added < wanted {
-		b.Errorf("get --overrides takes %.2f times the CPU time of validate for %d overrides, want at most 1 for %d", ratio, added, wanted)
-	}
+	ours := func() time.Duration { return cpu(" overrides: ", "get", "--overrides") }
+	holdToRatio(b, 1, "x-validate", ours, func() time.Duration { return cpu(" apps", "validate") })
 }
 
 // addOverrides overrides up to count managed lists and resource quantities of an app, and returns their number.

@@ -55,20 +55,9 @@ func generatedRepo(b *testing.B, apps, commits int) gittest.Repo {
 	return repo
 }
 
-// fastest returns the shortest time of five calls, in seconds.
-func fastest(call func()) float64 {
-	best := time.Hour
-	for range 5 {
-		start := time.Now()
-		call()
-		best = min(best, time.Since(start))
-	}
-	return best.Seconds()
-}
-
-// timePlugin times the built plugin, whose output must start with a text.
-func timePlugin(b *testing.B, want string, args ...string) float64 {
-	return fastest(func() {
+// pluginTimer is a wallTimer for the built plugin, whose output must start with a text.
+func pluginTimer(b *testing.B, want string, args ...string) func() time.Duration {
+	return wallTimer(func() {
 		out, err := exec.CommandContext(b.Context(), "../bin/kubectl-apl", args...).CombinedOutput()
 		if err != nil || !bytes.HasPrefix(out, []byte(want)) {
 			b.Fatalf("%v: %v; run make bench\n%.300s", args, err, out)
@@ -82,17 +71,10 @@ func timePlugin(b *testing.B, want string, args ...string) float64 {
 func BenchmarkHistory(b *testing.B) {
 	repo := generatedRepo(b, 50, 20_000)
 	id := numberedApp(7)
-	for b.Loop() {
-		ours := timePlugin(b, id.String()+": 401 commits", "history", id.Release, "--repo", repo.Dir)
-		ratio := ours / fastest(func() {
-			repo.Git(b, "log", "-p", "--", layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id))
-		})
-		b.ReportMetric(ours, "s")
-		b.ReportMetric(ratio, "x-git-log")
-		if ratio > 3 {
-			b.Errorf("history takes %.1f times as long as git log -p, want at most 3", ratio)
-		}
-	}
+	ours := pluginTimer(b, id.String()+": 401 commits", "history", id.Release, "--repo", repo.Dir)
+	holdToRatio(b, 3, "x-git-log", ours, wallTimer(func() {
+		repo.Git(b, "log", "-p", "--", layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id))
+	}))
 }
 
 // BenchmarkGet compares get for 1,000 apps, each last changed by another commit, with Helm's parser on their files.
@@ -101,19 +83,12 @@ func BenchmarkHistory(b *testing.B) {
 func BenchmarkGet(b *testing.B) {
 	repo := generatedRepo(b, 1000, 1000)
 	files := strings.Fields(repo.Git(b, "ls-files"))
-	for b.Loop() {
-		ours := timePlugin(b, "1000 apps", "get", "--repo", repo.Dir)
-		ratio := ours / fastest(func() {
-			for _, file := range files {
-				if _, err := chartutil.ReadValuesFile(filepath.Join(repo.Dir, file)); err != nil {
-					b.Fatal(err)
-				}
+	ours := pluginTimer(b, "1000 apps", "get", "--repo", repo.Dir)
+	holdToRatio(b, 2, "x-parsing", ours, wallTimer(func() {
+		for _, file := range files {
+			if _, err := chartutil.ReadValuesFile(filepath.Join(repo.Dir, file)); err != nil {
+				b.Fatal(err)
 			}
-		})
-		b.ReportMetric(ours, "s")
-		b.ReportMetric(ratio, "x-parsing")
-		if ratio > 2 {
-			b.Errorf("get takes %.1f times as long as parsing the files, want at most 2", ratio)
 		}
-	}
+	}))
 }

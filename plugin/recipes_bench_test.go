@@ -30,7 +30,7 @@ func BenchmarkRecipes(b *testing.B) {
 				inClone(b, r, "git reset -q --hard origin/main") // The command edit commits.
 				return took
 			}
-			holdToHelm(b, 4, ours, func() time.Duration { return helmOnce(b, r, r.charts, []string{file, file}) })
+			holdToRatio(b, 4, "x-helm", ours, func() time.Duration { return helmOnce(b, r, r.charts, []string{file, file}) })
 		})
 		inClone(b, r, one.commands) // A later recipe takes it back.
 	}
@@ -48,7 +48,7 @@ func BenchmarkSetAllApps(b *testing.B) {
 		}
 		return took
 	}
-	holdToHelm(b, 1.5, ours, func() time.Duration { return 2 * helmOnce(b, r, r.charts, applicationFiles(r)) })
+	holdToRatio(b, 1.5, "x-helm", ours, func() time.Duration { return 2 * helmOnce(b, r, r.charts, applicationFiles(r)) })
 }
 
 // platformForRecipes returns the recorded platform with its real charts, and the path of the built plugin.

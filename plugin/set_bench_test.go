@@ -1,7 +1,6 @@
 package plugin_test
 
 import (
-	"math"
 	"os"
 	"os/exec"
 	"slices"
@@ -11,7 +10,7 @@ import (
 )
 
 // BenchmarkSet compares the CPU time of set resources, in the repo of a real platform, with values --set for the key that it
-// finds. The best time of each counts.
+// finds.
 //
 //bench:bound
 func BenchmarkSet(b *testing.B) {
@@ -25,23 +24,19 @@ func BenchmarkSet(b *testing.B) {
 		b.Run(app, func(b *testing.B) {
 			set := slices.Concat([]string{"set", "resources", tc.target, "--limits=memory=7Gi"}, inRepo)
 			known := tc.key + ".limits.memory=7Gi"
-			ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
-			for b.Loop() {
-				for range 4 {
-					out, took := cpuOf(b, "../bin/kubectl-apl", set...)
-					if !strings.Contains(string(out), "+ "+tc.key+".limits.memory: 7Gi") {
-						b.Fatalf("want the key %s:\n%s", known, out)
-					}
-					_, withKey := cpuOf(b, "../bin/kubectl-apl", slices.Concat([]string{"values", app, "--set", known}, inRepo)...)
-					ours = min(ours, took)
-					rival = min(rival, withKey)
+			ours := func() time.Duration {
+				out, took := cpuOf(b, "../bin/kubectl-apl", set...)
+				if !strings.Contains(string(out), "+ "+tc.key+".limits.memory: 7Gi") {
+					b.Fatalf("want the key %s:\n%s", known, out)
 				}
+				return took
 			}
-			share, peak := float64(ours)/float64(rival), peakOf(b, set)>>20
-			b.ReportMetric(share, "of-values")
+			withKey := slices.Concat([]string{"values", app, "--set", known}, inRepo)
+			holdToRatio(b, 2, "x-values", ours, cpuTimer(b, "../bin/kubectl-apl", withKey...))
+			peak := peakOf(b, set) >> 20
 			b.ReportMetric(float64(peak), "peak-MB")
-			if share > 2 || peak >= 500 {
-				b.Errorf("set takes %.1f times the CPU time of values --set (%s) and %d MB, want at most 2 and under 500", share, rival, peak)
+			if peak >= 500 {
+				b.Errorf("set takes %d MB, want under 500", peak)
 			}
 		})
 	}

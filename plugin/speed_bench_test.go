@@ -7,31 +7,11 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-	"time"
 )
-
-// cpuTime returns the least CPU time of some runs of a program.
-func cpuTime(b *testing.B, runs int, program string, args ...string) float64 {
-	b.Helper()
-	best := time.Hour
-	for range runs {
-		cmd := exec.CommandContext(b.Context(), program, args...)
-		if err := cmd.Run(); err != nil {
-			b.Fatalf("%s %v: %v; run make bench", program, args, err)
-		}
-		best = min(best, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime())
-	}
-	return best.Seconds()
-}
 
 //bench:bound
 func BenchmarkStartUp(b *testing.B) {
-	for b.Loop() {
-		ratio := cpuTime(b, 40, "../bin/kubectl-apl", "version") / cpuTime(b, 40, os.Getenv("KUBECTL"), "version", "--client")
-		if b.ReportMetric(ratio, "x-kubectl"); ratio > 1.4 {
-			b.Errorf("starting takes %.2f times the CPU of kubectl, want at most 1.4", ratio)
-		}
-	}
+	holdToRatio(b, 1.4, "x-kubectl", cpuTimer(b, "../bin/kubectl-apl", "version"), cpuTimer(b, os.Getenv("KUBECTL"), "version", "--client"))
 }
 
 // largeValues returns the arguments of values for an app whose custom file has that size.
@@ -65,12 +45,6 @@ func TestValuesRefusesAFileOverItsLimit(t *testing.T) {
 //bench:bound
 func BenchmarkValuesGrowth(b *testing.B) {
 	small, large := largeValues(b, 1e6), largeValues(b, 1e7)
-	for b.Loop() {
-		seconds := cpuTime(b, 3, "kubectl-apl", large...)
-		ratio := seconds / cpuTime(b, 3, "kubectl-apl", small...)
-		b.ReportMetric(seconds, "cpu-s/10MB")
-		if b.ReportMetric(ratio, "x-1MB"); ratio > 16 { // a large heap misses the CPU's caches; quadratic would be 100
-			b.Errorf("ten times the input takes %.1f times the CPU, want at most 16", ratio)
-		}
-	}
+	const bound = 16 // A large heap misses the CPU's caches. Quadratic growth would give 100.
+	holdToRatio(b, bound, "x-1MB", cpuTimer(b, "kubectl-apl", large...), cpuTimer(b, "kubectl-apl", small...))
 }

@@ -45,26 +45,6 @@ func applicationFiles(r *platformRepo) []string {
 	return files
 }
 
-// holdToHelm fails if our work takes more than a multiple of Helm's CPU time. The two run in turns, so that a slow spell of the
-// machine hits both, and the median of five such pairs counts.
-func holdToHelm(b *testing.B, bound float64, ours, helm func() time.Duration) {
-	b.Helper()
-	var shares, seconds []float64
-	for b.Loop() {
-		for range 5 {
-			took := ours().Seconds()
-			seconds = append(seconds, took)
-			shares = append(shares, took/helm().Seconds())
-		}
-	}
-	median := func(list []float64) float64 { return slices.Sorted(slices.Values(list))[len(list)/2] }
-	b.ReportMetric(median(seconds), "cpu-s")
-	b.ReportMetric(median(shares), "of-helm")
-	if median(shares) > bound {
-		b.Errorf("it takes %.2f times the CPU time of helm template, want at most %.2f; the pairs gave %.2f", median(shares), bound, shares)
-	}
-}
-
 // againstHelmOnce compares the CPU time of a command on a real platform with one run of helm template for each app. The
 // check gets the command's output.
 func againstHelmOnce(b *testing.B, r *platformRepo, bound float64, check func(out []byte), args ...string) {
@@ -75,7 +55,7 @@ func againstHelmOnce(b *testing.B, r *platformRepo, bound float64, check func(ou
 		check(out)
 		return took
 	}
-	holdToHelm(b, bound, ours, func() time.Duration { return helmOnce(b, r, charts, applicationFiles(r)) })
+	holdToRatio(b, bound, "x-helm", ours, func() time.Duration { return helmOnce(b, r, charts, applicationFiles(r)) })
 }
 
 // rendersApps returns a check that validate has judged the objects of a number of apps.

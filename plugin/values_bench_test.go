@@ -1,7 +1,6 @@
 package plugin_test
 
 import (
-	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,7 +10,7 @@ import (
 )
 
 // BenchmarkValuesSet compares the CPU time of values --set, in the repo of a real platform, with two runs of helm template
-// for that app. The best time of each counts.
+// for that app.
 //
 //bench:bound
 func BenchmarkValuesSet(b *testing.B) {
@@ -26,25 +25,18 @@ func BenchmarkValuesSet(b *testing.B) {
 			file := r.path("env/manifests/namespaces/argocd/applications/" + strings.ReplaceAll(name, "/", "-") + ".yaml")
 			args, _, custom := helmTemplate(b, r, charts, file)
 			args = append(args, "--values", custom)
-			ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
-			for b.Loop() {
-				for range 10 {
-					out, took := cpuOf(b, "../bin/kubectl-apl", "values", name, "--set", edit, "--repo", r.dir, "--charts", charts)
-					if !strings.Contains(string(out), "changes 1 object") {
-						b.Fatalf("want one changed object:\n%s", out)
-					}
-					_, before := cpuOf(b, helm, args...)
-					_, after := cpuOf(b, helm, slices.Concat(args, []string{"--set", edit})...)
-					ours = min(ours, took)
-					rival = min(rival, before+after)
+			ours := func() time.Duration {
+				out, took := cpuOf(b, "../bin/kubectl-apl", "values", name, "--set", edit, "--repo", r.dir, "--charts", charts)
+				if !strings.Contains(string(out), "changes 1 object") {
+					b.Fatalf("want one changed object:\n%s", out)
 				}
+				return took
 			}
-			share := float64(ours) / float64(rival)
-			b.ReportMetric(ours.Seconds(), "cpu-s/edit")
-			b.ReportMetric(share, "of-helm")
-			if share > 2 {
-				b.Errorf("values --set takes %.1f times the CPU time of helm template twice (%s), want at most 2", share, rival)
-			}
+			holdToRatio(b, 2, "x-helm", ours, func() time.Duration {
+				_, before := cpuOf(b, helm, args...)
+				_, after := cpuOf(b, helm, slices.Concat(args, []string{"--set", edit})...)
+				return before + after
+			})
 		})
 	}
 }
