@@ -63,11 +63,14 @@ ENABLED = false
 	server := exec.CommandContext(t.Context(), "gitea", "web")
 	server.Dir, server.Env = dir, m.env
 	server.Stdout = must(os.Create(dir + "/log"))
+	server.Stderr = server.Stdout
 	must(0, server.Start())
 	t.Cleanup(func() { _ = server.Wait() }) // The context has killed it.
-	await.Until(t, "Gitea to answer", func() bool {
-		_, err := g.send(nil, "GET", "/api/v1/version", nil)
-		return err == nil
+	await.NoError(t, "Gitea to answer", func() error {
+		if _, err := g.send(nil, "GET", "/api/v1/version", nil); err != nil {
+			return fmt.Errorf("%w; its log:\n%s", err, must(os.ReadFile(dir+"/log")))
+		}
+		return nil
 	})
 
 	var registered struct{ Runner struct{ UUID, Token string } }
