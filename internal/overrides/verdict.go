@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -222,5 +223,6 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 // isLowered reports whether .apl.yaml gives a rule a severity below error. The edit is then not refused, and a push asks
 // for confirmation instead.
 func isLowered(settings *config.Config, rule string) bool {
-	return slices.ContainsFunc(settings.Rules, func(r config.Rule) bool { return r.Rule == rule && r.Severity != finding.Error })
+	_, lowered := severity.BelowError(settings)[rule]
+	return lowered
 }

@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -198,19 +198,12 @@ func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after b
 // configured applies the rules of .apl.yaml to the findings. A rule can change a finding's severity, or turn it off.
 // The errors that remain are reworded for the user (see explain).
 func (r *reviewer) configured(c change, found []finding.Finding) (out []finding.Finding) {
-	for _, f := range found {
-		for _, rule := range r.config.Rules {
-			// .apl.yaml may let a change through, but must never block one.
-			if rule.Rule == f.Rule && rule.Severity != finding.Error {
-				f.Severity = rule.Severity
-			}
-		}
+	// .apl.yaml may let a change through, but must never block one.
+	for _, f := range severity.BelowError(r.config).Apply(found) {
 		if f.Severity == finding.Error {
 			r.explain(&f, c)
 		}
-		if f.Severity != config.Off {
-			out = append(out, f)
-		}
+		out = append(out, f)
 	}
 	return out
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -45,13 +46,8 @@ func useSetting(e operator.Enforced) string {
 //
 // It reads only the value files of the two apps. Of these files, only a.Custom is required.
 func (a App) NewlyReverted(before App, settings *config.Config, detector *secret.Detector) (findings []finding.Finding) {
-	severity := finding.Error
-	for _, rule := range settings.Rules {
-		if rule.Rule == RuleReverted {
-			severity = rule.Severity
-		}
-	}
-	if severity == config.Off {
+	configured := cmp.Or(severity.Configured(settings)[RuleReverted], finding.Error)
+	if configured == config.Off {
 		return nil
 	}
 	a.Managed = cmp.Or(a.Managed, &values.Document{})
@@ -63,7 +59,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 		if !isReverted || !isNew {
 			return
 		}
-		o.State, o.Severity = Reverted, severity
+		o.State, o.Severity = Reverted, configured
 		o.Why, o.Next = whyReverted(enforced), useSetting(enforced)
 		findings = append(findings, j.finding(o))
 	}

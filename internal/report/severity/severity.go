@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -22,6 +23,13 @@ func Configured(c *config.Config) ByRule {
 	for _, r := range c.Rules {
 		severities[r.Rule] = r.Severity
 	}
+	return severities
+}
+
+// BelowError is like Configured, but leaves out the rules that c sets to error.
+func BelowError(c *config.Config) ByRule {
+	severities := Configured(c)
+	maps.DeleteFunc(severities, func(_ string, s finding.Severity) bool { return s == finding.Error })
 	return severities
 }
 
