@@ -4,12 +4,9 @@ package e2e
 
 import (
 	"errors"
-	"os"
 	"regexp"
 	"strings"
 	"time"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 const clusterSettings = "env/databases/postgres.yaml"
@@ -64,8 +61,8 @@ func (u *unattended) databaseSteps() (blocks []string) {
 	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
 		blocks = append(blocks, names.Replace(match[1]))
 	}
-	if len(blocks) != 4 || os.Getenv("KUBECTL") == "" {
-		u.t.Fatalf("the section has %d code blocks, want 4; KUBECTL, which make test-e2e sets, is %q", len(blocks), os.Getenv("KUBECTL"))
+	if len(blocks) != 4 {
+		u.t.Fatalf("the section has %d code blocks, want 4", len(blocks))
 	}
 	return blocks
 }
@@ -73,9 +70,7 @@ func (u *unattended) databaseSteps() (blocks []string) {
 // restoreOneDatabase follows that section of the manual to its end (case RB6).
 func (u *unattended) restoreOneDatabase() {
 	steps := u.databaseSteps()
-	kubectl := func(commands string) string {
-		return u.run("cd values; kubectl() { " + phrase.ShellQuote(os.Getenv("KUBECTL")) + ` "$@"; }` + "\n" + commands)
-	}
+	kubectl := u.runWithKubectl
 	// CloudNativePG adds defaults to initdb, which stay when Argo CD stops applying that field.
 	kubectl(`kubectl patch clusters.postgresql.cnpg.io db -n docs --type merge -p '{"spec": {"bootstrap": {"initdb": {"encoding": "UTF8"}}}}'`)
 

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -66,6 +67,7 @@ func TestRestore(t *testing.T) {
 	defer u.logControllerIfFailed()
 	u.reaches("docs", "wiki", "--search=true")
 
+	u.fixRootApp()
 	u.aplSays("status", 1, "the API server refuses StatefulSet db", "replace the object")
 	u.behindAre(1)
 	u.check(u.Client.AppsV1().StatefulSets("docs").Delete(t.Context(), "db", metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))
@@ -85,6 +87,28 @@ func TestRestore(t *testing.T) {
 	}
 
 	u.restoreOneDatabase()
+}
+
+// fixRootApp runs the command that status prints for root-app-stalls.
+func (u *unattended) fixRootApp() {
+	status := u.apl("status")
+	command := regexp.MustCompile(`kubectl patch configmap argocd-cm .*`).FindString(status)
+	if command == "" {
+		u.t.Fatalf("status prints no fix for the root app:\n%s", status)
+	}
+	u.runWithKubectl(command)
+	if after := u.apl("status"); strings.Contains(after, "root-app-stalls") {
+		u.t.Fatalf("status still warns after its fix:\n%s", after)
+	}
+}
+
+// runWithKubectl runs shell commands in the clone, with the kubectl that KUBECTL names.
+func (u *unattended) runWithKubectl(commands string) string {
+	u.t.Helper()
+	if os.Getenv("KUBECTL") == "" {
+		u.t.Fatal("KUBECTL is not set; run make test-e2e")
+	}
+	return u.run("cd values; kubectl() { " + phrase.ShellQuote(os.Getenv("KUBECTL")) + ` "$@"; }` + "\n" + commands)
 }
 
 // makeLostRepo leaves in values/ the repo of a moved platform: two apps with overrides, and our chart as the manual installs it.
