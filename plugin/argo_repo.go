@@ -83,7 +83,11 @@ func (o *valuesOptions) openAnyTree(ctx context.Context) (*repotree.Tree, error)
 			return nil, errForPlatform("--"+flag.name, flag.instead)
 		}
 	}
-	o.retry = o.repo.git(o.repo.push()) // To run the command again would make an edit such as --remove 'args[0]' twice.
+	// To run the command again would make an edit such as --remove 'args[0]' twice, and edit would find nothing to do.
+	isRepeatable := !o.has("remove") && !o.has("remove-json") && !o.asksToPush
+	if o.push && !isRepeatable {
+		o.retry = o.pushCommand()
+	}
 	return repotree.Open(o.argoRoot)
 }
 

@@ -69,6 +69,9 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 				return err
 			}
 		}
+		if err := c.checkPushTarget(cmd.Context()); err != nil {
+			return err
+		}
 		err := c.explainMissingRepo(cmd.Context(), run(cmd.Context(), args))
 		return c.advisor().completeError(err)
 	}

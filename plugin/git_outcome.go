@@ -60,7 +60,11 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
 	// Name the commit by ID and not as HEAD: the user may commit .apl.yaml on top of it.
 	undo := "before the push, undo the commit: " + c.repo.git(fmt.Sprintf("revert %.10s", w.Commit))
-	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, partial: true}
+	out := outcome{text: text, undo: undo, partial: true}
+	if !c.push { // The error of a failed push says how to go on.
+		out.next = c.pushCommand()
+	}
+	return out
 }
 
 // withPushAndWait adds the results of --push and --wait to the outcome of a commit. It stores the given error in the
@@ -78,7 +82,7 @@ func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) ou
 	}
 	out.err = err
 	if errors.Is(err, gitrepo.ErrNotPushed) && c.retry != "" {
-		out.err = fmt.Errorf("%w; retry with %s", err, c.retry)
+		out.err = withRetry(err, c.retry)
 	}
 	if errors.As(err, &workflow.WaitError{}) {
 		next := "run the same command again to keep waiting, or " + statusCommand
@@ -92,6 +96,14 @@ func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) ou
 		out.partial = true // The commit exists, so scripts get the result despite the error.
 	}
 	return out
+}
+
+// withRetry names the command that repeats a push, after the steps that the push's error asks for.
+func withRetry(err error, command string) error {
+	if strings.HasSuffix(err.Error(), " and retry") {
+		return fmt.Errorf("%w with %s", err, command)
+	}
+	return fmt.Errorf("%w; then retry with %s", err, command)
 }
 
 // withPush adds a sentence about the push to the given outcome. The pushed argument is nil if nothing was pushed.

@@ -62,15 +62,15 @@ func TestRepeatedEdits(t *testing.T) {
 						t.Fatalf("the first run has succeeded:\n%s", report)
 					}
 					retries := [][]string{{command}}
+					if strings.HasSuffix(failure.hook, "pre-receive") {
+						retries = append(retries, []string{"git push", command})
+					}
 					for _, advice := range advisedCommand.FindAllStringSubmatch(report, -1) {
-						advised := advice[1] + advice[2]
+						advised := advice[1]
 						if strings.Contains(advised, "--wait") {
 							advised += " --timeout 1ms"
 						}
 						retries = append(retries, []string{advised, advised}, []string{command, advised})
-						if advised == "git push" {
-							retries = append(retries, []string{advised, command})
-						}
 					}
 					for _, lines := range retries {
 						failed.copy(t).retry(lines, want)
@@ -82,7 +82,7 @@ func TestRepeatedEdits(t *testing.T) {
 }
 
 // advisedCommand matches the commands that the error of a push or a wait names to go on.
-var advisedCommand = regexp.MustCompile(`(?m)run (git push) or|(?:retry|keep waiting) with (kubectl apl .*)$`)
+var advisedCommand = regexp.MustCompile(`(?m)(?:retry|keep waiting) with (kubectl apl .*)$`)
 
 // editSite is a folder with a clone of a values repo, its remote, and the charts.
 type editSite struct {

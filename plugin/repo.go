@@ -46,14 +46,6 @@ func (f flags) addAllowDetached() {
 	f.mark(rare, "allow-detached")
 }
 
-// push returns the git arguments that push the commit.
-func (r repoFlags) push() string {
-	if r.allowDetached {
-		return "push origin HEAD:BRANCH"
-	}
-	return "push"
-}
-
 // git returns a git command line for the repo, to suggest to the user.
 func (r repoFlags) git(args string) string {
 	if r.dir == "" {
@@ -71,6 +63,9 @@ func (c *command) openRepo() (*gitrepo.Repo, error) {
 	options := []gitrepo.Option{gitrepo.WithEnv(c.env.Lookup)}
 	if c.repo.allowDetached {
 		options = append(options, gitrepo.WithDetached())
+	}
+	if c.push {
+		options = append(options, gitrepo.WithPushDefaults())
 	}
 	repo, err := gitrepo.Open(dir, c.env.Now, options...)
 	switch {

@@ -147,6 +147,9 @@ func (o *undoOptions) describe(undo *history.Undo) {
 		}
 		return
 	}
+	if o.message == "" && overrides.IsConventional(undo.Commit.Subject) { // A hook may demand that form of the undo too.
+		o.message = "revert: " + undo.Commit.Subject
+	}
 	// The commit message must name the undone commit, so that the undo can be found later.
 	if o.message == "" {
 		o.message = undoMark

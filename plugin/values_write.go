@@ -181,7 +181,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 // undoCommand returns the command that takes back a pushed edit.
 func (o *valuesOptions) undoCommand(commit string, edits *overrides.Edits) string {
 	if o.argoRoot != "" {
-		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.repo.git("push")
+		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.pushCommand()
 	}
 	command := history.UndoCommand(commit, edits.Changed()) + " --push"
 	if o.allowImmutable {

@@ -41,7 +41,7 @@ func (e *Edits) previewBase(ctx context.Context, repo Repo, write workflow.Write
 		return "", nil
 	}
 	repo.Deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
-	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
+	return branch.TrackingRef(), nil
 }
 
 // checkCommitted returns an error if a file that the checks have read has uncommitted changes. It looks at the files of the
@@ -114,7 +114,6 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 	if err != nil {
 		return e.Apps[0].notCompared(result.CauseOther, err.Error()), ctx.Err()
 	}
-	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
 	return report, nil
 }
 
@@ -142,20 +141,42 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		return nil, err
 	}
 	defer sides.Close()
+	known := e.previewRequest(ctx, repo, request, base)
+	report, err := touchedApps(ctx, sides, known)
+	if err != nil {
+		return nil, err
+	}
+	if request.Write.Push {
+		e.Override.shown = newShownEffect(report, options, known)
+	}
+	return report, nil
+}
+
+// touchedApps previews a change, and leaves out the apps that it does not concern.
+func touchedApps(ctx context.Context, sides *source.Repo, request preview.Request) (*result.Report, error) {
+	report, err := preview.Run(ctx, sides, request)
+	if err != nil {
+		return nil, err
+	}
+	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
+	return report, nil
+}
+
+func (e *Edits) previewRequest(ctx context.Context, repo Repo, request EditRequest, base string) preview.Request {
 	if repo.Argo != nil {
 		known := repo.Argo.Request
 		known.Manifests = request.Manifests
 		known.KeysChecked = true
-		return preview.Run(ctx, sides, e.previewOfStacks(ctx, known))
+		return e.previewOfStacks(ctx, known)
 	}
-	return preview.Run(ctx, sides, preview.Request{
+	return preview.Request{
 		Cluster: repo.Cluster, Helm: request.Helm, Schemas: repo.Schemas, Detector: e.Apps[0].before.Detector,
 		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: repo.Deps.Worker, KeysChecked: true,
 		History: sync.OnceValue(repo.History),
 		// MayDeclare picks the charts that are searched for nested Applications. A nested Application of another app cannot
 		// read the edited files. So the other apps are searched only if the preview covers earlier commits too.
 		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.edits(a) },
-	})
+	}
 }
 
 // previewOptions says where a preview finds the work tree and the charts. The charts are in the cache by now, so it fetches none.

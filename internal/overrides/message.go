@@ -1,7 +1,9 @@
 package overrides
 
 import (
+	"cmp"
 	"math"
+	"regexp"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
@@ -16,8 +18,13 @@ const (
 	maxSubjectKeys = 10
 )
 
+var conventionalSubject = regexp.MustCompile(`^[A-Za-z]+(\([^()\n]+\))?!?: +\S`)
+
+// IsConventional reports whether a message starts in the form of Conventional Commits, as "fix(shop): add memory" does.
+func IsConventional(message string) bool { return conventionalSubject.MatchString(message) }
+
 // overrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
-// if there is room for it. The body has what the subject lacks.
+// if there is room for it. The body has what the subject lacks. A reason in the form of Conventional Commits is the subject.
 func overrideMessage(apps []string, clauses []customedit.Clause, reason string) string {
 	target, appList := apps[0], ""
 	if len(apps) > 1 {
@@ -31,6 +38,12 @@ func overrideMessage(apps []string, clauses []customedit.Clause, reason string) 
 		subject = short
 	}
 	reason = strings.TrimSpace(reason)
+	if IsConventional(reason) {
+		own, body, _ := strings.Cut(reason, "\n")
+		// commitlint limits the lines of a body too. The user's text comes last, since it can end in trailers.
+		keysByLine := strings.NewReplacer(", ", ",\n", "; ", ";\n").Replace(allKeys)
+		return phrase.Join("\n\n", strings.TrimSpace(own), cmp.Or(keysByLine, subject), appList, strings.TrimSpace(body))
+	}
 	withReason := phrase.Join(": ", subject, reason)
 	if len(withReason) <= subjectWidth && !strings.Contains(reason, "\n") {
 		return phrase.Join("\n\n", withReason, allKeys, appList)

@@ -22,12 +22,14 @@ type OverrideRequest struct {
 
 	// edits holds the checked edit of each app. If none changes a file, an earlier commit is still pushed.
 	edits []*EditResult
+	// shown is nil unless the edit is to be pushed, and has been previewed.
+	shown *shownEffect
 }
 
 // Override writes the edited files, commits, pushes, and waits until the cluster has the changed fields.
 //
 // It fails if files have changed since the edit was checked. In the work tree, only the edited files count.
-// On the remote, every file of an edited app counts.
+// On the remote, each commit counts that gives the edit another effect, or that changes one of its inputs.
 func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) (workflow.Written, error) {
 	changes := &arrival{apps: request.edits, namespace: deps.Namespace}
 	awaited := workflow.Awaited{RootApp: request.RootApp, Look: changes.look}
@@ -39,6 +41,7 @@ func Override(ctx context.Context, deps workflow.Deps, request OverrideRequest) 
 		clone = repo
 		return request.begin(repo)
 	})
+	written, err = dropIfOtherEffect(ctx, clone, written, err)
 	// begin has left a note that marks this command as failed. Keep it only if a later run has a commit to finish.
 	lacksCommit := written.Files > 0 && written.Commit == ""
 	leavesNothingToFinish := err == nil || lacksCommit
@@ -83,7 +86,7 @@ func (r OverrideRequest) checkEarlierCommits(ctx context.Context, deps workflow.
 func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 	plan := git.Plan{Message: r.Message, Edit: true, NoCommit: r.NoCommit}
 	for _, edited := range r.edits {
-		plan.Inputs = append(plan.Inputs, edited.files.judgedBy()...)
+		plan.Inputs = append(plan.Inputs, r.inputsOf(edited)...)
 		for _, f := range edited.files.written() {
 			if slices.ContainsFunc(plan.Changes, func(c gitrepo.Change) bool { return c.Path == f.path }) {
 				continue
@@ -93,7 +96,22 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 			}
 		}
 	}
+	if r.shown != nil {
+		plan.PushWith = func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
+			return repo.PushChecked(ctx, commit, inputs, func(parent, rebased string) error { return r.shown.check(ctx, parent, rebased) })
+		}
+	}
 	return plan, nil
+}
+
+// inputsOf returns the files whose change on the remote stops the push of an app's edit. Outside a values repo, several apps
+// often have their values in one chart's folder or in one file, so a complete preview decides alone.
+func (r OverrideRequest) inputsOf(edited *EditResult) []string {
+	changesStack := edited.placed != nil && edited.Changes
+	if changesStack && r.shown != nil && r.shown.isComplete {
+		return nil
+	}
+	return edited.files.judgedBy()
 }
 
 // planEdit adds the change of the edited file to plan. It sets plan.Refusal instead if the file has changed since the edit

@@ -48,11 +48,16 @@ func afterRejection(ctx context.Context, repo *gitrepo.Repo, result git.Result, 
 // new head. It returns "" and leaves the branch alone if there is no such conflict, or any other.
 func rebaseRemovals(ctx context.Context, repo *gitrepo.Repo) string {
 	clone := gitcmd.Find(os.Getenv("PATH"), os.Environ(), repo.Root())
-	if !clone.Found() || len(managedChanges(ctx, clone, "@{upstream}...HEAD")) == 0 || fetch(ctx, clone) != nil {
+	branch, err := ReadBranch(ctx, repo)
+	if err != nil || !clone.Found() {
 		return ""
 	}
-	ours := managedChanges(ctx, clone, "@{upstream}...HEAD")
-	theirs := managedChanges(ctx, clone, "HEAD...@{upstream}")
+	upstream := branch.TrackingRef()
+	if len(managedChanges(ctx, clone, upstream+"...HEAD")) == 0 || fetch(ctx, clone) != nil {
+		return ""
+	}
+	ours := managedChanges(ctx, clone, upstream+"...HEAD")
+	theirs := managedChanges(ctx, clone, "HEAD..."+upstream)
 	if !slices.ContainsFunc(ours, func(file string) bool { return slices.Contains(theirs, file) }) {
 		return ""
 	}
@@ -63,7 +68,7 @@ func rebaseRemovals(ctx context.Context, repo *gitrepo.Repo) string {
 	defer unlock() //nolint:errcheck // The lock ends with the process anyway.
 
 	ctx = context.WithoutCancel(ctx) // An interrupt must not leave half a work tree.
-	rebased, err := rebaseAside(ctx, clone)
+	rebased, err := rebaseAside(ctx, clone, upstream)
 	if err != nil || clone.Run(ctx, "reset", "--quiet", "--keep", rebased) != nil {
 		return ""
 	}
@@ -99,11 +104,7 @@ func fetch(ctx context.Context, clone gitcmd.Git) error {
 
 // rebaseAside rebases HEAD onto its upstream in a temporary work tree, so that a kill leaves the clone as it was. It
 // returns the new commit.
-func rebaseAside(ctx context.Context, clone gitcmd.Git) (string, error) {
-	upstream, err := clone.Line(ctx, "rev-parse", "@{upstream}")
-	if err != nil {
-		return "", err
-	}
+func rebaseAside(ctx context.Context, clone gitcmd.Git, upstream string) (string, error) {
 	// The commits have passed their hooks already.
 	aside := clone.WithConfig("core.hooksPath="+os.DevNull, "rerere.enabled=false", "rebase.updateRefs=false")
 	dir, err := os.MkdirTemp("", "kubectl-apl-")

@@ -77,7 +77,7 @@ type run struct {
 	branch Branch
 }
 
-// open starts a run on the values repo. If the run is to push, a branch without an upstream is an error.
+// open starts a run on the values repo. If the run is to push, a branch with nowhere to push to is an error.
 func (d Deps) open(ctx context.Context, write Write) (*run, error) {
 	repo, err := d.Repo()
 	if err != nil {

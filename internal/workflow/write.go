@@ -60,6 +60,11 @@ type Branch struct {
 	Ahead    int    // commits that the upstream lacked
 }
 
+// TrackingRef returns the remote-tracking branch of Upstream. Unlike @{upstream}, it is always where the push goes.
+func (b Branch) TrackingRef() string {
+	return "refs/remotes/" + b.Upstream.Remote + "/" + b.Upstream.Branch
+}
+
 // ReadBranch reads the state of the branch that is to be pushed. It needs no network.
 func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (Branch, error) {
 	head, err := repo.Head()
@@ -86,7 +91,9 @@ func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, wri
 	plan.DryRun = write.DryRun
 	plan.NoCommit = write.NoCommit
 	plan.Push = write.Push
-	plan.PushWith = d.Push
+	if d.Push != nil {
+		plan.PushWith = d.Push
+	}
 	if write.Push {
 		if err := d.guardFollowed(ctx, repo, &plan); err != nil {
 			return Written{Status: Failed}, err

@@ -45,7 +45,14 @@ type Pushed struct {
 //
 // It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
-	p := &push{repo: r, idle: commit == "", next: "fix the cause, then run git push or retry"}
+	return r.PushChecked(ctx, commit, inputs, nil)
+}
+
+// PushChecked is like Push, but calls check with each rebased commit and its new parent, before it pushes that commit. An
+// error of check ends the push. Since the result is checked, a file that both sides change is merged by lines, unless it is
+// one of the inputs. If check is nil, PushChecked equals Push.
+func (r *Repo) PushChecked(ctx context.Context, commit string, inputs []string, check func(parent, commit string) error) (pushed Pushed, err error) {
+	p := &push{repo: r, idle: commit == "", check: check, next: "fix the cause and retry"}
 	err = r.withLock(ctx, func() (err error) {
 		if p.Upstream, err = r.Upstream(); err != nil {
 			return err
@@ -62,11 +69,11 @@ func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed
 			err = p.withGoGit(ctx)
 		default:
 			if err = p.withGit(ctx, p.Commit); errors.Is(err, errRemoteMoved) {
-				err = p.rebase(ctx, inputs)
+				err = p.rebaseUntilPushed(ctx, inputs)
 			}
 		}
 		if errors.Is(err, errStaleInputs) {
-			return fmt.Errorf("%w to %s: %w; run git pull and retry", ErrNotPushed, p.Upstream, err)
+			return fmt.Errorf("%w to %s: %w; run %s and retry", ErrNotPushed, p.Upstream, err, p.pull(""))
 		}
 		if err != nil && p.Onto == "" {
 			const format = "%w to %s: %w (commit %.10s is kept locally); %s"
@@ -83,9 +90,13 @@ type push struct {
 	head Head
 	idle bool   // whether the caller has made no commit
 	next string // the next step to suggest if the current stage fails
+
+	check func(parent, commit string) error // It can be nil.
 }
 
-const pullFirst = "run git pull --rebase, review the changes and retry"
+func (p *push) pullFirst() string {
+	return "run " + p.pull("--rebase") + ", review the changes and retry"
+}
 
 var (
 	errRemoteMoved = errors.New("the remote has new commits")
@@ -161,7 +172,7 @@ func (p *push) withGoGit(ctx context.Context) error {
 		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
 		if err != nil && !p.Already {
 			if status, _, _ := strings.Cut(err.Error(), "; remote: "); strings.Contains(status, "non-fast-forward") {
-				p.next = pullFirst
+				p.next = p.pullFirst()
 				err = errRemoteMoved
 			}
 			return p.repo.masked(err)

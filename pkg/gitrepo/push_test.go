@@ -215,10 +215,15 @@ func TestPushCannotFollow(t *testing.T) {
 	diff(t, "their edit is not here yet", "1\n", r.Read(t, "other/b"))
 }
 
-// Somebody is faster twice: it ends, and says so.
-func TestPushRetriesOnce(t *testing.T) {
+// Somebody is always faster: it ends, and says so.
+func TestPushGivesUp(t *testing.T) {
+	t.Run("By default", func(t *testing.T) { loseEachRace(t, 2) })
+	t.Run("With more tries", func(t *testing.T) { loseEachRace(t, 4, func(r *Repo) { r.pushTries = 3 }) })
+}
+
+func loseEachRace(t *testing.T, pushes int, options ...Option) {
 	r := newRemote(t)
-	repo := openTest(t, r.Repo)
+	repo := openTest(t, r.Repo, options...)
 	hash := save(t, repo, map[string]string{"env/a": "2\n"})
 	count := 0
 	repo.step = func(name string) error {
@@ -230,7 +235,7 @@ func TestPushRetriesOnce(t *testing.T) {
 	}
 	_, err := repo.Push(context.Background(), hash, nil)
 	wantError(t, "the remote is always ahead", err, ErrNotPushed)
-	diff(t, "pushed twice", 2, count)
+	diff(t, "the number of pushes", pushes, count)
 	diff(t, "the commit stands here as it was", hash+"\n", r.Git(t, "rev-parse", "HEAD"))
 	repo.step = func(string) error { return nil }
 	if _, err := repo.Push(context.Background(), "", nil); err != nil {

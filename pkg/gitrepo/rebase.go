@@ -6,11 +6,39 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"slices"
+	"strings"
+	"time"
 )
 
 // fetchedRef is the temporary ref for a fetched commit. A concurrent fetch could overwrite FETCH_HEAD.
 const fetchedRef = "refs/kubectl-apl/upstream"
+
+// Each lost race has a winner, so this many jobs that start together all get through, if they do so within raceTime.
+const (
+	maxPushTries = 32
+	raceTime     = 5 * time.Minute
+)
+
+// rebaseUntilPushed repeats rebase while other pushes get in first. The pauses are random, so that the losers of one race
+// do not meet again.
+func (p *push) rebaseUntilPushed(ctx context.Context, inputs []string) error {
+	racing, stop := context.WithTimeout(ctx, raceTime)
+	defer stop()
+	for try := 1; ; try++ {
+		err := p.rebase(ctx, inputs)
+		if !errors.Is(err, errRemoteMoved) || try == p.repo.pushTries {
+			return err
+		}
+		longestPause := min(time.Duration(try)*100*time.Millisecond, time.Second)
+		select {
+		case <-racing.Done():
+			return err
+		case <-time.After(rand.N(longestPause)):
+		}
+	}
+}
 
 // rebase recreates our commit on top of the remote branch and pushes it. The local branch moves only after the push.
 func (p *push) rebase(ctx context.Context, inputs []string) error {
@@ -21,7 +49,7 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 		return err
 	}
 	defer git.Run(always, "update-ref", "-d", fetchedRef) //nolint:errcheck // the next fetch overwrites it
-	p.next = pullFirst
+	p.next = p.pullFirst()
 	theirs, errRef := p.repo.readRef(fetchedRef)
 	base, err := git.Line(ctx, "merge-base", p.Commit, fetchedRef)
 	if err = cmp.Or(errRef, err); err != nil {
@@ -37,8 +65,13 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	}
 	_ = git.Run(ctx, "update-index", "-q", "--refresh") // an error only means that a file is modified
 	if err := git.Run(ctx, "read-tree", "-m", "-u", "--dry-run", p.Commit, commit); err != nil {
-		p.next = "commit or stash your changes, then run git pull --rebase"
+		p.next = "commit or stash your changes, then run " + p.pull("--rebase")
 		return fmt.Errorf("cannot check out the remote's new commits: %w", err)
+	}
+	if commit != theirs && p.check != nil {
+		if err := p.check(theirs, commit); err != nil {
+			return err
+		}
 	}
 	if commit != theirs {
 		if err := p.withGit(ctx, commit); err != nil {
@@ -47,7 +80,7 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	}
 	p.Commit, p.Onto = commit, theirs
 	if err := p.checkOut(always); err != nil {
-		return fmt.Errorf("pushed as commit %.10s, but cannot update the local branch: %w; run git pull --rebase", commit, err)
+		return fmt.Errorf("pushed as commit %.10s, but cannot update the local branch: %w; run %s", commit, err, p.pull("--rebase"))
 	}
 	return nil
 }
@@ -80,7 +113,7 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 	}
 	parents, people, message := original[0], original[1:6], original[6]
 	if base == "" || parents != base || p.Commit != p.head.Commit {
-		return "", fmt.Errorf("%w, and the branch has other unpushed commits", errRemoteMoved)
+		return "", errors.New("the remote has new commits, and the branch has other unpushed commits")
 	}
 	before, errBase := r.tree(ctx, base)
 	local, errLocal := r.tree(ctx, p.Commit)
@@ -90,10 +123,14 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 		return "", err
 	}
 	ours := before.diff(local)
-	if paths := conflicts(ours, before.diff(remote), inputs); len(paths) > 0 {
-		return "", fmt.Errorf("new remote commits change files this commit depends on: %s", listSome(paths))
-	}
 	merged := remote.with(ours)
+	if paths := conflicts(ours, before.diff(remote), inputs); len(paths) > 0 {
+		var isMerged bool
+		merged, isMerged = p.mergeLines(ctx, theirs, paths, inputs)
+		if !isMerged {
+			return "", fmt.Errorf("new remote commits change files this commit depends on: %s", listSome(paths))
+		}
+	}
 	if maps.Equal(merged, remote) {
 		return theirs, nil
 	}
@@ -106,6 +143,21 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 		args = append(args, "-S")
 	}
 	return git.WithEnv(people...).WithInput(message).Line(ctx, args...)
+}
+
+// mergeLines returns the files of git's merge of both commits, and reports whether that resolves the conflicting paths. It
+// never does before git 2.38.
+func (p *push) mergeLines(ctx context.Context, theirs string, conflicting, inputs []string) (listing, bool) {
+	isInput := func(path string) bool { return within(path, inputs) || isRuleFile(path) }
+	if p.check == nil || slices.ContainsFunc(conflicting, isInput) {
+		return nil, false
+	}
+	tree, err := p.repo.git.Output(ctx, "merge-tree", "--write-tree", "--no-messages", theirs, p.Commit)
+	if err != nil {
+		return nil, false
+	}
+	files, err := p.repo.tree(ctx, strings.TrimSpace(tree))
+	return files, err == nil
 }
 
 // conflicts returns the paths changed on the remote that prevent a rebase. Such a path collides with our changes, is

@@ -28,6 +28,8 @@ type Repo struct {
 	environ    []string
 	withoutGit bool
 	detached   bool
+	asGitPush  bool
+	pushTries  int
 	now        func() time.Time
 	wait       time.Duration
 	stallLimit time.Duration // Only tests set it; see stall.Run.
@@ -81,6 +83,16 @@ func WithDetached() Option {
 	return func(r *Repo) { r.detached = true }
 }
 
+// WithPushDefaults makes Push behave as the plugin's --push does. A branch is pushed under its own name if it has no
+// upstream, or if push.default says so; that remote branch then counts as its upstream. A push that loses a race is
+// rebased again, for a few minutes at most.
+func WithPushDefaults() Option {
+	return func(r *Repo) {
+		r.asGitPush = true
+		r.pushTries = maxPushTries
+	}
+}
+
 // WithLockWait sets how long to wait for a lock that another process holds. The default is ten seconds.
 func WithLockWait(wait time.Duration) Option {
 	return func(r *Repo) { r.wait = wait }
@@ -88,7 +100,7 @@ func WithLockWait(wait time.Duration) Option {
 
 func newRepo(options ...Option) *Repo {
 	r := &Repo{
-		env: os.LookupEnv, environ: os.Environ(), wait: 10 * time.Second,
+		env: os.LookupEnv, environ: os.Environ(), wait: 10 * time.Second, pushTries: 1,
 		commits: map[string]*snapshot{}, seen: map[string]string{}, step: func(string) error { return nil },
 	}
 	for _, option := range options {

@@ -84,10 +84,12 @@ func (r *Repo) upstream() (Upstream, error) {
 	if err != nil || head.Branch == "" {
 		return Upstream{}, cmp.Or(err, fmt.Errorf("%w: check out a branch to push", ErrDetachedHead))
 	}
-	key := "branch." + head.Branch
-	remote, merge := r.config.Get(key+".remote").Value, r.config.Get(key+".merge").Value
+	remote, merge := r.tracking(head.Branch)
+	if r.asGitPush {
+		remote, merge = r.pushTarget(head.Branch)
+	}
 	branch, isBranch := strings.CutPrefix(merge, branchPrefix)
-	other := cmp.Or(r.config.Get(key+".pushremote"), r.config.Get("remote.pushdefault"))
+	other := r.pushRemote(head.Branch)
 	u := Upstream{r.git.Sanitize(remote), branch, r.git.Sanitize(strings.Join(r.pushURLs(remote), ", ")), remote}
 	switch mode := r.config.Get("push.default"); {
 	case remote == "" || remote == "." || !isBranch || branch == "":
@@ -97,8 +99,7 @@ func (r *Repo) upstream() (Upstream, error) {
 		return Upstream{}, fmt.Errorf("%w: %s (%s) pushes to a different remote; run without --push, then git push",
 			ErrNoUpstream, other.Key, other.Origin)
 	case branch != head.Branch && (mode.Value == "current" || mode.Value == "matching"):
-		return Upstream{}, fmt.Errorf("%w: branch %q tracks %s/%s, but push.default=%s pushes it elsewhere; "+
-			"run without --push, then git push", ErrNoUpstream, head.Branch, u.Remote, branch, mode.Value)
+		return Upstream{}, fmt.Errorf("%w: %w", ErrNoUpstream, errOtherName(head.Branch, u))
 	case u.URL == "":
 		return Upstream{}, fmt.Errorf("%w: remote %q has no URL; run git remote add", ErrNoUpstream, u.Remote)
 	}

@@ -31,6 +31,26 @@ func OpenEdit(ctx context.Context, o Options, before, after map[string][]byte) (
 	return r, nil
 }
 
+// OpenRebased returns a repo whose sides are the rebased commit of an edit and its new parent. The options are those of the
+// edit's OpenEdit, and the same branches count as its target.
+func OpenRebased(ctx context.Context, o Options, parent, commit string) (*Repo, error) {
+	o.Base = cmp.Or(o.Base, parent)
+	o.MergeBase = true
+	return openWith(ctx, o, func(r *Repo, ctx context.Context) error {
+		err := r.open(ctx)
+		if err != nil {
+			return err
+		}
+		r.Base.Tree, err = r.own.tree(ctx, parent)
+		if err != nil {
+			return err
+		}
+		r.Work.revision = nextCommit
+		r.Work.Tree, err = r.own.tree(ctx, commit)
+		return err
+	})
+}
+
 // OpenWorkTree returns a repo for a command that reads only the work tree. Its base is HEAD, unless Options.Base is set.
 // Without git or a commit, Options.Dir is the root of the files.
 func OpenWorkTree(ctx context.Context, o Options) (*Repo, error) {
