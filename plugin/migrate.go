@@ -88,11 +88,11 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	o.objects.add(f)
 	f.addPush()
 	f.addWait()
-	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "with --push, first set what keeps the root app syncing")
+	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "with --push, first keep the root app of an old Argo CD from stalling")
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(append(printer.Formats(), "html", "markdown")...)
-	f.mark(rare, "hold", "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
+	f.mark(rare, "fix-root-app", "hold", "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
 	return o.cmd
 }
 
@@ -285,6 +285,8 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 		ending.text += " The backup would go to " + o.backupPlace() + "."
 	}
 	switch {
+	case result.WhyNoFix != "":
+		ending.text = phrase.Join(" ", ending.text, "--fix-root-app has nothing to do: "+result.WhyNoFix+".")
 	case result.RootAppFix == "": // there is no fix to mention
 	case o.dry():
 		ending.text += " " + result.RootAppFix

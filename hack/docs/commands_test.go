@@ -43,7 +43,7 @@ var (
 	// Exit code 2 does not count: a misspelled flag gives it too.
 	scriptCommand = regexp.MustCompile(`(?m)^exits [01] kubectl-apl (.*)`)
 	// e2eCommand matches what the test of the runbook runs: --wait needs a real Argo CD.
-	e2eCommand = regexp.MustCompile(`inClone\("(?:git pull -q; )?kubectl-apl ([^"]*)"\)`)
+	e2eCommand = regexp.MustCompile(`inClone\("(?:git pull -q; )?kubectl-apl ([^"]*)"(?: \+ \w\.againstStall\(\))?\)`)
 	// testClusterFlag selects a user or namespace of the test cluster.
 	testClusterFlag = regexp.MustCompile(` --kubeconfig \S+| (-n|--webhook-namespace) apl-charts`)
 )

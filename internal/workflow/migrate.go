@@ -45,6 +45,8 @@ type MigrateResult struct {
 	RestartsArgoCD bool
 	// OffersFix is true if the root app can stall, and a run with FixRootApp would prevent that.
 	OffersFix bool
+	// WhyNoFix says why a wanted remedy is not needed, or is "".
+	WhyNoFix string
 }
 
 // Migrate moves live apps to value files in git. It plans the migration, writes the backup, commits, pushes and waits,
@@ -62,6 +64,7 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 	case chosen == nil: // There is no remedy to apply.
 		result, err := m.finish(ctx, plan, "")
 		result.OffersFix = m.isRemedyOffered
+		result.WhyNoFix = m.whyNoRemedy(plan)
 		return result, err
 	case request.DryRun:
 		// A real run would prevent the stall, so the warning does not apply.

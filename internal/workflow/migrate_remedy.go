@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/compareoptions"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
@@ -57,6 +58,9 @@ func isStallWarning(f finding.Finding) bool { return f.Rule == preflight.RuleRoo
 //
 // If only a later run can make the change, chooseRemedy sets m.isRemedyOffered.
 func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*remedy, error) {
+	if m.hasFixedArgoCD() { // A push takes the version from a recording, but gives the preflight none of its facts.
+		plan.Preflight = slices.DeleteFunc(plan.Preflight, isStallWarning)
+	}
 	warningIndex := slices.IndexFunc(plan.Preflight, isStallWarning)
 	if warningIndex < 0 {
 		return nil, nil
@@ -87,6 +91,21 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 		return nil, err
 	}
 	return r, nil
+}
+
+func (m *migration) hasFixedArgoCD() bool {
+	return argoversion.IsKnownToHave(m.input.ArgoCD, argoversion.SyncLeavesStatus)
+}
+
+// whyNoRemedy says why a remedy that the user has asked for is not needed. It returns "" in any other case.
+func (m *migration) whyNoRemedy(plan *migrate.Plan) string {
+	switch {
+	case !m.request.FixRootApp.Wanted, slices.ContainsFunc(plan.Preflight, isStallWarning):
+		return ""
+	case m.hasFixedArgoCD():
+		return "the root app does not stall on Argo CD " + m.input.ArgoCD
+	}
+	return "no setting is known to stall the root app"
 }
 
 // planRemedy plans how to add remedyOption to Argo CD's compare options in argocd-cm. If an Application manages these

@@ -27,6 +27,7 @@ func (p *Plan) planApplication(f *folderApp) Object {
 		}
 		f.Automated = o.Sync == SyncAuto
 		o.want, o.Action, o.Reason = f.Object(), Create, "not found"
+		f.ignoreGeneration(o.want)
 		return o
 	case f.live.Deleting():
 		o.Action, o.Reason = Left, "being deleted"
@@ -37,6 +38,7 @@ func (p *Plan) planApplication(f *folderApp) Object {
 		return o
 	}
 	o.want = p.adapt(&o, f)
+	f.ignoreGeneration(o.want)
 	o.Changes = differences(o.want, f.live.Object())
 	if p.disablesAutoSync(f, o.want) {
 		o.Changes = append(o.Changes, "spec.syncPolicy.automated")
@@ -47,6 +49,30 @@ func (p *Plan) planApplication(f *folderApp) Object {
 	}
 	o.Reason = "differs: " + strings.Join(o.Changes, ", ")
 	return o
+}
+
+// ignoreGeneration makes the desired root app ignore the generation of its Applications. Each write of a status raises that,
+// and the server-side diff would then start a sync. A live list of ignored differences stays as it is, and a root app that
+// someone else has written gets none.
+func (f *folderApp) ignoreGeneration(want map[string]any) {
+	if !f.root {
+		return
+	}
+	const key = "ignoreDifferences"
+	var liveList any
+	var managers []argocd.Manager
+	if f.live != nil {
+		liveList = kube.NestedMap(f.live.Object(), "spec")[key]
+		managers = f.live.FieldManagers("spec", "project")
+	}
+	isOnlyOurs := len(managers) == 1 && managers[0].Name == Manager
+	spec := kube.NestedMap(want, "spec")
+	switch {
+	case liveList != nil:
+		spec[key] = liveList
+	case f.live == nil, isOnlyOurs:
+		spec[key] = []any{map[string]any{"group": "argoproj.io", "kind": argocd.Kind, "jsonPointers": []any{"/metadata/generation"}}}
+	}
 }
 
 // checkSource reports whether the live Application syncs exactly the desired folder. A mismatch sets the action to

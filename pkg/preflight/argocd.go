@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/compareoptions"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -44,8 +45,11 @@ func parseVersion(text string) (major, minor int, ok bool) {
 // rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. The first option makes the root
 // app write back the stale status of its child Applications, and the server-side diff then fails. With both options,
 // all six test runs stalled. No run stalled without RespectIgnoreDifferences, or when argocd-cm enabled comparing
-// status.
+// status. Newer versions of Argo CD do not stall.
 func (c *checker) rootApp() {
+	if c.Cluster != nil && argoversion.IsKnownToHave(c.Cluster.ArgoCD.Version, argoversion.SyncLeavesStatus) {
+		return
+	}
 	root, live := argocd.Find(c.Applications, c.RootApp)
 	will := "has"
 	if !live {

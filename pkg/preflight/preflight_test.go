@@ -246,6 +246,14 @@ spec:
 	options := func(text string) *preflight.Facts {
 		return with(func(f *preflight.Facts) { f.ArgoCD.CompareOptions = text })
 	}
+	for version, want := range map[string][]string{
+		"v3.3.11": {has}, "v3.3.12": nil, "v3.4.0": {has}, "v3.4.3": {has}, "v3.4.4": nil, "v3.5.0-rc1": nil, "v4.0.0": nil, "vlatest": {has}, "": {has},
+	} {
+		check(t, map[string]scenario{"Version " + version: {
+			reason: "only a version with the fix is safe", rules: preflight.RuleRootStalls, want: want,
+			cluster: with(func(f *preflight.Facts) { f.ArgoCD.Version = version }), apps: []*argocd.Application{app("gitops-ns-argocd", both, diff)},
+		}})
+	}
 	check(t, map[string]scenario{
 		"Both":     {reason: "both options", rules: preflight.RuleRootStalls, cluster: fine(), apps: []*argocd.Application{app("gitops-ns-argocd", both, diff)}, want: []string{has}, next: "ignoreResourceStatusField: none"},
 		"NoIgnore": {reason: "as bootstrap makes it", rules: preflight.RuleRootStalls, cluster: fine(), apps: []*argocd.Application{app("gitops-ns-argocd", "", diff)}},

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -76,7 +77,7 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 		return reason{state.NotApplied, "waiting for Argo CD to refresh the root app " + root,
 			"kubectl get pods -n " + r.in.Namespace + r.in.ClusterFlags, true}
 	case !e.root.Compared():
-		return reason{codeRootAppFailing, "the root app " + root + " cannot compare the cluster with git" + r.detail(e.root), r.describeCommand(root), true}
+		return r.rootFailing(e.root)
 	case !e.inGit && e.file && held.waits:
 		return reason{held.code, "the root app " + root + " cannot find the Application file: it " + held.why, held.next, true}
 	case e.live != nil && !e.inGit:
@@ -99,6 +100,19 @@ func (r *reporter) notPushed(name string) reason {
 		return reason{}
 	}
 	return reason{state.NotPushed, "is not pushed", "git -C " + r.in.RepoDir + " push", true}
+}
+
+// rootFailing explains why the root app has no comparison. Argo CD names the object and the cause at the end of a long message.
+func (r *reporter) rootFailing(root *argocd.Application) reason {
+	subject := "the root app " + root.Name()
+	if stall, isStalled := arrival.StallOf(root); isStalled {
+		return reason{codeRootAppFailing, subject + " has stalled on an old status of " + stall.Name, stall.Command() + r.in.ClusterFlags, true}
+	}
+	detail := r.detail(root)
+	if refusal, isFailing := arrival.Failing(root); isFailing {
+		detail = ": " + refusal.String()
+	}
+	return reason{codeRootAppFailing, subject + " cannot compare the cluster with git" + detail, r.describeCommand(root.Name()), true}
 }
 
 // rootFlag returns the --root-app flag, or "" for the default root app.

@@ -1,4 +1,4 @@
-// Package argoversion lists what the versions of Argo CD do differently in a preview, and since when.
+// Package argoversion lists what the versions of Argo CD do differently, and since when.
 package argoversion
 
 import (
@@ -48,6 +48,9 @@ const (
 	ServerSideRBAC
 	// HelmVersion4 means that helm.version of a source can be v4.
 	HelmVersion4
+	// SyncLeavesStatus means that a sync with RespectIgnoreDifferences does not write an object's status back, which stalls a
+	// root app (argo-cd pull request 28201).
+	SyncLeavesStatus
 )
 
 // since returns the first version with a feature, and the first patch of an older minor version that has got it too, or "".
@@ -57,6 +60,8 @@ func (f Feature) since() (first, backport string) {
 		return "3.3", ""
 	case ServerSideRBAC:
 		return "3.4.5", "3.3.13"
+	case SyncLeavesStatus:
+		return "3.4.4", "3.3.12"
 	case HelmVersion4:
 		return "3.5", ""
 	}
@@ -96,6 +101,12 @@ func (v Version) Has(f Feature) bool {
 		v.mattered.Store(true)
 	}
 	return has
+}
+
+// IsKnownToHave reports whether a text, such as an image's tag, is a version that has a feature.
+func IsKnownToHave(text string, f Feature) bool {
+	v, err := Parse(text)
+	return err == nil && v.Has(f)
 }
 
 // Mattered reports whether the result of Assumed was asked for a feature that the Oldest lacks.

@@ -14,35 +14,73 @@ import (
 // AwaitApplied refreshes the root app, and waits until the named Application is as the head of the branch defines it.
 // It needs no clone, so push.Repo and push.Commit are not used. Without a root app, it returns at once.
 func AwaitApplied(ctx context.Context, push Push, name string, timeout time.Duration, progress Progress) error {
-	w := newWaiter(push, progress)
-	hasReadHead := false
-	return w.wait(ctx, timeout, func(ctx context.Context) (pending, error) {
-		root, err := liveapps.Get(ctx, w.Cluster, w.Namespace, w.RootApp)
-		if err != nil || root == nil {
-			return pending{}, err
+	r := &refresher{waiter: newWaiter(push, progress)}
+	isTrusted := false
+	return r.wait(ctx, timeout, func(ctx context.Context) (pending, error) {
+		before, state, err := r.check(ctx)
+		if err != nil || !state.isDone() || r.root == nil {
+			return state, err
 		}
-		subject := "the root app " + w.RootApp
-		unread := awaiting(subject + " has not read git yet")
-		c := w.confirmation(root)
-		before := c.before
-		c.before = nil
-		if root.Annotation(argo.Refresh) != "" {
-			if before != nil { // An earlier request may have been answered with an older commit.
-				c.before = root
-			}
-			return unread.because("its refresh is pending; " + checkController), nil
-		}
-		hasReadHead = root.Compared() && (hasReadHead || before != nil && arrival.ShowsRefresh(before, root))
+		// The cache can hide a failed diff, and with it a changed file. It hides nothing in a commit that has been applied.
+		showsRefresh := before != nil && arrival.ShowsRefresh(before, r.root)
+		isTrusted = isTrusted || showsRefresh || r.hasSyncedHead()
+		isTrusted = isTrusted && r.root.Compared()
 		switch {
-		case !hasReadHead && w.round == 1:
-			return unread, w.requestRefresh(ctx, root)
-		case !hasReadHead:
-			return unread.because(causeOf(root)), w.retry(ctx, root)
-		case isOutOfSync(root, name):
-			return syncState(root).after(subject + " has not applied the file of " + name + ", and "), nil
+		case !isTrusted:
+			return r.unread().because(causeOf(r.root)), r.retry(ctx, r.root)
+		case isOutOfSync(r.root, name):
+			return syncState(r.root).after("the root app " + r.RootApp + " has not applied the file of " + name + ", and "), nil
 		}
 		return pending{}, nil
 	})
+}
+
+// refresher waits for the answer to a refresh of the root app that it has requested itself.
+type refresher struct {
+	*waiter
+	// first is the root app before the first request, or nil until then.
+	first *argocd.Application
+}
+
+func (r *refresher) unread() pending {
+	return awaiting("the root app " + r.RootApp + " has not read git yet")
+}
+
+// check reads the root app. The state is zero if there is none, or if its refresh has ended. The first check after the end
+// also returns the last version that was read before it.
+func (r *refresher) check(ctx context.Context) (before *argocd.Application, state pending, err error) {
+	r.root, err = liveapps.Get(ctx, r.Cluster, r.Namespace, r.RootApp)
+	if err != nil || r.root == nil {
+		return nil, pending{}, err
+	}
+	c := r.confirmation(r.root)
+	switch {
+	case r.root.Annotation(argo.Refresh) != "":
+		if c.before != nil { // Someone else's earlier request may be answered with an older commit.
+			c.before = r.root
+		}
+		return nil, r.unread().because("its refresh is pending; " + checkController), nil
+	case r.first == nil:
+		err := r.requestRefresh(ctx, r.root)
+		r.first = c.before
+		return nil, r.unread(), err
+	}
+	before = c.before
+	c.before = nil
+	return before, pending{}, nil
+}
+
+// hasSyncedHead reports whether the root app's last full sync had the commit that it has now read. For a root app that has
+// never had to sync, its comparison before the refresh stands in.
+func (r *refresher) hasSyncedHead() bool {
+	head := liveapps.Revision(r.root)
+	history := kube.Nested[[]any](r.root.Object(), "status", "history")
+	if len(history) == 0 {
+		return r.first.Compared() && liveapps.Revision(r.first) == head
+	}
+	last := history[len(history)-1]
+	synced := append(kube.NestedStrings(last, "revisions"), kube.NestedString(last, "revision"))
+	return synced[0] == head
 }
 
 // isOutOfSync reports whether git has another version of an Application than the cluster, as the root app last saw it.

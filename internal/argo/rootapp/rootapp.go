@@ -121,6 +121,7 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 		if state.isDone() || err != nil {
 			return err == nil, err
 		}
+		state = w.orStall(state)
 		if !seen[state.awaited] {
 			seen[state.awaited] = true
 			progressAt = w.round

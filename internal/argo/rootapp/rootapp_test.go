@@ -236,14 +236,26 @@ func TestAwaitApplied(t *testing.T) {
 			"{metadata: {name: root}, spec: {}, status: {sync: {status: %s}, resources: [{kind: Application, name: web, status: %s}]}}", status, child)
 	}
 	applied := rootWith("Synced", "Synced")
+	// busy returns a root app at the commit "pushed" whose status changes twice a second. Each argument is its last sync in one second.
+	busy := func(child string, synced ...string) (states [][]string) {
+		for second, commit := range synced {
+			state := strings.NewReplacer("name: root", fmt.Sprint("name: root, generation: ", 2*second),
+				"{sync: {", "{history: [{revisions: ["+commit+"]}], sync: {revisions: [pushed], ").Replace(rootWith("OutOfSync", child))
+			states = append(states, []string{state})
+		}
+		return states
+	}
 	for name, test := range map[string]struct {
 		states [][]string
 		ends   bool // in the last state
 	}{
-		"only the refresh finds a new chart": {[][]string{{applied}, {rootWith("OutOfSync", "OutOfSync")}, {applied}}, true},
-		"another app is out of sync":         {[][]string{{applied}, {rootWith("OutOfSync", "Synced")}}, true},
-		"there is no root app":               {[][]string{{}}, true},
-		"the root app cannot read git":       {[][]string{{rootWith("Unknown", "Synced")}}, false},
+		"only the refresh finds a new chart":    {[][]string{{applied}, {rootWith("OutOfSync", "OutOfSync")}, {applied}}, true},
+		"another app is out of sync":            {[][]string{{applied}, {rootWith("OutOfSync", "Synced")}}, true},
+		"a busy root app has synced the commit": {busy("Synced", "pushed", "pushed"), true},
+		"its cache may hide a new chart":        {busy("Synced", "older", "older", "older", "pushed"), true},
+		"it has not applied the file":           {busy("OutOfSync", "pushed", "pushed"), false},
+		"there is no root app":                  {[][]string{{}}, true},
+		"the root app cannot read git":          {[][]string{{rootWith("Unknown", "Synced")}}, false},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			s := &script{states: test.states, start: time.Now()}

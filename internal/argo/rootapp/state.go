@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -57,6 +58,15 @@ func (p pending) after(text string) pending {
 	return p
 }
 
+// orStall returns a state as it is, unless the root app has stalled. Then only the step that ends the stall can help.
+func (w *waiter) orStall(state pending) pending {
+	stall, isStalled := arrival.StallOf(w.root)
+	if isStalled {
+		state.explained = "the root app " + w.RootApp + " " + stall.Cause() + " [root-app-stalls]; end the stall with: " + stall.Command()
+	}
+	return state
+}
+
 const checkController = "check that argocd-application-controller runs"
 
 func (w *waiter) unreadState(a *argocd.Application) pending {
@@ -88,6 +98,9 @@ func syncState(a *argocd.Application) pending {
 
 // causeOf returns Argo CD's error or operation message, masked, or "".
 func causeOf(a *argocd.Application) string {
+	if refusal, isFailing := arrival.Failing(a); isFailing {
+		return refusal.String()
+	}
 	var message string
 	switch reported := a.Reported(); {
 	case len(reported.Errors) > 0:

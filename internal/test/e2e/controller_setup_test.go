@@ -53,6 +53,7 @@ func startUnattended(t *testing.T) *unattended {
 		charts:  gitserver.Start(t, gitserver.Options{}),
 	}
 	u.platform = newPlatform(t)
+	u.showVersion()
 	u.run("rm -r values.git; ln -s " + u.git.Dir + " values.git")
 	u.Namespace(t, "apl-secrets")
 	u.createSecret("apl-secrets", "apl-git-config", nil, u.git.Secret())
@@ -72,7 +73,7 @@ func startUnattended(t *testing.T) *unattended {
 	u.beforeMove = u.objects()
 	inClone := func(command string) { u.run("cd values; " + command) }
 	inClone("kubectl-apl migrate --with-artifacts --dry-run")
-	inClone("kubectl-apl migrate --with-artifacts --push --wait --fix-root-app")
+	inClone("kubectl-apl migrate --with-artifacts --push --wait" + u.againstStall())
 	u.unchanged(u.beforeMove)
 	u.installWebhook()
 	u.installController()

@@ -29,6 +29,7 @@ const (
 func TestMove(t *testing.T) {
 	inParallel(t)
 	p := newPlatform(t)
+	p.showVersion()
 	p.run(argoChart)
 	p.commit()
 	p.deploy("file://" + p.dir + "/platform")
@@ -49,16 +50,20 @@ func (p *platform) moveApps() {
 	const upgraded = "ConfigMap docs/wiki-upgraded"
 	p.installArgoApp()
 	before := p.objects()
-	delete(before, "ConfigMap argocd/argocd-cm")
 
-	p.check(contains(inClone("kubectl-apl migrate --dry-run"), "--fix-root-app"))
-	moving := inClone("kubectl-apl migrate --push --wait --fix-root-app")
+	if plan := inClone("kubectl-apl migrate --dry-run"); strings.Contains(plan, "--fix-root-app") != p.canStall() {
+		p.t.Errorf("the plan has the wrong advice for Argo CD %s", p.version)
+	}
+	moving := inClone("kubectl-apl migrate --push --wait" + p.againstStall())
 	p.check(contains(moving, "waiting for Argo CD: "))
 	p.check(contains(moving, " moved and synced"))
 	if advice := regexp.MustCompile(`(?m)^waiting for .*(check that|run kubectl).*`).FindString(moving); advice != "" {
 		p.t.Errorf("a healthy wait gives advice: %s", advice)
 	}
-	p.wantRemedyFirst()
+	if p.canStall() {
+		p.wantRemedyFirst()
+		delete(before, "ConfigMap argocd/argocd-cm")
+	}
 	p.check(contains(inClone("kubectl-apl migrate --push --wait"), "Nothing to do"))
 	inClone("kubectl-apl status")
 	p.check(contains(field(p.app("observe-telemetry"), "spec", "sources"), "values.custom.yaml"))
@@ -133,7 +138,9 @@ func (p *platform) uninstallArgoApp() {
 		p.operator.releases = slices.DeleteFunc(p.operator.releases, func(app *unstructured.Unstructured) bool { return app.GetName() == argoApp })
 	})
 	p.check(p.apps.Delete(p.t.Context(), argoApp, metav1.DeleteOptions{}))
-	p.console("git rm -q env/apps/argocd.yaml")
+	if p.canStall() {
+		p.console("git rm -q env/apps/argocd.yaml")
+	}
 }
 
 // wantRemedyFirst fails the test unless argocd-cm has the remedy, and was last written before the root app was created.
@@ -162,7 +169,10 @@ func (p *platform) moveArtifacts() {
 
 	p.run(handOver + " --hold")
 	p.run("git -C values push -q") // no refresh: the hand-over has to wait for Argo CD by itself
-	p.check(contains(p.run("kubectl-apl bootstrap --repo values"), "belongs to field manager apl-operator; bootstrap takes it over"))
+	bootstrapped := p.run("kubectl-apl bootstrap --repo values")
+	if p.canStall() {
+		p.check(contains(bootstrapped, "belongs to field manager apl-operator; bootstrap takes it over"))
+	}
 	p.run(handOver)
 	p.push()
 	p.waitUntilSynced()

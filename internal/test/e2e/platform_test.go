@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -46,6 +47,26 @@ func newPlatform(t *testing.T) *platform {
 	repo := p.dir + "/values.git"
 	p.operator = &operator{client: p.Client, apps: p.apps, repo: repo, url: "file://" + repo, roundEvery: 8 * time.Second}
 	return p
+}
+
+// showVersion gives the cluster the Deployment from which the plugin reads the version of Argo CD.
+func (p *platform) showVersion() {
+	p.Install(p.t, []byte(`{apiVersion: apps/v1, kind: Deployment,
+  metadata: {name: argocd-repo-server, namespace: argocd, labels: {app.kubernetes.io/name: argocd-repo-server}},
+  spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: repo-server, image: "argocd:`+p.version+`"}]}}}}`))
+}
+
+// canStall reports whether this Argo CD needs the steps of the troubleshooting page against a stall of the root app.
+func (p *platform) canStall() bool {
+	return !argoversion.IsKnownToHave(p.version, argoversion.SyncLeavesStatus)
+}
+
+// againstStall returns the flag that the troubleshooting page adds to a move on this Argo CD, after a space, or "".
+func (p *platform) againstStall() string {
+	if p.canStall() {
+		return " --fix-root-app"
+	}
+	return ""
 }
 
 // commit makes git repos of the charts and the values, and pushes the values.

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -43,6 +42,7 @@ func TestRestore(t *testing.T) {
 		charts: gitserver.Start(t, gitserver.Options{}),
 	}
 	u.platform = newPlatform(t)
+	u.showVersion()
 	defer u.logApplicationsIfFailed()
 	u.makeLostRepo()
 
@@ -89,17 +89,19 @@ func TestRestore(t *testing.T) {
 	u.restoreOneDatabase()
 }
 
-// fixRootApp runs the command that status prints for root-app-stalls.
+// fixRootApp runs the commands that status prints for root-app-stalls.
 func (u *unattended) fixRootApp() {
-	status := u.apl("status")
-	command := regexp.MustCompile(`kubectl patch configmap argocd-cm .*`).FindString(status)
-	if command == "" {
-		u.t.Fatalf("status prints no fix for the root app:\n%s", status)
+	if status := u.apl("status"); strings.Contains(status, "root-app-stalls") != u.canStall() {
+		u.t.Fatalf("status has the wrong advice for Argo CD %s:\n%s", u.version, status)
 	}
-	u.runWithKubectl(command)
-	if after := u.apl("status"); strings.Contains(after, "root-app-stalls") {
-		u.t.Fatalf("status still warns after its fix:\n%s", after)
-	}
+	u.eventually(func() error {
+		status := u.apl("status")
+		if !strings.Contains(status, "root-app-stalls") {
+			return nil
+		}
+		u.runWithKubectl(strings.Join(printedPatch.FindAllString(status, -1), "\n"))
+		return errors.New("status still warns after its fix:\n" + status)
+	})
 }
 
 // runWithKubectl runs shell commands in the clone, with the kubectl that KUBECTL names.

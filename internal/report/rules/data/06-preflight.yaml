@@ -110,22 +110,23 @@ rules:
   meaning: the app is in the middle of a sync
   cause: >-
     Argo CD is running a sync of the app, or keeps retrying one. `--wait` does not end before that sync does, and a root
-    app without the remedy for `root-app-stalls` stops on such an app.
+    app with the warning `root-app-stalls` stops on such an app.
   fix: Let the sync end before you push. If it is stuck, fix its cause or terminate it.
   example: |-
     argocd app terminate-op shop-web
 
 - id: root-app-stalls
   severity: warning
-  meaning: the root app can stop syncing while its apps sync
+  meaning: the root app can stop syncing, or has stopped
   cause: >-
-    The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. While one of its Applications is syncing,
-    the comparison fails on that Application's status, and the root app shows Unknown.
+    The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. Before Argo CD 3.3.12 and 3.4.4, its sync
+    writes the old status of an Application back. The comparison then fails on that status, and the root app shows
+    Unknown. An unknown version counts as old.
   fix: >-
-    Add `ignoreResourceStatusField: none` to `resource.compareoptions` of ConfigMap `argocd-cm`. `migrate --push
+    End a stall with the patch that `status` gives. To prevent one, upgrade Argo CD, or add
+    `ignoreResourceStatusField: none` to `resource.compareoptions` of ConfigMap `argocd-cm`. `migrate --push
     --fix-root-app` does that before the root app exists. After the move, run the command that the finding gives: an
-    override of `argocd/argocd` where that app sets the key, and else a patch. The root app then turns OutOfSync
-    now and then while the status of its Applications changes, and syncs without changing a spec.
+    override of `argocd/argocd` where that app sets the key, and else a patch.
   example: |-
     configs:
       cm:
