@@ -7,11 +7,13 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -20,6 +22,7 @@ import (
 type handoffOptions struct {
 	command
 	options handoff.Options
+	timeout time.Duration
 }
 
 // NewCmdHandoff returns the command kubectl apl handoff.
@@ -47,6 +50,7 @@ Components:`
 	})
 	f.StringVar(&o.options.TalosCluster, "talos-cluster", "", "for cni, [NAMESPACE/]NAME of the TalosCluster")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator will revert it")
+	f.DurationVar(&o.timeout, "timeout", 2*time.Minute, "for apps, how long to wait for the root app to read git")
 	f.rootApp(&o.options.RootApp)
 	f.addDryRun("server")
 	f.output(printer.Formats()...)
@@ -68,12 +72,10 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	if o.options.RootApp == "" {
 		return errNoRootApp
 	}
-	client, err := o.connection.client()
-	if err != nil {
-		return err
-	}
 	o.options.Component, o.options.Namespace = args[0], o.connection.namespace()
-	plan, err := handoff.New(ctx, client, o.options)
+	deps := o.deps()
+	deps.Progress = o.progress(logPause)
+	plan, err := workflow.PlanHandoff(ctx, deps, workflow.HandoffRequest{Options: o.options, DryRun: o.dry(), Timeout: o.timeout})
 	if err != nil {
 		return err
 	}

@@ -200,7 +200,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		if len(o.filenames) > 0 {
 			made += ", from saved files of unknown age, not from the live cluster"
 		}
-		r = view.Approval(plan, o.clusterName(), made+".", o.dry(), err)
+		r = view.Approval(plan, o.clusterName(), made+".", o.rollbackCommand(plan), o.dry(), err)
 	}
 	r.Undo = o.undoSteps(plan, ending)
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), ending)
@@ -251,13 +251,27 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []
 		if plan.Pushed != nil {
 			when = "a revert is not enough"
 		}
-		steps = append(steps, when+": kubectl apl rollback --push",
+		steps = append(steps, when+": "+o.rollbackCommand(plan),
 			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+" --push",
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":
-		steps = append(steps, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")
+		steps = append(steps, "a real run: drop its commit or, once pushed, "+o.rollbackCommand(plan))
 	}
 	return steps
+}
+
+// rollbackCommand returns the command that takes back a pushed plan. For a plan of some apps, it leaves the others in git.
+func (o *migrateOptions) rollbackCommand(plan *migrate.Plan) string {
+	command := "kubectl apl rollback --push"
+	if len(o.options.Apps) == 0 && o.selector == "" {
+		return command
+	}
+	for _, a := range plan.Apps {
+		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
+			command += " " + phrase.ShellQuote(view.Name(a))
+		}
+	}
+	return command
 }
 
 // backupPlace returns the file or folder of the backup, or "" if the backup is disabled.

@@ -2,10 +2,12 @@ package overrides
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
@@ -59,6 +61,19 @@ func (r Repo) committedFiles(id app.ID) map[string][]byte {
 		files[file] = inHead
 	}
 	return files
+}
+
+// explainUncommitted returns the error of an edit. If the edit has missed an override in HEAD's text of a custom file that has
+// changed since, it returns that cause instead.
+func (r Repo) explainUncommitted(id app.ID, err error) error {
+	if !errors.Is(err, customedit.ErrNotSet) {
+		return err
+	}
+	file := layout.CustomFile(id)
+	if _, isUncommitted := r.committedFiles(id)[file]; isUncommitted {
+		return fmt.Errorf("%s has uncommitted changes, and nothing was written; commit them first, or use --write --no-commit", file)
+	}
+	return err
 }
 
 // removeSameKeys reports whether two managed files leave out the same keys.

@@ -170,6 +170,7 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	if len(keys) > 0 {
 		notes = e.after.Checks.Notes(e.after.Source, e.after.Chart, e.after.ID, e.after.editable().Document, keys)
 	}
+	notes = append(notes, leftInConsole(e.after, slices.Concat(request.Unset, applied.Unset))...)
 	e.shownKeys = slices.Concat(shown, request.Unset, applied.Unset)
 	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return e.reportValues(ctx, e.shownKeys) })
 	if err != nil {

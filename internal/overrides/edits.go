@@ -170,9 +170,10 @@ func (r Repo) editOne(ctx context.Context, a App, request EditRequest, editedTex
 	if a.stack != nil {
 		return r.editStack(ctx, a, request, editedTexts)
 	}
+	id := a.ID // The edit frees the parsed file, unless something else holds the app.
 	edited, err := edit(ctx, a, request)
 	if err != nil {
-		return nil, err
+		return nil, r.explainUncommitted(id, err)
 	}
 	edited.isForUpgrade = isForUpgrade
 	return edited, nil

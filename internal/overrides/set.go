@@ -58,6 +58,7 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	}
 	if repo.Argo == nil {
 		edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
+		edits.Objects.OnlyMoved = len(request.Targets) == 0
 	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
 	edits.Objects.Untagged = untaggedNames(request.Change.Mirrors(), targets)

@@ -3,6 +3,8 @@ package workflow
 import (
 	"context"
 	"errors"
+	"fmt"
+	"strings"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
@@ -65,6 +67,11 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	in := collect.Input{Repo: r.repo, Config: r.config, Accept: request.Accept, WorkTree: request.NoCommit}
 	if err := r.readSubmissions(ctx, client, request.CatalogNamespace, &in); err != nil {
 		return result, err
+	}
+	if request.Interrupt == nil { // The controller would repeat the warning in each round.
+		if err := r.warnOfUnlabeled(ctx, client); err != nil {
+			return result, err
+		}
 	}
 	if deps.Charts != nil {
 		in.Repo = reviewedRepo{r.repo, r.submissionReviewer(request, in)}
@@ -158,5 +165,26 @@ func (r *run) readSubmissions(ctx context.Context, client *cluster.Client, names
 		r.Warn("ConfigMap %s in namespace %s: %s; %s", p.ConfigMap, namespace, p.Message, p.Next)
 	}
 	in.Catalog = store.Catalog()
+	return nil
+}
+
+// warnOfUnlabeled names each ConfigMap that looks like a submission, but that neither the webhook nor collect takes for one.
+func (r *run) warnOfUnlabeled(ctx context.Context, client *cluster.Client) error {
+	selector := fmt.Sprintf("%s notin (%s,%s)", submission.Label, submission.LabelCustom, copyLabel)
+	others, err := client.ConfigMaps(ctx, submission.Namespace, selector)
+	if err != nil {
+		return err
+	}
+	const label = submission.Label + "=" + submission.LabelCustom
+	for _, configMap := range others {
+		if strings.HasPrefix(configMap.Name, copyLabel+".") {
+			continue // It is the copy of a custom file that has lost its label.
+		}
+		_, hasValues := configMap.Data[submission.Key]
+		if hasValues || configMap.Annotations[submission.AppAnnotation] != "" || strings.HasPrefix(configMap.Name, "values.") {
+			const format = "ConfigMap %s looks like a submission, but lacks the label %s; to submit it: kubectl label configmap %[1]s %[2]s -n %[3]s --overwrite"
+			r.Warn(format, configMap.Name, label, submission.Namespace)
+		}
+	}
 	return nil
 }

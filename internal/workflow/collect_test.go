@@ -122,7 +122,7 @@ func (c *collector) testCopies(t *testing.T) {
 			t.Errorf("%s: got %.80q, %v", name, text, err)
 		}
 	}
-	c.expectNoWrite(t, 2)
+	c.expectNoWrite(t, 3) // It lists the submissions, the copies, and the other ConfigMaps.
 	c.git("clone", "rm", "-r", "env/values/files")
 	c.commit("clone", "Remove them")
 	if c.collect(t); c.methods[http.MethodDelete] != len(cases) {
@@ -158,7 +158,7 @@ func (c *collector) testSubmissions(t *testing.T) {
 	if err != nil || len(live.Annotations) != 1 || !strings.Contains(live.Annotations["apl.io/outcome"], "missing key") || !cmp.Equal(live.Data, malformed.Data) {
 		t.Errorf("a malformed submission gains only its outcome: %v, %v", live, err)
 	}
-	c.expectNoWrite(t, 3)
+	c.expectNoWrite(t, 4)
 }
 
 // expectInterrupt has newer work arrive while the chart of a submission is being fetched.
@@ -197,7 +197,7 @@ func (c *collector) testManyApps(t *testing.T) {
 	}
 	c.commit("clone", "Add apps")
 	c.collect(t)
-	c.expectNoWrite(t, 4) // the copies come in two pages
+	c.expectNoWrite(t, 5) // the copies come in two pages
 }
 
 func (c *collector) testQuota(t *testing.T) {

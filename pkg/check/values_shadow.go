@@ -5,7 +5,9 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -13,7 +15,8 @@ import (
 
 // shadows reports each custom key that overrides, repeats or removes a managed value.
 func (c *valueCheck) shadows(managed, custom *values.Document) {
-	s := shadow{keyFindings{check: c, doc: custom, rule: RuleShadowed, severity: finding.Info}, managed}
+	raw := sync.OnceValue(func() []rawvalues.Raw { return rawvalues.InManaged(c.unit.id, managed.Values, c.run.in.Read) })
+	s := shadow{keyFindings{check: c, doc: custom, rule: RuleShadowed, severity: finding.Info}, managed, raw}
 	first := len(c.findings)
 	s.maps(managed.Values, custom.Values, nil)
 	for i := first; i < len(c.findings); i++ {
@@ -25,6 +28,7 @@ func (c *valueCheck) shadows(managed, custom *values.Document) {
 type shadow struct {
 	keyFindings
 	managed *values.Document
+	raw     func() []rawvalues.Raw
 }
 
 func (s *shadow) maps(managed, custom map[string]any, at values.Path) {
@@ -39,6 +43,8 @@ func (s *shadow) maps(managed, custom map[string]any, at values.Path) {
 		switch {
 		case underIsMap && overIsMap && len(overMap) > 0:
 			s.maps(underMap, overMap, at.Key(key))
+		case values.Equal(under, over) && rawvalues.FileOf(s.raw(), at.Key(key)) != "":
+			s.report(at, key, "repeats the console's raw value, which the managed file has too (%s)", "")
 		case values.Equal(under, over):
 			s.report(at, key, "repeats the managed value (%s)", "remove it, unless you want to pin the value")
 		case underIsMap && overIsMap:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -106,6 +107,13 @@ func (d *decision) readBack(managed, custom []byte) *values.Document {
 // listCustom adds the keys that the custom file sets to d.Custom. The base argument holds the managed values.
 func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 	masker := d.masker(base, doc.Values, values.Merge(base, doc.Values))
+	var raw []rawvalues.Raw
+	if d.options.ListOverrides {
+		raw = rawvalues.InManaged(d.id, base, func(file string) ([]byte, error) {
+			text, _, err := d.in.Repo.ReadFile(file)
+			return text, err
+		})
+	}
 	for _, leaf := range values.Leaves(doc.Values, nil) {
 		if len(leaf.Path) == 0 {
 			continue
@@ -122,6 +130,9 @@ func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 		}
 		if !isSet {
 			o.Managed = ""
+		}
+		if rawvalues.FileOf(raw, leaf.Path) != "" {
+			o.Managed = "not known, because the console's raw value replaces it"
 		}
 		d.Overrides = append(d.Overrides, o)
 	}

@@ -129,7 +129,7 @@ type App struct {
 }
 
 // Override is a custom value and the managed value that it overrides, both as JSON. A secret is shown as "***", and an
-// unset value as "".
+// unset value as "". Where the managed value is a raw value of the console, Managed says so in its place.
 type Override struct{ Path, Managed, Custom string }
 
 // Effect is how a plan handles an introduced key: a key that is in the managed values but not in the live values.

@@ -72,7 +72,7 @@ func TestNotPushed(t *testing.T) {
 		"NoRootNoCommit":   {"", clone{remote: files{}}, running, commit},
 		"NoRootNoPush":     {"", clone{head: all, remote: files{}}, cluster.Operator{}, push},
 		"NoRootNoRemote":   {"", clone{head: all}, cluster.Operator{}, "kubectl apl bootstrap"},
-		"NoRoot":           {"", clone{head: all, remote: all}, running, "kubectl apl migrate --push --wait"},
+		"NoRoot":           {"", clone{head: all, remote: all}, running, "kubectl apl status --watch"},
 		"NoRootNoOperator": {"", clone{head: all, remote: all}, cluster.Operator{}, "kubectl apl bootstrap"},
 	} {
 		t.Run(name, func(t *testing.T) {

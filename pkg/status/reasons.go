@@ -68,7 +68,7 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
 		return reason{held.code, "its Application file " + held.why, held.next, true}
 	case e.root == nil && root == argocd.RootApp && r.in.Operator.Running():
-		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, "kubectl apl migrate --push --wait" + r.in.RepoFlags + r.in.ClusterFlags, true}
+		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, "kubectl apl status --watch" + r.in.RepoFlags + r.in.ClusterFlags, true}
 	case e.root == nil && r.in.Repo == nil:
 		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap --help", true}
 	case e.root == nil:

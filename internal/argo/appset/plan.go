@@ -35,6 +35,7 @@ const (
 	ruleMissing   = "adopt-not-generated"
 	ruleChanges   = "adopt-changes"
 	ruleOwner     = "adopt-owner"
+	ruleProject   = "adopt-project"
 	ruleUnproven  = "adopt-unproven"
 	ruleValueFile = "adopt-value-file"
 )
@@ -111,6 +112,9 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	}
 	if p.old == nil && adopted+len(p.Applications) == 0 {
 		return nil, p.notFound(p.Old, names)
+	}
+	if err := p.checkProjects(ctx, generated); err != nil {
+		return nil, err
 	}
 	if p.old != nil {
 		p.checkParents(live)
@@ -200,6 +204,29 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 	if len(changed) > 0 {
 		p.add(ruleChanges, finding.Warning, live.Name(), p.New+" changes spec."+strings.Join(changed, ", spec."), "check that this is intended")
 	}
+}
+
+// checkProjects refuses an Application whose new AppProject does not exist. The ApplicationSet controller skips such an
+// Application, so it would be left without an owner.
+func (p *Plan) checkProjects(ctx context.Context, generated map[string]*argocd.Application) error {
+	if len(p.Applications) == 0 {
+		return nil
+	}
+	projects, err := p.in.Client.Projects(ctx, p.in.Namespace)
+	if err != nil {
+		return err
+	}
+	if projects.Unknown != "" {
+		p.add(ruleProject, finding.Warning, "", "cannot check the AppProjects of "+p.New+": "+projects.Unknown, "check that they exist")
+		return nil
+	}
+	for _, name := range p.Applications {
+		wanted := cmp.Or(generated[name].Project(), "default")
+		if !slices.ContainsFunc(projects.List, func(project argocd.Project) bool { return project.Name == wanted }) {
+			p.add(ruleProject, finding.Error, name, p.New+" names AppProject "+wanted+", which does not exist", "create the AppProject first, or correct the set")
+		}
+	}
+	return nil
 }
 
 // checkParents reports any owner or Application that would cascade-delete the old set, or recreate it.

@@ -35,6 +35,15 @@ func AwaitApplied(ctx context.Context, push Push, name string, timeout time.Dura
 	})
 }
 
+// AwaitRefresh refreshes the root app, and waits until Argo CD has answered. Like AwaitApplied, it needs no clone.
+func AwaitRefresh(ctx context.Context, push Push, timeout time.Duration, progress Progress) error {
+	r := &refresher{waiter: newWaiter(push, progress)}
+	return r.wait(ctx, timeout, func(ctx context.Context) (pending, error) {
+		_, state, err := r.check(ctx)
+		return state, err
+	})
+}
+
 // refresher waits for the answer to a refresh of the root app that it has requested itself.
 type refresher struct {
 	*waiter

@@ -2,6 +2,7 @@ package customedit
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -17,6 +18,9 @@ import (
 // RuleCopied is the rule of the note that an edit copies a list or a text, which then does not follow.
 const RuleCopied = "override-copies"
 
+// ErrNotSet is wrapped if an edit needs an override that the app lacks.
+var ErrNotSet = errors.New("the custom file does not set this")
+
 // currentApp returns the app with the edits so far.
 func (e *editor) currentApp() (state.App, error) {
 	custom, err := e.parser.Parse(e.file, e.Text)
@@ -27,7 +31,7 @@ func (e *editor) currentApp() (state.App, error) {
 func (e *editor) overridesUnder(a state.App, flag string, path values.Path) ([]values.Leaf, error) {
 	value, found := values.Lookup(a.Custom.Values, path)
 	if !found {
-		return nil, fmt.Errorf("%s %s: the custom file does not set this; kubectl apl get --overrides %s lists its keys", flag, path, a.ID)
+		return nil, fmt.Errorf("%s %s: %w; kubectl apl get --overrides %s lists its keys", flag, path, ErrNotSet, a.ID)
 	}
 	return values.Leaves(value, path), nil
 }

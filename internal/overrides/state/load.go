@@ -3,11 +3,13 @@ package state
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -22,7 +24,12 @@ func Load(repo inventory.Repo, a inventory.App, log *filelog.Log) (App, error) {
 		Managed: cmp.Or(a.Managed, &values.Document{Name: layout.ManagedFile(a.ID)}),
 		Custom:  cmp.Or(a.Custom, &values.Document{Name: layout.CustomFile(a.ID)}),
 	}
-	loaded.Past = NewHistory(log, a.ID, repo.Helm, loaded.Managed.Values)
+	history := NewHistory(log, a.ID, repo.Helm, loaded.Managed.Values)
+	loaded.Past = history
+	if custom := loaded.Custom.Values; len(custom) > 0 {
+		loaded.isUncommitted = sync.OnceValue(func() bool { return history.isUncommitted(custom) })
+		loaded.raw = rawvalues.InManaged(a.ID, loaded.Managed.Values, repo.Read)
+	}
 	var err error
 	loaded.Choices, err = Read(a.ID, repo.Read)
 	return loaded, err

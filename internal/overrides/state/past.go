@@ -134,6 +134,15 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 	return origin
 }
 
+// isUncommitted reports whether the last commit is known to have other custom values than the given ones.
+func (h *History) isUncommitted(custom map[string]any) bool {
+	if h.log == nil || h.log.Head == "" {
+		return false
+	}
+	committed, err := h.valueAt(h.log.Head, layout.CustomFile(h.id), nil)
+	return err == nil && !same(committed, custom)
+}
+
 // changesChoices reports whether a commit, which must have a parent, changes overrides.yaml.
 func (h *History) changesChoices(commit filelog.Commit) bool {
 	return !h.log.SameAt(commit.ID, commit.Parents[0], platform.OverridesFile(h.id))

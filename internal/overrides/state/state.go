@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -39,6 +40,7 @@ const (
 const (
 	RuleStale     = "custom-hides-update"
 	RuleConflict  = "override-conflict"
+	RuleConsole   = "override-in-console"
 	RuleDead      = "custom-without-effect"
 	RuleIdle      = "override-idle"
 	RuleRedundant = "override-redundant"
@@ -66,6 +68,11 @@ type App struct {
 	Trace secretvalues.Tracer
 	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
 	WarningsOnly bool
+
+	// Only Load sets these two. raw holds the managed values that come from the console.
+	raw []rawvalues.Raw
+	// isUncommitted reports whether the custom file has other values than in the last commit.
+	isUncommitted func() bool
 }
 
 // Chart is what an app's chart says about its overrides.
@@ -149,6 +156,10 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	keptDigest, isKept := j.Choices.keep[key.String()]
 	if keptDigest == digestOf(managed) { // The managed value has not changed since the user ran --keep.
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it is kept whole"})
+	}
+	if file := rawvalues.FileOf(j.raw, key); file != "" && same(managed, leaf.Value) {
+		const next = "to take it back, first remove the raw value in the console"
+		return j.unlessChartIsMissing(Override{State: OK, Why: "it is a copy of the console's raw value in " + file, Next: next})
 	}
 	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
 		return redundant
@@ -277,7 +288,11 @@ func (a App) command(flag string, key values.Path) string {
 }
 
 func (a App) commandWith(flag string) string {
-	return "kubectl apl values " + a.ID.String() + " " + flag + " --write"
+	command := "kubectl apl values " + a.ID.String() + " " + flag + " --write"
+	if a.isUncommitted != nil && a.isUncommitted() { // An edit that commits starts from the committed file.
+		return command + " --no-commit"
+	}
+	return command
 }
 
 // Findings returns a finding for each override whose state has to be reported.

@@ -108,6 +108,42 @@ func Read(id app.ID, read func(path string) ([]byte, bool, error)) ([]values.Lea
 	return leaves, nil
 }
 
+// Raw is a raw value of the console, with the file that has it.
+type Raw struct {
+	values.Leaf
+	File string
+}
+
+// InManaged returns the raw values that a release's managed values have. The platform's own values at their keys are not
+// known. It skips a file that is missing or cannot be read.
+func InManaged(id app.ID, managed map[string]any, read func(file string) ([]byte, error)) (found []Raw) {
+	for _, file := range Files(id) {
+		leaves, _ := Read(id, func(path string) ([]byte, bool, error) { // validate reports the error.
+			if path != file {
+				return nil, false, nil
+			}
+			text, err := read(path)
+			return text, err == nil, err
+		})
+		for _, leaf := range leaves {
+			if Has(managed, leaf) {
+				found = append(found, Raw{Leaf: leaf, File: file})
+			}
+		}
+	}
+	return found
+}
+
+// FileOf returns the file of the raw value at a key, or "".
+func FileOf(raw []Raw, key values.Path) string {
+	for _, one := range raw {
+		if slices.Equal(one.Path, key) {
+			return one.File
+		}
+	}
+	return ""
+}
+
 // Has reports whether a tree has a leaf's value at its path.
 func Has(tree map[string]any, leaf values.Leaf) bool {
 	value, found := values.Lookup(tree, leaf.Path)

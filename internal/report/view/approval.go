@@ -15,10 +15,11 @@ import (
 
 // Approval returns a migration plan as a report for approvers. It has a preface for the owners of apps, then the steps and
 // how to undo them. The plan must be made with ListOverrides. dateLine is a sentence that says when the plan was made.
-func Approval(plan *migrate.Plan, cluster, dateLine string, isDryRun bool, runErr error) *report.Report {
+// rollback is the command that takes back the plan's apps.
+func Approval(plan *migrate.Plan, cluster, dateLine, rollback string, isDryRun bool, runErr error) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan, Move{})
-	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan))
+	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan, rollback))
 	warnings.Findings = slices.DeleteFunc(warnings.Findings, func(f finding.Finding) bool {
 		return f.Severity == finding.Info && f.App != "" // shown in the app's card
 	})
@@ -109,20 +110,21 @@ func request(plan *migrate.Plan, provenSame, mayChange int, dry bool, err error)
 		finding.Count(provenSame+mayChange, "app"), state, effect, answer)
 }
 
-// approvalSteps lists the steps of docs/guide/move.md, or of artifacts.md if the plan includes artifacts.
-func approvalSteps(plan *migrate.Plan) report.Group {
+// approvalSteps lists the steps of docs/guide/move.md, or of artifacts.md if the plan includes artifacts. It does not spell
+// the command of the move: almost every flag changes the plan, and some hold local paths or a login.
+func approvalSteps(plan *migrate.Plan, rollback string) report.Group {
 	g := report.Table("STEPS", "STEP", "WHAT HAPPENS", "THE WAY BACK")
 	step := func(name, effect, back string) { g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back) }
 	const adopts = "Argo CD updates each Application in place to read its values from git."
 	if plan.Artifacts == nil {
-		step("Move: kubectl apl migrate --push --wait", "The files are committed and pushed. "+adopts+" apl-operator keeps running.",
-			"kubectl apl rollback --push")
+		step("Move: the same command that made this page, with --push --wait in place of --dry-run and -o",
+			"The files are committed and pushed. "+adopts+" apl-operator keeps running.", rollback)
 		step("Follow: install apl-controller", "It commits each change in the console and each upgrade, which only then "+
 			"take effect.", "Uninstall it, and run kubectl apl reconcile --push --wait after each change.")
 		return g
 	}
-	step("Commit: kubectl apl migrate", "The files are committed to your clone, and the Applications are backed up. "+
-		"The cluster is not touched.", "Drop the commit.")
+	step("Commit: the same command that made this page, without --dry-run and -o",
+		"The files are committed to your clone, and the Applications are backed up. The cluster is not touched.", "Drop the commit.")
 	step("Pause apl-operator", "It stops rewriting the Applications.", argocd.ResumeOperator)
 	step("Hold: kubectl apl migrate --artifacts --hold", "The -artifacts Applications stop syncing.",
 		"Drop the commit, and resume apl-operator: it turns their auto-sync on again.")

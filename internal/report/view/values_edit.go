@@ -172,6 +172,9 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 			lines = append(lines, objectCounts(objects))
 		}
 	}
+	if edits.Objects != nil && edits.Objects.OnlyMoved {
+		lines = append(lines, "Apps that are still inline stay as they are, by default apl-operator and the git server.")
+	}
 	hasSettings := edits.Objects != nil && edits.Objects.Settings != nil
 	if hasSettings && (v.Wide || edits.MissesFields()) {
 		lines = append(lines, "The platform has a setting for this too: "+v.list(edits.Objects.Settings)+".")

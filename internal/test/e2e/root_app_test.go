@@ -29,6 +29,7 @@ func TestRootApp(t *testing.T) {
 	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"argocd.argoproj.io/compare-options":"ServerSideDiff=true,IncludeMutationWebhook=true"}}}`)
 	p.stage("Stalled", (*platform).endStall)
 	p.stage("Busy", (*platform).resumeWhileBusy)
+	p.stage("Handoff", (*platform).handOffAfterPush)
 }
 
 // endStall writes a status back as the sync of an old Argo CD does, and types the step that status and resume print.
@@ -75,4 +76,16 @@ func (p *platform) resumeWhileBusy() {
 
 	p.run(withKubectl(regexp.MustCompile(`(?m)^kubectl patch .*`).FindString(string(p.read("../../../docs/guide/troubleshooting.md")))))
 	p.waitUntilSynced()
+}
+
+// handOffAfterPush runs handoff before Argo CD has polled the commit that removes a file.
+func (p *platform) handOffAfterPush() {
+	const file = "env/manifests/namespaces/argocd/notes.yaml"
+	p.run(`cd values; printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: notes}\n' >` + file + "; git add -A; git commit -qm 'Add notes'")
+	p.push()
+	p.waitUntilSynced()
+	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argo.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
+	p.waitUntilSynced()
+	report := p.run("cd values; git rm -q " + file + "; git commit -qm 'Remove notes'; git push -q; ! kubectl-apl handoff apps")
+	p.check(contains(report, "the first sync would prune: ConfigMap notes"))
 }

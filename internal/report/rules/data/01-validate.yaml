@@ -418,6 +418,18 @@ rules:
   example: |-
     kubectl apl values shop/web --unset replicas --write
 
+- id: override-in-console
+  severity: warning
+  meaning: a raw value of the console still sets the key
+  cause: >-
+    The platform merges the console's raw values into the managed file, and the move copies them to the custom file.
+    So the value stays when an edit unsets the copy.
+  fix: Remove the raw value in the console. The app loses it once the controller or `reconcile` has updated the managed file.
+  example: |-
+    # env/apps/harbor.yaml
+    spec:
+      _rawValues: {}
+
 - id: override-reverted
   severity: error, warning
   meaning: apl-operator reverts an override in every round

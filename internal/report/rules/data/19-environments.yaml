@@ -114,6 +114,16 @@ rules:
   example: |-
     kubectl get applicationset old new -n argocd -o yaml
 
+- id: adopt-project
+  severity: error, warning
+  meaning: an AppProject of the new set is missing
+  cause: >-
+    The ApplicationSet controller skips an Application whose project does not exist, so it would be left without an owner.
+    It is a warning if you may not list AppProjects.
+  fix: Create the AppProject first, or correct the new set.
+  example: |-
+    kubectl get appprojects -n argocd
+
 - id: adopt-unproven
   severity: warning
   meaning: an Application's objects were not compared
