@@ -87,7 +87,7 @@ func (r Repo) changeObjects(ctx context.Context, request changeRequest) (*Edits,
 // result, unless request.keepGoing is set and another object can be changed.
 func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRequest) (*Edits, error) {
 	isMissed := len(request.missed) > 0 || slices.ContainsFunc(apps, func(a *appChange) bool { return len(a.outcome.Missed) > 0 })
-	changing := slices.DeleteFunc(slices.Clone(apps), func(a *appChange) bool { return len(a.reached) == 0 })
+	changing := slices.DeleteFunc(slices.Clone(apps), func(a *appChange) bool { return !a.mayChange() })
 	mayEditRest := request.keepGoing && len(changing) > 0
 	if isMissed && !mayEditRest {
 		return newEdits(request.EditRequest), nil
@@ -99,7 +99,13 @@ func (r Repo) editFound(ctx context.Context, apps []*appChange, request changeRe
 	if err != nil || edits.Refused() {
 		return edits, err
 	}
+	if isMissed && edits.Changed() == nil {
+		return newEdits(request.EditRequest), nil
+	}
 	for _, a := range changing {
+		if len(a.reached) == 0 {
+			continue
+		}
 		if err := a.prove(ctx, edits); err != nil {
 			return nil, err
 		}
@@ -165,7 +171,7 @@ func (a *appChange) editedObjects(ctx context.Context, edited *EditResult) ([]ma
 func leaveOutRefused(apps []*appChange, edits *Edits) (hasDropped bool) {
 	for _, a := range apps {
 		edited := edits.resultOf(a.App)
-		if edited == nil || len(a.reached) == 0 {
+		if edited == nil || !a.mayChange() {
 			continue
 		}
 		firstError := slices.IndexFunc(edited.Change.Findings, func(f finding.Finding) bool { return f.Severity == finding.Error })
@@ -189,12 +195,18 @@ func describeChange(apps []*appChange, edits *Edits, missed []MissedField) *Obje
 		for _, w := range a.reached {
 			all.Changed = append(all.Changed, w.objectName())
 		}
-		all.Unchanged = append(all.Unchanged, a.outcome.Unchanged...)
+		for _, name := range a.outcome.Unchanged {
+			if a.getsNewTag(edits, name) {
+				all.Changed = append(all.Changed, name)
+			} else {
+				all.Unchanged = append(all.Unchanged, name)
+			}
+		}
 		all.Missed = append(all.Missed, a.outcome.Missed...)
 		all.Others = append(all.Others, a.outcome.Others...)
 		if edited := edits.resultOf(a.App); edited != nil && !edits.Refused() { // A refused edit can have a secret.
 			all.Commands = append(all.Commands, a.commands(edited)...)
-			all.Moved = append(all.Moved, a.movedImages(edited.hidden)...)
+			all.Moved = append(all.Moved, a.movedImages(edited)...)
 		}
 	}
 	return all

@@ -20,7 +20,12 @@ type appChange struct {
 	reached []wantedObject
 	edits   []customedit.ItemEdit
 	outcome ObjectChange
+	// atMirrors holds the objects of a platform's app that have an image at its mirror already. Its override may not follow yet.
+	atMirrors []wantedObject
 }
+
+// mayChange reports whether the app has something to edit.
+func (a *appChange) mayChange() bool { return len(a.reached)+len(a.atMirrors) > 0 }
 
 // searchApps finds the edits for some wanted objects, app by app.
 func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error) {
@@ -52,6 +57,9 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 	var changing []wantedObject
 	for _, w := range allowed {
 		wants = append(wants, w.want)
+		if a.platform != nil && w.hasImageAtMirror() {
+			a.atMirrors = append(a.atMirrors, w)
+		}
 		if len(w.want.Fields()) == 0 {
 			a.outcome.Unchanged = append(a.outcome.Unchanged, w.objectName())
 		} else {
@@ -126,9 +134,14 @@ func (a *appChange) record(result keysearch.Result, searched []wantedObject) {
 
 // giveUp drops the app's edits, and records a miss for each object that they had reached.
 func (a *appChange) giveUp(reason string) {
-	for _, w := range a.reached {
+	given := a.reached
+	if given == nil {
+		given = a.atMirrors
+	}
+	for _, w := range given {
 		a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, reason))
 	}
+	a.atMirrors = nil
 	a.reached = nil
 	a.edits = nil
 	a.outcome.Others = nil

@@ -83,7 +83,7 @@ func withChoices(a App, request customedit.Request) (customedit.Request, error) 
 		return request, nil
 	}
 	var log *filelog.Log
-	mayFollow := len(request.Rename)+len(request.Follow)+len(request.Items) > 0
+	mayFollow := len(request.Rename)+len(request.Follow)+len(request.Items)+len(request.Mirrors) > 0
 	if mayFollow || len(a.platform.choices) > 0 {
 		log = a.platform.history()
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -112,6 +113,10 @@ func onlyMovesTo(mirrors workload.Mirrors) func(before, after map[string]any) er
 	}
 }
 
+func (w wantedObject) hasImageAtMirror() bool {
+	return w.mirrors != nil && slices.ContainsFunc(imagesOf(w.Object.Tree), w.mirrors.Holds)
+}
+
 // imagesIn returns the images that the wanted changes move, in one field or, if that is nil, in all.
 func (w wantedObject) imagesIn(field merge.Path) (images []string) {
 	if w.mirrors == nil {
@@ -139,12 +144,13 @@ func (w wantedObject) imagesToMove(field merge.Path) (shown []string) {
 }
 
 // movedImages returns the images that the app's edits move, each once.
-func (a *appChange) movedImages(hidden hider) (moved []MovedImage) {
+func (a *appChange) movedImages(edited *EditResult) (moved []MovedImage) {
+	hidden := edited.hidden
 	for _, w := range a.reached {
 		for _, image := range w.imagesIn(nil) {
 			to := w.mirrors.Move(image)
 			entry := MovedImage{App: a.Name, From: hidden.text(a.hide(image)), To: hidden.text(a.hide(to))}
-			if key := a.keyThatPins(to); key != nil {
+			if key := a.keyThatPins(to); key != nil && !edited.choices.HasMirrors(itempath.Key(key)) {
 				entry.PinnedBy = hidden.path(key)
 			}
 			if !slices.Contains(moved, entry) {
@@ -153,6 +159,16 @@ func (a *appChange) movedImages(hidden hider) (moved []MovedImage) {
 		}
 	}
 	return moved
+}
+
+// getsNewTag reports whether an object that is at its mirror changes all the same, because its override begins to follow.
+func (a *appChange) getsNewTag(edits *Edits, name ObjectName) bool {
+	edited := edits.resultOf(a.App)
+	if a.atMirrors == nil || edited == nil || edits.Effect == nil {
+		return false
+	}
+	entry := edits.effectOn(edited)
+	return entry != nil && slices.ContainsFunc(entry.Objects, func(o result.Object) bool { return a.objectName(o.ID) == name.Object })
 }
 
 // keyThatPins returns the key of an edit that writes an image's tag or digest along with its name, or nil.

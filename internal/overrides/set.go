@@ -52,6 +52,9 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	if err != nil {
 		return nil, err
 	}
+	if repo.Argo == nil {
+		request.Mirrors = request.Change.Mirrors()
+	}
 	edits, err := repo.changeObjects(ctx, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
 	if err != nil {
 		return nil, err

@@ -3,6 +3,7 @@ package workload
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -30,6 +31,52 @@ func parseMirrors(arguments []string, _ Flags) (edits []edit, err error) {
 		edits = append(edits, edit{mirror: &m})
 	}
 	return edits, nil
+}
+
+// NewMirrors returns the mirrors that have the given new prefix for each old one, and reports whether all are valid.
+func NewMirrors(prefixes map[string]string) (mirrors Mirrors, areValid bool) {
+	for _, from := range slices.Sorted(maps.Keys(prefixes)) {
+		if !isImagePrefix(from) || !isImagePrefix(prefixes[from]) {
+			return nil, false
+		}
+		mirrors = append(mirrors, mirror{from: from, to: prefixes[from]})
+	}
+	return mirrors, true
+}
+
+// Prefixes is the inverse of NewMirrors.
+func (ms Mirrors) Prefixes() map[string]string {
+	prefixes := map[string]string{}
+	for _, m := range ms {
+		prefixes[m.from] = m.to
+	}
+	return prefixes
+}
+
+// Then returns the mirrors that take an image where ms and then next do.
+func (ms Mirrors) Then(next Mirrors) Mirrors {
+	const sample = "/folder/name"
+	prefixes := next.Prefixes()
+	for _, m := range ms {
+		prefixes[m.from] = strings.TrimSuffix(next.Move(m.to+sample), sample)
+		for _, later := range next {
+			if folder, isInside := strings.CutPrefix(later.from, m.to+"/"); isInside {
+				prefixes[m.from+"/"+folder] = later.to
+			}
+		}
+	}
+	joined, _ := NewMirrors(prefixes) // Valid prefixes give valid ones.
+	return joined
+}
+
+// OnlyFor returns the mirrors that move the repositories of some images as ms does, and no others.
+func (ms Mirrors) OnlyFor(images []string) (narrowed Mirrors) {
+	for _, image := range images {
+		if named, err := reference.ParseNormalizedNamed(image); err == nil && ms.Move(image) != image {
+			narrowed = append(narrowed, mirror{from: named.Name(), to: ms.Move(named.Name())})
+		}
+	}
+	return narrowed
 }
 
 // isImagePrefix reports whether a text is a registry's host, with or without the first folders of a repository.

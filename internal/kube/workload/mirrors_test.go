@@ -45,6 +45,18 @@ func TestMove(t *testing.T) {
 	}
 }
 
+func TestThenEqualsTwoMoves(t *testing.T) {
+	first, _ := parseMirrors("a.test=m.test/a") // TestMove checks the parser.
+	for _, arguments := range []string{"a.test=m.test/a", "b.test=m.test/b", "m.test=n.test", "m.test/a/team=n.test", "m.test/a=a.test"} {
+		next, _ := parseMirrors(arguments)
+		for _, image := range []string{"a.test/web:1", "a.test/team/web:1", "b.test/web:1"} {
+			if got, want := first.Then(next).Move(image), next.Move(first.Move(image)); got != want {
+				t.Errorf("then %s: %s moves to %s, want %s", arguments, image, got, want)
+			}
+		}
+	}
+}
+
 func TestInvalidMirrors(t *testing.T) {
 	for arguments, want := range map[string]string{
 		"a.test=https://me:kettle@m.test": "without https://",

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
@@ -39,13 +40,15 @@ type Request struct {
 	Follow  []values.Path
 	Items   []ItemEdit
 	Keep    []values.Path
+	// Mirrors makes the overrides follow that have an image of the platform there, also those of earlier edits.
+	Mirrors workload.Mirrors
 
 	Helm helm.Major
 	// File names the text in messages. If it is "", the text is the app's custom file.
 	File string
 	// Chart has the default lists, whose items an edit can change. It may be nil.
 	Chart *chart.Chart
-	// Choices and Past are those of the app before the edit. Only Rename, Follow, Items and followed keys need the past.
+	// Choices and Past are those of the app before the edit. Only Rename, Follow, Items, Mirrors and followed keys need the past.
 	Choices state.Choices
 	Past    state.Past
 	// Managed is the text of the managed file, which leaves out removed keys.
@@ -97,7 +100,7 @@ func (r Request) Sets() bool { return r.Writes() || len(r.Keep) > 0 }
 
 // Writes reports whether the request can add values to the custom file.
 func (r Request) Writes() bool {
-	return len(r.Rename)+len(r.Set)+len(r.Remove)+len(r.Restore)+len(r.Follow)+len(r.Items) > 0
+	return len(r.Rename)+len(r.Set)+len(r.Remove)+len(r.Restore)+len(r.Follow)+len(r.Items)+len(r.Mirrors) > 0
 }
 
 // Paths returns the leaves that the assignments name.
@@ -171,6 +174,11 @@ func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit
 	if err := e.followAndKeep(ctx); err != nil {
 		return nil, err
 	}
+	e.releaseChosenImages()
+	if err := e.followAtMirrors(ctx, text); err != nil {
+		return nil, err
+	}
+	e.dropAnsweredNotes()
 	if err := e.choose(e.Choices.For(e.App.Custom.Values)); err != nil {
 		return nil, err
 	}
@@ -249,15 +257,18 @@ func (e *editor) followAndKeep(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	// A key that now follows or is kept needs no note about a copied value.
-	e.Findings = slices.DeleteFunc(e.Findings, func(f finding.Finding) bool {
-		key, _ := values.ParsePath(f.Path) // A finding has a valid path.
-		return f.Rule == RuleCopied && e.Choices.Answers(key, e.managed.Values)
-	})
 	if !bytes.Equal(text, e.Text) {
 		e.App.Custom, err = e.parser.Parse(e.file, e.Text)
 	}
 	return err
+}
+
+// dropAnsweredNotes drops the note about a copied value for each key that now follows or is kept.
+func (e *editor) dropAnsweredNotes() {
+	e.Findings = slices.DeleteFunc(e.Findings, func(f finding.Finding) bool {
+		key, _ := values.ParsePath(f.Path) // A finding has a valid path.
+		return f.Rule == RuleCopied && e.Choices.Answers(key, e.managed.Values)
+	})
 }
 
 // unset removes a path from the text of the custom file. It adds the path to e.Unset only if the file had it.

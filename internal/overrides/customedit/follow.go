@@ -159,7 +159,7 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 	if err != nil {
 		return err
 	}
-	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !state.IsMergeable(leaf.Value) })
+	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !e.Choices.CanFollow(leaf.Path, leaf.Value) })
 	if len(leaves) == 0 {
 		return fmt.Errorf("--follow %s: only a list or a text of several lines can follow; use --keep, or --unset", path)
 	}

@@ -105,5 +105,6 @@ func (e *editor) moveEdits(ctx context.Context, before state.App, from, to value
 			"once the platform sets that key, check the override and use --follow "+phrase.ShellQuote(e.name(to)))
 		return nil
 	}
+	e.Choices = e.Choices.WithMirrorsOf(from, to)
 	return e.writeOverride(to, value)
 }

@@ -18,8 +18,11 @@ func TestParse(t *testing.T) {
 		"version: 1\nfollow:\n": "",
 		"\ufeffversion: 1\r\nfollow:\r\n  a: {}\r\n": "",
 
-		"version: 2\nremove: ['a[0]']\n":                                ":2:10: expected the path of a key",
-		"version: 3\n":                                                  ":1:1: the version is not 1",
+		"version: 2\nremove: ['a[0]']\n":                         ":2:10: expected the path of a key",
+		"version: 3\nmirror:\n  a: {a.test: m.test}\n":           "",
+		"version: 3\nmirror:\n  a: {a.test: 'https://m.test'}\n": ":3:3: expected hosts",
+		"version: 3\nmirror:\n  a[0]: {a.test: m.test}\n":        ":3:3: expected the path of a key",
+		"version: 4\n":                                                  ":1:1: the version is not 1",
 		"follow: {}\n":                                                  "version",
 		"version: 1\nfollow:\n\ta: {}\n":                                ":3:",
 		"version: 1\nfollow:\n  a: {}\n  a: {}\n":                       ":4:3:",

@@ -23,7 +23,7 @@ type foundEdits struct {
 // made by hand since. It reads the history only if the recorded choices do not explain the override. This is the only place
 // that derives edits from an override. The only error is ErrNoHistory.
 func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
-	managed := tree.At(a.Managed.Values, key)
+	managed := a.Choices.atMirrors(key, tree.At(a.Managed.Values, key))
 	l := a.lineageOf(key)
 	if l.editsReproduceOverride(managed) {
 		return foundEdits{edits: l.recordedEdits, base: managed}, nil
@@ -32,7 +32,7 @@ func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 		return foundEdits{edits: merge.Diff(l.base(managed), l.override), base: managed}, nil
 	}
 	// Go back to the moment when the override was written.
-	origin := a.Past.Origin(ctx, key, l.override)
+	origin := a.origin(ctx, key, l.override)
 	recorded := foundEdits{edits: l.recordedEdits, base: origin.Managed}
 	if l.isFollowed && l.editsReproduceOverride(origin.Managed) {
 		return recorded, nil

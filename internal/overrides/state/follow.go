@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -14,7 +15,7 @@ import (
 // ErrNoHistory means that the edits in an override cannot be found.
 var ErrNoHistory = errors.New("the history does not tell which managed value it was written for")
 
-// IsMergeable reports whether an override is a list or a text of several lines. Only those can follow.
+// IsMergeable reports whether an override is a list or a text of several lines. Only those have edits.
 func IsMergeable(override any) bool {
 	text, _ := override.(string)
 	_, isList := override.([]any)
@@ -59,14 +60,22 @@ type Merged struct {
 	Base, Last any
 
 	edits []merge.Edit
+	// mirrors have been applied to Managed and Base.
+	mirrors workload.Mirrors
 }
 
 // Merge finds the user's edits in the override of key, and applies them to the given managed value.
 // The only error is ErrNoHistory. The result is still usable then, but it has only the edits recorded in overrides.yaml.
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := tree.At(a.Custom.Values, key)
+	managed = a.Choices.atMirrors(key, managed)
+	if a.Choices.HasMirrors(key) && !IsMergeable(override) {
+		return a.mergeImage(ctx, key, managed)
+	}
 	found, historyErr := a.edits(ctx, key)
-	return found.mergeInto(managed, override), historyErr
+	m := found.mergeInto(managed, override)
+	m.mirrors = a.Choices.mirror[key.String()]
+	return m, historyErr
 }
 
 // mergeInto applies the user's edits, which were found in the given override, to a new managed value.
@@ -88,6 +97,7 @@ func (f foundEdits) mergeInto(managed, override any) Merged {
 // Recording returns a copy of c in which key follows the platform with all edits of m, including the edits made by hand. If
 // m has a conflict that only a person can resolve, each removal of lines is recorded with the lines around it.
 func (c Choices) Recording(key values.Path, m Merged) Choices {
+	c = c.withMirrors(key, m.mirrors)
 	if merge.AreDecidable(m.Conflicts) {
 		return c.withEdits(key, m.edits)
 	}
@@ -151,12 +161,12 @@ func (a App) Follow(ctx context.Context, managed map[string]any) (updates []valu
 		if err != nil || len(m.Conflicts) > 0 { // An edit by hand is not lost: the next run finds it again.
 			continue
 		}
-		choices = choices.withEdits(key, m.edits)
+		choices = choices.Recording(key, m)
 		if !same(m.Value, tree.At(a.Custom.Values, key)) {
 			updates = append(updates, values.Leaf{Path: key, Value: m.Value})
 		}
 	}
-	return updates, choices
+	return updates, choices.For(a.Custom.Values) // An image that was replaced by hand has lost its mirrors.
 }
 
 // Rewrite gives keys of a custom file new overrides, and keeps all other bytes. The errors are those of values.Revise.

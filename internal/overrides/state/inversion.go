@@ -32,7 +32,7 @@ func (r Restored) In(c Choices) Choices {
 	c = c.Without(r.Key)
 	name := r.Key.String()
 	if edits, isFollowed := r.choices.follow[name]; isFollowed {
-		c.follow[name] = edits
+		c = c.withEdits(r.Key, edits).withMirrors(r.Key, r.choices.mirror[name])
 	}
 	if digest, isKept := r.choices.keep[name]; isKept {
 		c.keep[name] = digest
@@ -104,7 +104,7 @@ func (k keyState) on(ctx context.Context, managed any) (m Merged, fits bool) {
 	switch {
 	case !k.isOverridden():
 		return Merged{Value: managed}, true
-	case !IsMergeable(k.override):
+	case !k.app.Choices.CanFollow(k.key, k.override):
 		return Merged{Value: k.override}, true
 	}
 	m, err := k.app.Merge(ctx, k.key, managed)
@@ -195,8 +195,11 @@ func (v Inversion) invertEdits(ctx context.Context, before, after, today keyStat
 	// Narrowed means only that one side adds to a list from which the other removes.
 	losesLaterChange := func(c merge.Conflict) bool { return c.Cause != merge.Narrowed }
 	restored.Overwrites = slices.ContainsFunc(conflicts, losesLaterChange)
+	if !slices.Equal(earlier.mirrors, committed.mirrors) {
+		present.mirrors = earlier.mirrors
+	}
 	restored.choices = Choices{}.Recording(key, present).Following(key, managed, value)
-	hasNoEdits := len(restored.choices.follow[key.String()]) == 0
+	hasNoEdits := len(restored.choices.follow[key.String()]) == 0 && present.mirrors == nil
 	wasOverriddenThroughout := before.isOverridden() && today.isOverridden()
 	if hasNoEdits && !wasOverriddenThroughout { // The override would only repeat the managed value, so drop it.
 		restored.Value = merge.Absent{}

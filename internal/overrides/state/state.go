@@ -149,7 +149,7 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	if dead, isDead := j.dead(key); isDead {
 		return dead
 	}
-	if j.Choices.Follows(key) && IsMergeable(leaf.Value) {
+	if j.followsPlatform(ctx, key) {
 		return j.followed(ctx, leaf)
 	}
 	managed := tree.At(j.Managed.Values, key)
