@@ -61,6 +61,9 @@ linters:
         jsonschema:
           files: [*all, "!**/pkg/schema/*.go"]
           deny: [{pkg: github.com/santhosh-tekuri/jsonschema, desc: *confined}]
+        errgroup:
+          files: [*all, "!$test", "!**/internal/concurrent/*.go"]
+          deny: [{pkg: golang.org/x/sync/errgroup, desc: "concurrent.Group passes a panic on to the caller"}]
         jsonnet:
           files: [*all, "!**/internal/argo/tools/*.go"]
           deny: [{pkg: github.com/google/go-jsonnet, desc: *confined}]

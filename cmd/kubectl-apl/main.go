@@ -4,6 +4,8 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"runtime/debug"
@@ -13,6 +15,7 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/klog/v2"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -20,7 +23,20 @@ import (
 // version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
 var version string
 
-func main() { os.Exit(run()) }
+func main() { os.Exit(withoutStackTrace(os.Stderr, run)) }
+
+// withoutStackTrace returns the exit code of a run, and reports a panic in one sentence. plugin.Main recovers none, so a
+// test that calls it fails on one.
+func withoutStackTrace(errOut io.Writer, run func() int) (code int) {
+	defer func() {
+		if recovered := recover(); recovered != nil {
+			p := concurrent.NewPanic(recovered)
+			fmt.Fprintf(errOut, "error: a bug has stopped the command at %s (%s); please report it, with the output of kubectl apl version\n", p.Place, p.Cause())
+			code = plugin.ExitFailed
+		}
+	}()
+	return run()
+}
 
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -1,18 +1,17 @@
-// Package concurrent has a loop that uses all cores, and a cache that computes each value once.
+// Package concurrent has a loop that uses all cores, a cache that computes each value once, and goroutines whose panics
+// reach their caller.
 package concurrent
 
 import (
 	"context"
 	"runtime"
 	"sync"
-
-	"golang.org/x/sync/errgroup"
 )
 
 // Each calls a function for each item, on all cores, and waits. It starts no more calls once ctx is done, and then
 // returns its error.
 func Each[T any](ctx context.Context, items []T, do func(i int, item T)) error {
-	var group errgroup.Group
+	var group Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for i, item := range items {
 		group.Go(func() error {

@@ -4,8 +4,7 @@ import (
 	"context"
 	"sync/atomic"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
@@ -31,7 +30,7 @@ type Fleet struct {
 func (d Deps) ReadFleet(ctx context.Context, contexts []string, read func(name string) ClusterStatus) (*Fleet, error) {
 	clusters := make([]ClusterStatus, len(contexts))
 	var done atomic.Int32
-	var group errgroup.Group
+	var group concurrent.Group
 	group.SetLimit(maxClusters)
 	for i, name := range contexts {
 		group.Go(func() error {

@@ -12,6 +12,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
@@ -59,23 +60,17 @@ func (c *Chart) Render(ctx context.Context, in Rendering) ([]Document, error) {
 	late := fmt.Errorf("%w: more than %s: %w", limit.ErrLimit, maxRenderTime, context.DeadlineExceeded)
 	ctx, cancel := context.WithTimeoutCause(ctx, maxRenderTime, late)
 	defer cancel()
-	type result struct {
-		documents []Document
-		err       error
-	}
-	done := make(chan result, 1)
-	go func() { // a single call, such as of the schema's validation, does not see ctx end
-		documents, err := c.render(ctx, in)
-		done <- result{documents, err}
-	}()
+	// A single call, such as of the schema's validation, does not see ctx end.
+	done := concurrent.Start(func() ([]Document, error) { return c.render(ctx, in) })
 	select {
 	case <-ctx.Done():
 		return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), ended(ctx))
 	case r := <-done:
-		if r.err != nil {
-			return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), r.err)
+		documents, err := r.Get()
+		if err != nil {
+			return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), err)
 		}
-		return r.documents, nil
+		return documents, nil
 	}
 }
 

@@ -1,16 +1,14 @@
 package compare
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -73,12 +71,15 @@ func (o *objectComparer) compare(ctx context.Context, rendered []manifest.Object
 // each runs the callback for every item concurrently. It stops if the cluster is unreachable or ctx ends. It discards
 // other errors, so the callback must record them itself.
 func each[T any](ctx context.Context, items []T, do func(ctx context.Context, i int, item T) error) error {
-	group, ctx := errgroup.WithContext(ctx)
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	var group concurrent.Group
 	group.SetLimit(parallel)
 	for i, item := range items {
 		group.Go(func() error {
 			if err := do(ctx, i, item); errors.Is(err, cluster.ErrUnreachable) || ctx.Err() != nil {
-				return cmp.Or(err, ctx.Err())
+				stop(err)
+				return context.Cause(ctx) // This is the first failure, whichever call returns first.
 			}
 			return nil
 		})

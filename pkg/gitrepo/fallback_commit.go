@@ -18,7 +18,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
-	"golang.org/x/sync/errgroup"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 )
 
 // withGoGit commits without a git binary. go-git's own Commit would include all staged changes and ignore git's locks.
@@ -68,7 +69,7 @@ func (c *commit) withGoGit(ctx context.Context) error {
 // objectWriter writes and fsyncs objects, so that a branch is still valid after a crash. It keeps its first error.
 type objectWriter struct {
 	repo  *Repo
-	syncs errgroup.Group
+	syncs concurrent.Group
 	err   error
 }
 

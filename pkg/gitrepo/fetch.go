@@ -13,8 +13,8 @@ import (
 	"time"
 
 	gogit "github.com/go-git/go-git/v5"
-	"golang.org/x/sync/errgroup"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
@@ -182,7 +182,7 @@ func hidePassword(git gitcmd.Git, address string) (gitcmd.Git, string) {
 // limitSize calls download(ctx), and cancels it once the packs in dir exceed the byte limit. git has no such limit.
 func limitSize(ctx context.Context, dir string, limit int64, download func(context.Context) error) error {
 	ctx, stop := context.WithCancel(ctx)
-	var group errgroup.Group
+	var group concurrent.Group
 	group.Go(func() error {
 		defer stop()
 		return download(ctx)

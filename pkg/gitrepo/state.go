@@ -5,8 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
@@ -25,7 +24,7 @@ func (r *Repo) readState(ctx context.Context, changes []Change) (s *state, err e
 	if s.head, err = r.Head(); err != nil {
 		return nil, err
 	}
-	var reads errgroup.Group
+	var reads concurrent.Group
 	reads.Go(func() (err error) {
 		s.committed, err = r.tree(ctx, s.head.Commit)
 		return err

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 )
 
 // tempName matches the files that writer.put has not renamed yet.
@@ -103,7 +103,7 @@ func (w *writer) write(ctx context.Context, targets []target) error {
 	if err := refused(stale); err != nil {
 		return err
 	}
-	var group errgroup.Group
+	var group concurrent.Group
 	group.SetLimit(4) // write in parallel, because creating files is as slow as committing them
 	for batch := range slices.Chunk(writes, 500) {
 		group.Go(func() error { return w.applyBatch(ctx, batch) })

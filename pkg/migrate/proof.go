@@ -8,8 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -186,7 +185,7 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 			d.Proof = d.proofByValues()
 		}
 	}
-	var group errgroup.Group
+	var group concurrent.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for i, d := range toRender {
 		if ctx.Err() != nil {

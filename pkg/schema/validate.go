@@ -10,6 +10,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -49,18 +50,10 @@ func (s *Schema) Validate(ctx context.Context, tree map[string]any) (Report, err
 		return Report{}, &Error{Name: s.name, Err: ErrLimit, Message: fmt.Sprintf("the values are nested deeper than %d", maxNesting),
 			Next: "flatten the values"}
 	}
-	type outcome struct {
-		report Report
-		err    error
-	}
-	done := make(chan outcome, 1)
-	go func() {
-		report, err := s.validate(ctx, tree, depth)
-		done <- outcome{report, err}
-	}()
+	done := concurrent.Start(func() (Report, error) { return s.validate(ctx, tree, depth) })
 	select {
 	case o := <-done:
-		return o.report, o.err
+		return o.Get()
 	case <-ctx.Done(): // do not wait: one step, such as matching a long string, can be slow
 		return Report{}, s.timeoutError()
 	}

@@ -125,6 +125,10 @@ func inline(v any) (out []string) {
 func (r *reviser) replace(parent region) {
 	own, _ := r.find(r.path)
 	n := own.value
+	if r.isPastEnd(n) {
+		r.rewrite(parent, own)
+		return
+	}
 	rest := r.doc.from(n.Line, n.Column)
 	line := n.Line - 1
 	column := len(r.doc.lines[line]) - len(rest)
@@ -156,6 +160,10 @@ func (r *reviser) replace(parent region) {
 	}
 	r.rewrite(parent, own)
 }
+
+// isPastEnd reports whether a node has no line. The parser puts the missing value of "? key" at the next token, which can be
+// the end of the text.
+func (r *reviser) isPastEnd(n *yamlv3.Node) bool { return n.Line > len(r.doc.lines) }
 
 // comment returns the byte offset of a line's comment, or -1.
 func (r *reviser) comment(line int) int {

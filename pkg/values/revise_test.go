@@ -168,3 +168,31 @@ func TestReviseOfAnyText(t *testing.T) {
 		}
 	})
 }
+
+// FuzzRevise holds that any text is edited or refused.
+func FuzzRevise(f *testing.F) {
+	for _, text := range []string{"? a\n", "? a", "b: 1\n? a\n", "? a\nb: 1\n", "a:\n  ? b\n", "a:\n- ? b\n", "a:\n-\n", "a: [x, {b}]\n", "a:\n- x # c\n- |\n  y"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		doc, err := Parse("f", []byte(text))
+		if err != nil {
+			return
+		}
+		for _, name := range []string{"a", "a.b", "a[0]", "a[1]", "a[0].b", "c"} {
+			for _, value := range []string{"b", "{z,x}"} {
+				set, err := doc.Set([]Assignment{{Name: name, Value: value}})
+				if err != nil {
+					continue
+				}
+				got, err := Revise("f", []byte(text), set.Values)
+				if err != nil {
+					continue
+				}
+				if again, err := Parse("f", got); err != nil || !Equal(again.Values, set.Values) {
+					t.Errorf("%s=%s gives %q: %v", name, value, got, err)
+				}
+			}
+		}
+	})
+}

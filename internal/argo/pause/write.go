@@ -9,10 +9,9 @@ import (
 	"strconv"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -125,7 +124,7 @@ func disown(a *argocd.Application) []cluster.Operation {
 // each patches Applications in parallel. The function plan returns nil to leave one as it is.
 func (p Apps) each(ctx context.Context, verb string, names []string, plan func(*argocd.Application) []cluster.Operation) (changed []string, err error) {
 	written := make([]bool, len(names))
-	var group errgroup.Group
+	var group concurrent.Group
 	group.SetLimit(parallel)
 	for i, name := range names {
 		group.Go(func() (err error) {

@@ -9,6 +9,8 @@ import (
 	"io"
 	"net/http"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 )
 
 const (
@@ -30,29 +32,24 @@ func Run[T any](ctx context.Context, limit time.Duration, transfer func(ctx cont
 	timer := time.AfterFunc(limit, func() { cancel(fmt.Errorf("%w: no progress for %s", ErrStalled, limit)) })
 	defer timer.Stop()
 
-	type result struct {
-		value T
-		err   error
-	}
-	done := make(chan result, 1)
-	go func() {
-		value, err := transfer(ctx, watchdog{timer, limit})
-		done <- result{value, err}
-	}()
-	var r result
+	done := concurrent.Start(func() (T, error) { return transfer(ctx, watchdog{timer, limit}) })
+	var value T
+	var err error
 	select {
-	case r = <-done:
+	case r := <-done:
+		value, err = r.Get()
 	case <-ctx.Done():
 		select {
-		case r = <-done:
+		case r := <-done:
+			value, err = r.Get()
 		case <-time.After(grace):
-			r.err = ctx.Err()
+			err = ctx.Err()
 		}
 	}
-	if cause := context.Cause(ctx); r.err != nil && errors.Is(cause, ErrStalled) {
-		return r.value, cause
+	if cause := context.Cause(ctx); err != nil && errors.Is(cause, ErrStalled) {
+		return value, cause
 	}
-	return r.value, r.err
+	return value, err
 }
 
 type watchdog struct {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -116,8 +117,7 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	player := newPlayer(r, request)
 	defer player.blobs.Close()
 	// In a clone without a remote, this walks all commits too, so it runs beside the log.
-	unpushed := make(chan func(commit string) bool, 1)
-	go func() { unpushed <- r.unpushed(ctx) }()
+	walked := concurrent.Start(func() (func(commit string) bool, error) { return r.unpushed(ctx), nil })
 	// Without --full-history, git leaves out the commits that a merge has discarded, and that merge too.
 	commits, err := r.log(ctx, player.paths(), "--parents", "--date-order", "-m", "--full-history")
 	if err != nil {
@@ -127,7 +127,8 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &History{id: request.App, nodes: nodes, unpushed: <-unpushed, masker: newMasker(nodes), lastAt: map[string]*node{}}, nil
+	unpushed, _ := (<-walked).Get() // It never fails.
+	return &History{id: request.App, nodes: nodes, unpushed: unpushed, masker: newMasker(nodes), lastAt: map[string]*node{}}, nil
 }
 
 // Report returns the history entries that can concern path, or all entries if path is empty. dir is the value of --repo to

@@ -9,8 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
@@ -87,7 +86,7 @@ func (r *Repo) secretsAround(ctx context.Context, last map[app.ID]*commit, reque
 	defer blobs.Close()
 	var mutex sync.Mutex
 	var secrets secret.Texts
-	var group errgroup.Group
+	var group concurrent.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	search := func(file string, read func() ([]byte, error)) {
 		group.Go(func() error {

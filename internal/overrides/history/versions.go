@@ -8,8 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/omitted"
@@ -37,7 +36,7 @@ type version struct {
 // load parses the app's files for the oldest of some commits, which are sorted newest first. It returns the versions by
 // file, and the number of commits that they cover.
 func (p *player) load(ctx context.Context, commits []*node) (versions map[fileChange]*version, covered int, err error) {
-	var group errgroup.Group
+	var group concurrent.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	defer group.Wait() //nolint:errcheck // A version holds its own error.
 	versions = map[fileChange]*version{}

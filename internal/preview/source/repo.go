@@ -13,8 +13,6 @@ import (
 	"strings"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
@@ -112,7 +110,7 @@ func (r *Repo) open(ctx context.Context) error {
 		return err
 	}
 	r.Base, r.Work = &Side{repo: r}, &Side{repo: r}
-	var group errgroup.Group
+	var group concurrent.Group
 	group.Go(func() (err error) {
 		r.Work.Tree, err = r.own.workTree(ctx, r.temp, r.options)
 		return err

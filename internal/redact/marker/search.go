@@ -9,7 +9,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Release is a chart with its values.
@@ -133,8 +135,18 @@ func (s *search) renderWith(ctx context.Context, markers []marked) ([]manifest.T
 	}
 	s.renders++
 	supplied := s.Supplied
+	markers = slices.DeleteFunc(slices.Clone(markers), s.isInReplacedList)
 	if len(markers) > 0 {
 		supplied, _ = put(supplied, s.Effective, 0, markers).(map[string]any)
 	}
 	return s.Render(ctx, supplied)
+}
+
+// isInReplacedList reports whether a value is an item of a lower layer's list that a higher layer has shortened or replaced.
+// It then has no place for a marker, and reaches no object.
+func (s *search) isInReplacedList(m marked) bool {
+	_, isSupplied := tree.Lookup(s.Supplied, m.Path)
+	_, isEffective := tree.Lookup(s.Effective, m.Path)
+	isInList := slices.ContainsFunc(m.Path, func(step values.Step) bool { return step.IsIndex })
+	return isInList && !isSupplied && !isEffective
 }

@@ -194,6 +194,18 @@ metadata: {name: job-{{ .Values.a }}}
 	}
 }
 
+func TestFieldsSkipsAnItemOfAReplacedList(t *testing.T) {
+	const template = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {peers: {{ toJson .Values.peers }}, host: {{ .Values.host }} }}"
+	secrets := []marker.Value{{Path: values.Path{}.Key("peers").Index(1), Content: "walnut"}, {Path: values.Path{}.Key("host"), Content: "ferry"}}
+	want := marker.Fields{{Kind: "Pod", Name: "web"}: {values.Path{}.Key("spec").Key("host")}}
+	for _, peers := range []string{"[local]", "[]", "null", "local", "{a: b}"} {
+		r, _ := release(t, template, "{host: ferry, peers: "+peers+"}", nil)
+		if diff := cmp.Diff(want, r.Fields(t.Context(), secrets)); diff != "" {
+			t.Errorf("%s: %s", peers, diff)
+		}
+	}
+}
+
 func TestCandidates(t *testing.T) {
 	const template = secret + "a: {{ .Values.login | default .Values.old | sha1sum }}"
 	const before = "{old: walnut, level: info, hidden: lantern, shown: meadow, hashed: heron, size: 512Mi}"
