@@ -79,14 +79,17 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		push, _ := o.pushByHand(part.dir) // The command is one that git does not refuse.
 		undo := fmt.Sprintf("revert %.10s", id)
 		if o.branch != "" {
-			push, undo = in.git("push origin "+phrase.ShellQuote(o.branch)), "branch -D "+phrase.ShellQuote(o.branch)
+			branch := phrase.ShellQuote(o.branch)
+			push = in.git("push origin " + branch)
+			undo = "branch -D " + branch
 		}
 		// Changes to Flight environments, which live in the tenants repo, need a pull request.
 		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") {
 			push = in.git(fmt.Sprintf("push origin HEAD:refs/heads/chart-%.10s", id))
 			review = " Open a pull request for the tenants repo."
 		}
-		r.Next, r.Undo = append(r.Next, push), slices.Insert(r.Undo, 0, in.git(undo))
+		r.Next = append(r.Next, push)
+		r.Undo = slices.Insert(r.Undo, 0, in.git(undo))
 		plan.Commits = append(plan.Commits, environments.Commit{Repo: part.dir, ID: id, Branch: o.branch})
 		made = append(made, phrase.Join(" on branch ", fmt.Sprintf("%.10s in %s", id, part.dir), o.branch))
 	}

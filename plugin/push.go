@@ -16,8 +16,10 @@ func (c *command) pushByHand(dir string) (command string, refusal error) {
 	if c.repo.allowDetached {
 		return in.git("push origin HEAD:BRANCH"), nil
 	}
-	repo, _ := gitrepo.Open(cmp.Or(dir, "."), c.env.Now, gitrepo.WithEnv(c.env.Lookup), gitrepo.WithPushDefaults()) // The write reports the error.
-	if repo == nil {
+	folder := cmp.Or(dir, ".")
+	options := []gitrepo.Option{gitrepo.WithEnv(c.env.Lookup), gitrepo.WithPushDefaults()}
+	repo, _ := gitrepo.Open(folder, c.env.Now, options...)
+	if repo == nil { // The write opens the clone too, and reports why that fails.
 		return in.git("push"), nil
 	}
 	args, refusal := repo.PushByHand()

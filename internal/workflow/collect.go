@@ -181,7 +181,9 @@ func (r *run) warnOfUnlabeled(ctx context.Context, client *cluster.Client) error
 			continue // It is the copy of a custom file that has lost its label.
 		}
 		_, hasValues := configMap.Data[submission.Key]
-		if hasValues || configMap.Annotations[submission.AppAnnotation] != "" || strings.HasPrefix(configMap.Name, "values.") {
+		namesApp := configMap.Annotations[submission.AppAnnotation] != ""
+		hasSubmissionName := strings.HasPrefix(configMap.Name, "values.")
+		if hasValues || namesApp || hasSubmissionName {
 			const format = "ConfigMap %s looks like a submission, but lacks the label %s; to submit it: kubectl label configmap %[1]s %[2]s -n %[3]s --overwrite"
 			r.Warn(format, configMap.Name, label, submission.Namespace)
 		}

@@ -215,7 +215,7 @@ func TestPushCannotFollow(t *testing.T) {
 	diff(t, "their edit is not here yet", "1\n", r.Read(t, "other/b"))
 }
 
-// Somebody is always faster: it ends, and says so.
+// The remote gets a new commit before each try. Push stops at its limit of tries, and returns ErrNotPushed.
 func TestPushGivesUp(t *testing.T) {
 	t.Run("By default", func(t *testing.T) { loseEachRace(t, 2) })
 	t.Run("With more tries", func(t *testing.T) { loseEachRace(t, 4, func(r *Repo) { r.pushTries = 3 }) })

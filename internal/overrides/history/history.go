@@ -127,7 +127,8 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	unpushed, _ := (<-walked).Get() // It never fails.
+	walk := <-walked
+	unpushed, _ := walk.Get() // It never fails.
 	return &History{id: request.App, nodes: nodes, unpushed: unpushed, masker: newMasker(nodes), lastAt: map[string]*node{}}, nil
 }
 
