@@ -41,9 +41,7 @@ func (c *command) advisor() advisor {
 	}
 	a.environments = typedFlags(c.cmd.Flags(), "apps", "tenants", "defaults")
 	a.charts = typedChartFlags(c.cmd)
-	if c.argoRoot != "" {
-		a.roots = typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions")
-	}
+	a.roots = c.rootFlags()
 	a.cluster = typedFlags(a.root.PersistentFlags(), "kubeconfig", "context", "cluster", "user", "server", "as")
 	return a
 }

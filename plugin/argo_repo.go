@@ -10,10 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 )
 
@@ -43,52 +40,37 @@ func (a *argoFlags) addPreview(f flags) {
 }
 
 // addArgoFlags adds --app and the flags of the preview.
-func (o *valuesOptions) addArgoFlags(f flags) {
-	f.StringArrayVar(&o.argo.apps, "app", nil, "outside App Platform, only the app `NAME`; takes *; repeatable")
+func (o *repoOptions) addArgoFlags(f flags) {
+	f.StringArrayVar(&o.argo.apps, "app", nil, "only the app `NAME`; takes *; repeatable")
 	f.complete("app", func(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
-		names, _ := o.completeArgoApps(cmd, nil, word)
-		return names, cobra.ShellCompDirectiveNoFileComp
+		return o.completeApp(completeApps(repoApps(&o.repo.dir)).apps)(cmd, nil, word)
 	})
 	o.argo.addPreview(f)
 }
 
 // addArgoEditFlags is like addArgoFlags, and adds --file too.
-func (o *valuesOptions) addArgoEditFlags(f flags) {
+func (o *repoOptions) addArgoEditFlags(f flags) {
 	o.addArgoFlags(f)
 	f.StringVar(&o.argo.file, "file", "", "outside App Platform, write to this `FILE`, even a shared one")
 	f.complete("file", cobra.FixedCompletions([]string{"yaml", "yml", "json"}, cobra.ShellCompDirectiveFilterFileExt))
 }
 
-// openAnyTree opens the files of a values repo or of another Argo CD repository, and refuses the flags of the other kind.
-func (o *valuesOptions) openAnyTree(ctx context.Context) (*repotree.Tree, error) {
-	o.argoRoot = o.findArgoRepo(ctx)
-	if o.argoRoot == "" {
-		tree, err := openTree(o.repo.dir)
-		if err != nil {
-			return nil, err
-		}
-		if err := o.refuseArgoFlags("app", "file", "filename", "repo-map", "kube-version", "api-versions"); err != nil {
-			tree.Close()
-			return nil, err
-		}
-		return tree, nil
+// refusePlatformFlags returns an error if a flag is set that only a values repo takes.
+func (o *repoOptions) refusePlatformFlags() error {
+	if o.skipCharts {
+		return errForPlatform("--skip-charts", "leave it out")
 	}
 	for _, flag := range []struct{ name, instead string }{
-		{"root-app", "leave it out"}, {"skip-charts", "leave it out"},
+		{"root-app", "leave it out"},
 		{"blame", "kubectl apl why names the last commit of a field, and git blame that of each line"},
 		{"origin", "each value is listed with its file"}, {"rename", "use --set and --unset"},
 		{"follow", "no file follows another here"}, {"keep", "no file follows another here"},
 	} {
 		if o.cmd.Flags().Changed(flag.name) {
-			return nil, errForPlatform("--"+flag.name, flag.instead)
+			return errForPlatform("--"+flag.name, flag.instead)
 		}
 	}
-	// To run the command again would make an edit such as --remove 'args[0]' twice, and edit would find nothing to do.
-	isRepeatable := !o.has("remove") && !o.has("remove-json") && !o.asksToPush
-	if o.push && !isRepeatable {
-		o.retry = o.pushCommand()
-	}
-	return repotree.Open(o.argoRoot)
+	return nil
 }
 
 // refuseArgoFlags returns an error if one of some flags is set in a values repo.
@@ -111,40 +93,9 @@ func (c *command) previewOptions(charts chartFlags, flags argoFlags) *diffOption
 	return o
 }
 
-// argoRepo finds the apps of an Argo CD repository that is no values repo. The caller must close repo.Argo.
-func (o *valuesOptions) argoRepo(ctx context.Context, tree *repotree.Tree) (overrides.Repo, error) {
-	file, err := o.namedFile(tree)
-	if err != nil {
-		return overrides.Repo{}, err
-	}
-	options := o.previewOptions(o.charts, o.argo)
-	options.base.schemaDir = o.schemaDir
-	p, err := options.openPreview(ctx, source.OpenWorkTree)
-	if err != nil {
-		return overrides.Repo{}, err
-	}
-	o.helm = p.request.Helm
-	index, err := argoapps.Open(ctx, argoapps.Input{Repo: p.repo, Request: p.request, Read: tree.Read, File: file})
-	if err != nil {
-		return overrides.Repo{}, err
-	}
-	repo := overrides.Repo{
-		Deps: workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable},
-		Tree: tree, Helm: o.helm, Schemas: p.request.Schemas, Cluster: p.request.Cluster, Argo: index, File: file,
-	}
-	if o.argo.apps != nil {
-		repo.Selected, err = argoapps.Select(index.Apps, o.argo.apps)
-	}
-	if err != nil {
-		index.Close()
-		return overrides.Repo{}, fmt.Errorf("--app: %w", err)
-	}
-	return repo, nil
-}
-
 // namedFile returns the path of --file from the top of the repo, or "". The file need not exist. Its name starts at the working
 // directory, or else at the top.
-func (o *valuesOptions) namedFile(tree *repotree.Tree) (string, error) {
+func (o *repoOptions) namedFile(tree *repotree.Tree) (string, error) {
 	name := o.argo.file
 	if name == "" {
 		return "", nil
@@ -162,7 +113,7 @@ func (o *valuesOptions) namedFile(tree *repotree.Tree) (string, error) {
 }
 
 // completeApp completes the name of an app in either kind of repository. platform is the completion for a values repo.
-func (o *valuesOptions) completeApp(platform cobra.CompletionFunc) cobra.CompletionFunc {
+func (o *repoOptions) completeApp(platform cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		if names, isArgoRepo := o.completeArgoApps(cmd, args, word); isArgoRepo {
 			return names, cobra.ShellCompDirectiveNoFileComp
@@ -172,7 +123,7 @@ func (o *valuesOptions) completeApp(platform cobra.CompletionFunc) cobra.Complet
 }
 
 // completeArgoApps returns the apps that start with a word and are not named yet, and reports whether this is no values repo.
-func (o *valuesOptions) completeArgoApps(cmd *cobra.Command, named []string, word string) (names []string, isArgoRepo bool) {
+func (o *repoOptions) completeArgoApps(cmd *cobra.Command, named []string, word string) (names []string, isArgoRepo bool) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
 	if o.findArgoRepo(ctx) == "" {
@@ -185,6 +136,9 @@ func (o *valuesOptions) completeArgoApps(cmd *cobra.Command, named []string, wor
 		return nil, true
 	}
 	defer repo.Close()
-	names = withPrefix(argoapps.Names(repo.Argo.Apps), word)
+	for _, ref := range repo.Deployed() {
+		names = append(names, ref.Name)
+	}
+	names = withPrefix(names, word)
 	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(named, name) }), true
 }

@@ -65,7 +65,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	defer p.repo.Close()
-	p.request.Apps = names
+	p.request.Apps = o.appsOfObjects(ctx, names)
 	p.request.Manifests = o.view().ShowsWholeChanges()
 	p.request.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	result, err := o.runPreview(ctx, p.repo, p.request)
@@ -77,6 +77,14 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	result.Hide(o.hiddenInBase(p.repo))
 	return o.finishPreview(result, p.repo.Root, failOn)
+}
+
+// appsOfObjects is repoOptions.appsOfObjects with the flags of a preview.
+func (o *diffOptions) appsOfObjects(ctx context.Context, names []string) []string {
+	flags := argoFlags{filenames: o.filenames, repos: o.base.repos, target: o.base.target}
+	finder := &repoOptions{command: o.command, charts: o.charts, schemaDir: o.base.schemaDir, argo: flags}
+	finder.connection = nil // The search must not clear -n.
+	return finder.appsOfObjects(ctx, names)
 }
 
 // openedPreview is a repo with all that is known to render its apps. The caller closes the repo.

@@ -14,14 +14,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
 type editOptions struct {
 	valuesOptions
-	tree *repotree.Tree
 	// name is the argument: an app, or an object.
 	name string
 	// kindWord is the first argument if the user has typed the kind and the name as two words.
@@ -32,7 +29,7 @@ type editOptions struct {
 }
 
 func newCmdEdit(streams Streams, env Env, connection *connection) *cobra.Command {
-	o := &editOptions{valuesOptions: valuesOptions{command: newCommand(streams, env, connection), apply: true, asksToPush: true}}
+	o := &editOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{command: newCommand(streams, env, connection)}, apply: true, asksToPush: true}}
 	f := o.define(o.run, &cobra.Command{
 		Use: `edit KIND/NAME [-m REASON] [--push [--wait]]
   kubectl apl edit APP [--path PATH] [-m REASON] [--push [--wait]]`,
@@ -61,7 +58,7 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	if len(args) > 1 {
 		o.kindWord = args[0]
 	}
-	o.identity = fmt.Sprint("edit", args, o.path) // lets a rerun recognize its own unfinished edit
+	o.identity = fmt.Sprint("edit", args, o.path) + strings.Join(o.argo.apps, " ") // lets a rerun recognize its own unfinished edit
 	o.key, err = itempath.Parse(o.path)
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
@@ -69,47 +66,11 @@ func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	if err := o.checkWriteFlags(); err != nil {
 		return err
 	}
-	silenceHelm()
-	o.tree, err = o.openAnyTree(ctx)
-	if err != nil {
-		return err
-	}
-	defer o.tree.Close()
 	o.opened, err = o.readDraft(ctx)
 	if err != nil {
 		return err
 	}
 	return o.editDraft(ctx)
-}
-
-// readDraft returns the text to edit: an object, the custom file, or one value.
-func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
-	if o.argoRoot != "" {
-		return o.readArgoDraft(ctx)
-	}
-	isObject, err := o.namesObject(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if isObject {
-		return o.readObject(ctx)
-	}
-	apps, err := o.appsFor(ctx, o.tree, []string{o.name})
-	if err != nil {
-		return nil, err
-	}
-	repo, err := o.readRepo(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return overrides.DraftValues(ctx, repo, apps[0], o.key)
-}
-
-func (o *editOptions) readRepo(ctx context.Context) (overrides.Repo, error) {
-	if err := o.loadFacts(ctx, o.tree); err != nil {
-		return overrides.Repo{}, err
-	}
-	return o.repoToRender(ctx, o.tree)
 }
 
 // editDraft lets the user edit the text until it passes the checks, and writes the result. After an error, it keeps the
@@ -168,12 +129,13 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 			return err
 		}
 		isEmpty := len(bytes.TrimSpace(d.text)) == 0
+		unfinished := o.unfinishedApps(ctx)
 		switch {
 		case isEmpty && giveUp != nil: // Restore the rejected text, so that the user can copy from it.
 			d.text = previous
 			return cmp.Or(d.save(""), giveUp())
-		case !d.isEdited() && o.isUnfinished(ctx):
-			return o.finishEarlier(ctx, []app.ID{o.opened.App})
+		case !d.isEdited() && unfinished != nil:
+			return o.finishEarlier(ctx, unfinished)
 		case isEmpty, !d.isEdited():
 			return o.finish(&report.Report{}, printFunc(func(io.Writer) error { return nil }), false, outcome{text: "Edit cancelled. Nothing was written."})
 		case bytes.Equal(d.text, previous): // The user has saved the rejected text again.
@@ -198,7 +160,7 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 				problem += linesStartBelow
 			}
 			giveUp = func() error { return o.finishEdit(ctx, edits) }
-		case edits.Changed() == nil && !o.isUnfinished(ctx):
+		case edits.Changed() == nil && unfinished == nil:
 			return o.finish(&report.Report{}, editData(edits), false, outcome{text: "Nothing to do: the text has the same values."})
 		default:
 			return o.finishEdit(ctx, edits)
@@ -206,13 +168,17 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 	}
 }
 
-// isUnfinished reports whether --push should finish an earlier edit of the app. That edit was committed, but its push or
+// unfinishedApps returns the apps whose earlier edit --push should finish. That edit was committed, but its push or
 // wait did not complete. The editor already shows the edit, so the user finishes it by saving the text unchanged.
-func (o *editOptions) isUnfinished(ctx context.Context) bool {
-	if !o.push || o.argoRoot != "" {
-		return false
+func (o *editOptions) unfinishedApps(ctx context.Context) []string {
+	if !o.push {
+		return nil
 	}
-	return overrides.Unfinished(o.head(), o.identity) != nil || overrides.HasUnpushed(ctx, o.head(), o.opened.App)
+	apps := overrides.Unfinished(o.head(), o.identity)
+	if apps == nil && overrides.HasUnpushed(ctx, o.head(), o.opened.Files) {
+		return o.opened.Names
+	}
+	return apps
 }
 
 const linesStartBelow = "\nLine numbers count from the next line."
@@ -221,10 +187,10 @@ const linesStartBelow = "\nLine numbers count from the next line."
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
 	o.clone = nil // Drop the cached clone: the branch may have moved while the editor was open.
-	repo, err := o.repoToRender(ctx, o.tree)
+	repo, err := o.openToRender(ctx, o.forEdit())
 	if err != nil {
 		return nil, err
 	}
-	defer repo.Argo.Close()
+	defer repo.Close()
 	return o.opened.Check(ctx, repo, d.text, o.editRequest())
 }

@@ -7,14 +7,50 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// namesObject reports whether the argument is an object such as deployment/wiki, and not an app such as docs/wiki.
-func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
-	repo, err := o.tree.Repo(ctx)
+// readDraft returns the text to edit: an object, the custom file, or one value.
+func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
+	o.streams.busy(ctx, "finding what to edit")
+	isObject, err := o.mayNameObject(ctx)
+	if err != nil {
+		return nil, err
+	}
+	namespace := o.connection.namedNamespace()
+	opening := o.forEdit(o.name)
+	if isObject {
+		opening.names = nil
+		o.releaseNamespace() // Clear -n: it names the object's namespace, and --wait must not look for Argo CD there.
+	}
+	tuneGCForSmallHeap(o.env)
+	repo, apps, err := o.open(ctx, opening)
+	if err != nil {
+		return nil, err
+	}
+	defer repo.Close()
+	switch {
+	case repo.IsApp(o.name):
+		return overrides.DraftValues(ctx, repo, o.name, o.key)
+	case isObject:
+		return overrides.DraftObject(ctx, repo, namespace, o.name)
+	}
+	return overrides.DraftValues(ctx, repo, apps[0], o.key)
+}
+
+// mayNameObject reports whether the argument can be an object such as deployment/wiki, and not an app such as docs/wiki.
+func (o *editOptions) mayNameObject(ctx context.Context) (bool, error) {
+	editsValue := len(o.key) > 0 // With --path, the command edits a value of the object's app.
+	if o.isArgoRepo(ctx) {       // Only in a values repo does the name of an app look like KIND/NAME.
+		return !editsValue, nil
+	}
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return false, err
+	}
+	defer tree.Close()
+	repo, err := tree.Repo(ctx)
 	if err != nil {
 		return false, err
 	}
@@ -23,7 +59,6 @@ func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	}
 	name := workload.ParseName(o.name)
 	isApp := len(appname.Matches(o.name, repo.Apps())) > 0
-	editsValue := len(o.key) > 0 // With --path, the command edits a value of the object's app.
 	if o.kindWord != "" {
 		return !editsValue, nil
 	}
@@ -34,40 +69,4 @@ func (o *editOptions) namesObject(ctx context.Context) (bool, error) {
 	beginsWithNamespace := slices.ContainsFunc(repo.Apps(), func(id app.ID) bool { return id.Namespace == name.Kind })
 	isMistypedApp := beginsWithNamespace && !name.HasBuiltInKind()
 	return !isMistypedApp, nil
-}
-
-// readObject returns the text of a rendered object.
-func (o *editOptions) readObject(ctx context.Context) (*overrides.Draft, error) {
-	o.streams.busy(ctx, "finding the object")
-	namespace := o.connection.namedNamespace()
-	o.releaseNamespace() // Clear -n: it names the object's namespace, and --wait must not look for Argo CD there.
-	repo, err := o.readRepo(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return overrides.DraftObject(ctx, repo, namespace, o.name)
-}
-
-// readArgoDraft returns the text to edit outside a values repo: an object, or with --path one value of an app.
-func (o *editOptions) readArgoDraft(ctx context.Context) (*overrides.Draft, error) {
-	o.streams.busy(ctx, "finding the object")
-	repo, err := o.readRepo(ctx)
-	if err != nil {
-		return nil, err
-	}
-	defer repo.Argo.Close()
-	namespace := o.connection.namedNamespace()
-	isApp := len(argoapps.Matching(repo.Argo.Apps, o.name)) > 0
-	if len(o.key) == 0 && !isApp {
-		return overrides.DraftObject(ctx, repo, namespace, o.name)
-	}
-	name := o.name
-	if !isApp {
-		apps, err := overrides.AppsOf(ctx, repo, namespace, []string{o.name})
-		if err != nil {
-			return nil, err
-		}
-		name = apps[0]
-	}
-	return overrides.DraftValues(ctx, repo, name, o.key)
 }

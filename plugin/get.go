@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -18,19 +19,17 @@ import (
 )
 
 type getOptions struct {
-	command
+	repoOptions
 	output     getOutput
 	namespace  string
 	everywhere bool
 	overrides  bool
 	images     bool
 	workloads  bool
-	charts     chartFlags
-	argo       argoFlags
 }
 
 func newCmdGet(streams Streams, env Env) *cobra.Command {
-	o := &getOptions{command: newCommand(streams, env, nil)}
+	o := &getOptions{repoOptions: repoOptions{command: newCommand(streams, env, nil)}}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "get [APP...] [--overrides | --images | --workloads] [-o FORMAT]",
 		Short: "List the apps of a repository, or show one",
@@ -44,7 +43,7 @@ Outside App Platform, it lists the file that takes an edit of each app.`,
 
   # List every override, with its state and its author
   kubectl apl get --overrides`,
-		ValidArgsFunction: o.completeApps,
+		ValidArgsFunction: o.completeApp(completeApps(repoApps(&o.repo.dir)).apps),
 	})
 	o.output.add(f)
 	f.StringVarP(&o.namespace, "namespace", "n", "", "list only the apps that are deployed to this namespace")
@@ -58,15 +57,6 @@ Outside App Platform, it lists the file that takes an edit of each app.`,
 	o.argo.addPreview(f)
 	f.Lookup("repo-map").Usage = "with --images or outside App Platform, read a repo from a clone, as URL=DIR"
 	return o.cmd
-}
-
-// finder returns the options with which the apps of the same repo are found.
-func (o *getOptions) finder() *valuesOptions {
-	return &valuesOptions{command: o.command, charts: o.charts, argo: o.argo}
-}
-
-func (o *getOptions) completeApps(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-	return o.finder().completeApp(completeApps(repoApps(&o.repo.dir)).apps)(cmd, args, word)
 }
 
 // completeNamespaces completes -n with the namespaces of the apps. It takes them from the completion of the
@@ -89,18 +79,19 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	}
 	o.format = printer.Format(o.output.format)
 	o.streams.busy(ctx, "reading the apps")
-	if o.images && !o.workloads {
-		return o.printImages(ctx, names, template)
+	if o.everywhere { // As in kubectl, -A wins over -n.
+		o.namespace = ""
 	}
-	o.argoRoot = o.findArgoRepo(ctx)
-	if o.argoRoot != "" {
+	switch {
+	case o.workloads:
+		return o.printWorkloads(ctx, names, template)
+	case o.images:
+		return o.printImages(ctx, names, template)
+	case o.isArgoRepo(ctx):
 		return o.printSources(ctx, names, template)
 	}
 	if err := o.refuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
 		return err
-	}
-	if o.workloads {
-		return o.printWorkloads(ctx, names, template)
 	}
 	list, overrides, err := o.read(ctx, names)
 	if err != nil {
@@ -111,7 +102,7 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	}
 	var data any = list
 	r := o.view().Apps(list, o.renderer(o.streams.Out).Width)
-	if len(names) == 1 {
+	if namesOneApp(names) {
 		data = &list.Items[0]
 		r = o.view().App(list.Items[0])
 	}
@@ -160,7 +151,7 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	if store, err := o.charts.store(); err == nil { // readOverrides has reported a wrong --charts.
 		list.AddAppVersions(ctx, store)
 	}
-	showsDetails := len(names) == 1 || o.format != printer.Table
+	showsDetails := namesOneApp(names) || o.format != printer.Table
 	showsMessages := showsDetails && o.format != formatName
 	err = list.AddLastChanges(ctx, tree.Dir, repo, showsMessages)
 	if err != nil && ctx.Err() == nil {
@@ -177,13 +168,12 @@ func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names 
 		return repo, nil, err
 	}
 	repo.Helm = o.helm
-	if o.everywhere { // As in kubectl, -A wins over -n.
-		o.namespace = ""
-	}
-	names, err = o.finder().appsFor(ctx, tree, names)
+	names, err = o.appsFor(ctx, tree, names)
 	if err != nil {
 		return repo, nil, err
 	}
 	ids, err := applist.Select(repo, names, o.namespace)
 	return repo, ids, err
 }
+
+func namesOneApp(names []string) bool { return len(names) == 1 && !appname.IsPattern(names[0]) }

@@ -44,9 +44,6 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.App, error) {
 	renderer := o.previewOptions(o.charts, o.argo)
 	if dir, err := findRepo(o.repo.dir); err != nil || !hasPlatformFiles(dir) {
-		if o.everywhere {
-			o.namespace = ""
-		}
 		return renderer.export(ctx, names, export.Options{Form: export.Images, Namespace: o.namespace})
 	}
 	tree, err := openTree(o.repo.dir)

@@ -8,19 +8,15 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
 // printSources lists the apps of an Argo CD repository that is no values repo. The template can be nil.
 func (o *getOptions) printSources(ctx context.Context, names []string, template printers.ResourcePrinter) error {
-	switch {
-	case o.overrides:
+	if o.overrides {
 		return errForPlatform("--overrides", "kubectl apl values APP lists each value with its file")
-	case o.workloads:
-		return errForPlatform("--workloads", "kubectl apl render prints all objects")
 	}
 	list, err := o.readSources(ctx, names)
 	if err != nil {
@@ -44,25 +40,12 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 
 // readSources returns the apps that the names and -n select.
 func (o *getOptions) readSources(ctx context.Context, names []string) (*argoapps.List, error) {
-	silenceHelm()
-	tree, err := repotree.Open(o.argoRoot)
+	repo, apps, err := o.open(ctx, purpose{names: names})
 	if err != nil {
 		return nil, err
 	}
-	defer tree.Close()
-	repo, err := o.finder().repoToRender(ctx, tree)
-	if err != nil {
-		return nil, err
-	}
-	defer repo.Argo.Close()
-	apps, err := argoapps.Named(repo.Argo.Apps, names)
-	if err != nil {
-		return nil, err
-	}
-	if o.namespace != "" && !o.everywhere {
-		apps = group.Where(apps, func(a *argoapps.App) bool { return a.Namespace() == o.namespace })
-	}
-	return argoapps.ListApps(apps), nil
+	defer repo.Close()
+	return overrides.ListSources(repo, apps, o.namespace)
 }
 
 // printSourceNames returns a function that prints each app in the form that --app takes.

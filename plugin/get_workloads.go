@@ -7,7 +7,6 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
@@ -16,7 +15,7 @@ import (
 
 // printWorkloads prints the list of --workloads. The template can be nil.
 func (o *getOptions) printWorkloads(ctx context.Context, names []string, template printers.ResourcePrinter) error {
-	if err := o.excludes("workloads", "overrides", "images", "repo-map"); err != nil {
+	if err := o.excludes("workloads", "overrides", "images"); err != nil {
 		return err
 	}
 	list, err := o.readWorkloads(ctx, names)
@@ -47,26 +46,17 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 
 // readWorkloads renders the selected apps, and returns their containers.
 func (o *getOptions) readWorkloads(ctx context.Context, names []string) (*overrides.ContainerList, error) {
-	tree, err := openTree(o.repo.dir)
+	tuneGCForSmallHeap(o.env)
+	repo, apps, err := o.open(ctx, purpose{names: names})
 	if err != nil {
 		return nil, err
 	}
-	defer tree.Close()
-	known, err := o.readRepoFacts(ctx, facts.Cluster{}, nil, tree)
+	defer repo.Close()
+	refs, err := repo.List(apps, o.namespace)
 	if err != nil {
 		return nil, err
 	}
-	_, ids, err := o.selectApps(ctx, tree, names)
-	if err != nil {
-		return nil, err
-	}
-	silenceHelm()
-	renderer := &valuesOptions{command: o.command, charts: o.charts, known: known}
-	repo, err := renderer.repoToRender(ctx, tree)
-	if err != nil {
-		return nil, err
-	}
-	return overrides.ListWorkloads(ctx, repo, ids)
+	return overrides.ListWorkloads(ctx, repo, refs)
 }
 
 // printWorkloadNames returns a function that prints each workload once as KIND/NAME, the form that set takes as a target.

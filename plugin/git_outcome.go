@@ -127,10 +127,7 @@ func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.
 		out.text += fmt.Sprintf(" Pushed %.10s to %s", pushed.Commit, branch.Upstream)
 	}
 	if !c.dry() {
-		out.next = statusCommand
-		if c.argoRoot != "" { // That command is for App Platform.
-			out.next = ""
-		}
+		out.next = c.stepAfterPush()
 		out.undo = "" // The advice to revert the commit holds only before the push.
 	}
 	if earlierCommits > 0 {

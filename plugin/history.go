@@ -12,19 +12,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
 type historyOptions struct {
-	command
-	path   string
-	charts chartFlags
+	repoOptions
+	path string
 }
 
 func newCmdHistory(streams Streams, env Env) *cobra.Command {
-	o := &historyOptions{command: newCommand(streams, env, nil)}
+	o := &historyOptions{repoOptions: repoOptions{command: newCommand(streams, env, nil)}}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "history [APP [--path KEY]]",
 		Short: "Show who changed an app's values and chart, when and why",
@@ -49,7 +50,8 @@ that undoes it. Without APP, lists the recent commits of all apps.`,
 }
 
 func (o *historyOptions) completePaths(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-	inFiles := &valuesOptions{command: o.command, skipCharts: true}
+	inFiles := o.repoOptions
+	inFiles.skipCharts = true
 	return inFiles.completePaths(itempath.String, "", keysOnly)(cmd, args, word)
 }
 
@@ -138,15 +140,17 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	names := []string{name}
 	if len(appname.Matches(name, repo.Apps())) == 0 {
 		// The name does not match an app, so try it as a workload or a pod.
-		finder := &valuesOptions{command: o.command, charts: o.charts}
-		names, err = finder.appsFor(ctx, tree, names)
+		names, err = o.appsFor(ctx, tree, names)
 		if err != nil {
 			return history.Request{}, err
 		}
 	}
-	ids, err := repo.Select(names)
+	ids, err := applist.Select(repo, names, "")
 	if err != nil {
 		return history.Request{}, err
+	}
+	if len(ids) > 1 {
+		return history.Request{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
 	}
 	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
 	return history.RequestFor(ids[0], application, o.helm), nil

@@ -103,7 +103,7 @@ func (o *diffOptions) export(ctx context.Context, names []string, options export
 		return nil, err
 	}
 	defer p.repo.Close()
-	p.request.Apps = names
+	p.request.Apps = o.appsOfObjects(ctx, names)
 	return preview.Render(ctx, p.repo, p.request, options)
 }
 

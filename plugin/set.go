@@ -38,7 +38,7 @@ func newCmdSet(streams Streams, env Env, connection *connection) *cobra.Command 
 
 // newCmdSetField returns one subcommand of kubectl apl set, such as "set resources" or "set replicas".
 func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
-	o := &setOptions{valuesOptions: valuesOptions{command: c}, subcommand: subcommand}
+	o := &setOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{command: c}}, subcommand: subcommand}
 	f := o.define(o.run, &cobra.Command{
 		Use:               subcommand.Name + " TARGET... " + subcommand.Arguments,
 		Short:             subcommand.Short,
@@ -102,7 +102,8 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 	if err := o.checkWriteFlags(); err != nil {
 		return err
 	}
-	repo, err := o.openForSearch(ctx)
+	o.streams.busy(ctx, "finding the keys")
+	repo, err := o.openToRender(ctx, o.forEdit())
 	if err != nil {
 		return err
 	}

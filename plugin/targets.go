@@ -25,7 +25,7 @@ func objectArgs(names ...string) cobra.PositionalArgs {
 }
 
 // objectNamespace returns the value of -n, which limits the objects that a name can mean. It is "" without the flag.
-func (o *valuesOptions) objectNamespace() string {
+func (o *repoOptions) objectNamespace() string {
 	if flag := o.cmd.Flag("namespace"); flag != nil {
 		return flag.Value.String()
 	}
@@ -40,9 +40,9 @@ func (c *command) releaseNamespace() {
 	}
 }
 
-// appsFor replaces each name of a workload or pod with the name of its app. Other names stay as they are, so the caller
-// reports the unknown ones.
-func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []string) ([]string, error) {
+// appsFor replaces each name of a workload or pod with the name of its app in a values repo. Other names stay as they are,
+// so the caller reports the unknown ones.
+func (o *repoOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []string) ([]string, error) {
 	if len(names) == 0 || o.skipCharts {
 		return names, nil
 	}
@@ -50,18 +50,19 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	if err != nil {
 		return nil, err
 	}
-	isUnknown := func(name string) bool { return len(appname.Matches(name, files.Apps())) == 0 }
+	isUnknown := func(name string) bool { return len(appname.Fitting(name, files.Apps())) == 0 }
 	if !slices.ContainsFunc(names, isUnknown) {
 		return names, nil
 	}
 	silenceHelm()
+	tuneGCForSmallHeap(o.env)
 	quiet := o.withoutWarnings()
 	quiet.loaded, err = o.charts.withOffer() // a source of charts that offers to fetch a missing one
 	if err != nil {
 		return nil, err
 	}
 	quiet.loaded.offered = true // Skip that offer, as if it had been made: an unknown name is usually a typo.
-	repo, err := quiet.repoToRender(ctx, tree)
+	repo, err := quiet.valuesRepo(ctx, tree)
 	if err != nil {
 		return nil, err
 	}
@@ -76,9 +77,26 @@ func (o *valuesOptions) appsFor(ctx context.Context, tree *repotree.Tree, names 
 	return apps, nil
 }
 
+// appsOfObjects replaces each KIND/NAME of a built-in kind with the name of its app, for a command that selects apps by itself.
+// A name stays unless exactly one app has such an object, since it can also be a path, or NAMESPACE/RELEASE.
+func (o *repoOptions) appsOfObjects(ctx context.Context, names []string) []string {
+	names = slices.Clone(names)
+	for i, name := range names {
+		if !workload.ParseName(name).HasBuiltInKind() {
+			continue
+		}
+		repo, apps, err := o.withoutWarnings().open(ctx, purpose{names: []string{name}, onlyLists: true})
+		if err == nil {
+			repo.Close()
+			names[i] = apps[0]
+		}
+	}
+	return names
+}
+
 // completeTargets returns the shell completion for an app or a KIND/NAME. Matching apps come first. Without one, it
 // completes the kind, and then the name. completeApp is nil for a command that takes no app.
-func (o *valuesOptions) completeTargets(completeApp cobra.CompletionFunc) cobra.CompletionFunc {
+func (o *repoOptions) completeTargets(completeApp cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) (names []string, directive cobra.ShellCompDirective) {
 		directive = cobra.ShellCompDirectiveNoFileComp
 		if beginsWithKind(cmd, args, completeApp) {
@@ -104,7 +122,7 @@ func (o *valuesOptions) completeTargets(completeApp cobra.CompletionFunc) cobra.
 }
 
 // completeOneTarget is like completeTargets, but completes only one target.
-func (o *valuesOptions) completeOneTarget(apps cobra.CompletionFunc) cobra.CompletionFunc {
+func (o *repoOptions) completeOneTarget(apps cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		lacksName := len(args) == 1 && beginsWithKind(cmd, args, apps)
 		if len(args) > 0 && !lacksName {
@@ -128,7 +146,7 @@ func beginsWithKind(cmd *cobra.Command, args []string, completeApp cobra.Complet
 }
 
 // completeNames returns the completions of a name that follows its kind as a word of its own.
-func (o *valuesOptions) completeNames(cmd *cobra.Command, kind, word string) (names []string) {
+func (o *repoOptions) completeNames(cmd *cobra.Command, kind, word string) (names []string) {
 	for _, object := range o.completeObjects(cmd, kind+"/"+word) {
 		names = append(names, strings.TrimPrefix(object, kind+"/"))
 	}
@@ -136,7 +154,7 @@ func (o *valuesOptions) completeNames(cmd *cobra.Command, kind, word string) (na
 }
 
 // completeObjects returns the KIND/NAME completions of word. It returns nil if the values repo cannot be opened.
-func (o *valuesOptions) completeObjects(cmd *cobra.Command, word string) []string {
+func (o *repoOptions) completeObjects(cmd *cobra.Command, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
 	repo, err := o.openForCompletion(ctx)

@@ -23,7 +23,7 @@ type undoOptions struct {
 }
 
 func newCmdUndo(streams Streams, env Env, connection *connection) *cobra.Command {
-	o := &undoOptions{valuesOptions: valuesOptions{command: newCommand(streams, env, connection)}}
+	o := &undoOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{command: newCommand(streams, env, connection)}}}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
 		Short: "Take back the last change of overrides",
@@ -70,13 +70,11 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	if err := o.confirm(ctx, undo); err != nil {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
-	if err := o.loadFacts(ctx, tree); err != nil {
-		return err
-	}
-	repo, err := o.valuesRepo(ctx, tree)
+	repo, _, err := o.open(ctx, o.forEdit())
 	if err != nil {
 		return err
 	}
+	defer repo.Close()
 	var appEdits []overrides.AppEdit
 	for _, edit := range undo.Edits {
 		edit.Request.Helm = o.helm
@@ -113,7 +111,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 		if err != nil {
 			return nil, err
 		}
-		request.Of, err = repo.Select(names)
+		request.Of, err = applist.Select(repo, names, "")
 		if err != nil {
 			return nil, err
 		}

@@ -25,6 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -223,7 +224,7 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 		defer workTree.Close()
 	}
 	for _, name := range names {
-		named, err := pathsOf(ctx, workTree, name)
+		named, err := o.pathsOf(ctx, workTree, name)
 		if err != nil {
 			return nil, err
 		}
@@ -260,8 +261,8 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 }
 
 // pathsOf turns an argument into the paths to check. An existing path stands for itself. Otherwise the argument is the
-// name of an app, and stands for the files of that app.
-func pathsOf(ctx context.Context, t *repotree.Tree, name string) ([]string, error) {
+// name of an app or of its object, or a pattern, and stands for the files of those apps.
+func (o *validateOptions) pathsOf(ctx context.Context, t *repotree.Tree, name string) ([]string, error) {
 	path, errPath := t.Within(name)
 	if !errors.Is(errPath, fs.ErrNotExist) {
 		return []string{path}, errPath
@@ -270,16 +271,20 @@ func pathsOf(ctx context.Context, t *repotree.Tree, name string) ([]string, erro
 	if err != nil {
 		return nil, err
 	}
-	id, found, err := appname.Find(name, repo.Apps())
+	name = o.previewOptions(o.charts, argoFlags{}).appsOfObjects(ctx, []string{name})[0]
+	ids, err := applist.Select(repo, []string{name}, "")
+	if errors.Is(err, inventory.ErrNoApp) {
+		return nil, fmt.Errorf("%w%s", errPath, appname.Similar(name, repo.Apps()))
+	}
 	if err != nil {
 		return nil, err
 	}
-	if !found {
-		return nil, fmt.Errorf("%w%s", errPath, appname.Similar(name, repo.Apps()))
-	}
-	files := []string{layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id)}
-	if application, _ := applist.Application(repo, id); application != nil { // The checks report a broken file.
-		files = append(files, application.File)
+	var files []string
+	for _, id := range ids {
+		files = append(files, layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id))
+		if application, _ := applist.Application(repo, id); application != nil { // The checks report a broken file.
+			files = append(files, application.File)
+		}
 	}
 	return files, nil
 }

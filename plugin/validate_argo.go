@@ -21,10 +21,7 @@ import (
 func (o *validateOptions) isInArgoRepo(ctx context.Context, paths []string) bool {
 	probe := *o // findRepos sets the flags of the environments that it finds.
 	probe.findRepos(paths)
-	if o.argoRoot == "" && probe.inputs.Empty() {
-		o.argoRoot = o.findArgoRepo(ctx)
-	}
-	return o.argoRoot != ""
+	return probe.inputs.Empty() && o.isArgoRepo(ctx)
 }
 
 // runInArgoRepo reports what the preview would say if each app were new. names holds files, folders and apps.
@@ -82,6 +79,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, na
 			return nil, err
 		}
 	}
+	p.request.Apps = options.appsOfObjects(ctx, p.request.Apps)
 	found, err := preview.Validate(ctx, p.repo, p.request, selection)
 	if err != nil {
 		return nil, err

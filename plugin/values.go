@@ -12,12 +12,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -27,13 +24,7 @@ import (
 )
 
 type valuesOptions struct {
-	command
-	charts     chartFlags
-	skipCharts bool
-	schemaDir  string
-	loaded     *offeredCharts // It is shared by the apps of a run.
-	known      facts.Cluster
-	argo       argoFlags
+	repoOptions
 
 	path, search string
 	layer        origin.Layer
@@ -65,7 +56,7 @@ type valuesOptions struct {
 func NewCmdValues(streams Streams, env Env) *cobra.Command { return newCmdValues(streams, env, nil) }
 
 func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Command {
-	o := &valuesOptions{command: newCommand(streams, env, connection)}
+	o := &valuesOptions{repoOptions: repoOptions{command: newCommand(streams, env, connection)}}
 	f := o.define(o.run, &cobra.Command{
 		Use: `values APP [--path PATH] [--blame]
   kubectl apl values [APP...] --search TEXT
@@ -122,15 +113,15 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 	return o.cmd
 }
 
-// checkArgs requires exactly one APP, except that --search takes any number of apps, and an edit takes one or more.
+// checkArgs requires exactly one APP, except that --search takes any number of apps, and --path and an edit take one or more.
 func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
-	editsSeveral := len(args) > 1 && o.edits()
+	takesSeveral := len(args) > 1 && (o.edits() || o.path != "")
 	isNamedByFlag := len(args) == 0 && o.argo.apps != nil
-	if cmd.Flags().Changed("search") || editsSeveral || isNamedByFlag {
+	if cmd.Flags().Changed("search") || takesSeveral || isNamedByFlag {
 		return nil
 	}
 	if len(args) > 1 {
-		return errors.New("only --search and edits such as --set take several apps; name one app, and a key with --path")
+		return errors.New("only --path, --search and edits such as --set take several apps; name one app, and a key with --path")
 	}
 	return exactArgs("APP")(cmd, args)
 }
@@ -207,72 +198,33 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err := o.complete(); err != nil {
 		return err
 	}
-	silenceHelm()
 	o.streams.busy(ctx, "working")
-	tree, err := o.openAnyTree(ctx)
-	if err != nil {
-		return err
-	}
-	defer tree.Close()
-	if o.argoRoot != "" {
-		return o.runInArgoRepo(ctx, tree, args, path, request)
-	}
-	args, err = o.appsFor(ctx, tree, args)
-	if err != nil {
-		return err
-	}
-	err = o.loadFacts(ctx, tree)
-	switch {
-	case err != nil && o.edits():
-		return err
-	case err != nil:
-		o.warnWithoutFacts(tree, err)
-	}
-	if o.search != "" {
-		return o.searchKeys(ctx, tree, args, path)
-	}
-	repo, err := o.valuesRepo(ctx, tree)
-	if err != nil {
-		return err
-	}
-	return o.showOrEdit(ctx, repo, args, path, request)
-}
-
-// runInArgoRepo is the rest of run outside a values repo.
-func (o *valuesOptions) runInArgoRepo(ctx context.Context, tree *repotree.Tree, args []string, path merge.Path, request customedit.Request) error {
-	repo, err := o.repoToRender(ctx, tree)
-	if err != nil {
-		return err
-	}
-	defer repo.Argo.Close()
-	if len(args) == 0 && o.search == "" {
+	if len(args) == 0 {
 		args = o.argo.apps
 	}
-	apps, err := overrides.AppsOf(ctx, repo, o.objectNamespace(), args)
+	opening := o.forEdit(args...)
+	opening.onlyLists = !o.edits()
+	repo, names, err := o.open(ctx, opening)
 	if err != nil {
 		return err
 	}
-	if o.search != "" {
-		result, err := overrides.SearchKeys(ctx, repo, editor.Query{Apps: apps, Text: o.search, Below: path})
-		if err != nil {
-			return err
-		}
-		return o.printKeys(result)
+	defer repo.Close()
+	apps, err := repo.ChartsOf(names)
+	if err != nil {
+		return err
 	}
-	if len(apps) > 1 && !o.edits() {
-		return fmt.Errorf("only --search and edits such as --set take several apps; name one of %s", phrase.List(apps, report.Few))
+	switch {
+	case o.search != "":
+		return o.searchKeys(ctx, repo, editor.Query{Apps: apps, Text: o.search, Below: path})
+	case o.edits():
+		o.identity = fmt.Sprint("values", names, request) + repo.File + strings.Join(o.argo.apps, " ")
+		return o.override(ctx, repo, apps, request)
 	}
-	return o.showOrEdit(ctx, repo, apps, path, request)
-}
-
-// showOrEdit lists the values of one app, or edits those of some.
-func (o *valuesOptions) showOrEdit(ctx context.Context, repo overrides.Repo, args []string, path merge.Path, request customedit.Request) error {
-	if o.edits() {
-		o.identity = fmt.Sprint("values", args, request)
-		return o.override(ctx, repo, args, request)
-	}
-	selected := overrides.ValuesRequest{App: args[0], Path: path, Origin: o.layer}
-	if o.blame {
+	selected := overrides.ValuesRequest{App: apps[0], Path: path, Origin: o.layer}
+	switch {
+	case len(apps) > 1:
+		return o.showByApp(ctx, repo, apps, selected)
+	case o.blame:
 		return o.showBlame(ctx, repo, selected)
 	}
 	return o.show(ctx, repo, selected)
@@ -316,25 +268,27 @@ func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, sele
 	return o.finish(o.view().Blame(result), result, false, outcome{})
 }
 
-// searchKeys prints the keys that match --search. It looks at the given path and below it, in the named apps. Without
-// names, it searches all apps.
-func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, path merge.Path) error {
-	tuneGC(o.env, 200, 270) // All charts stay in memory, and a heap of five times their size costs more than it saves.
-	query := editor.Query{Apps: names, Text: o.search, Below: path, Helm: o.helm, Cluster: o.known}
-	if !o.skipCharts {
-		charts, err := o.charts.withOffer()
-		if err != nil {
-			return err
-		}
-		query.Charts = charts
+// showByApp lists what each of several apps has at --path.
+func (o *valuesOptions) showByApp(ctx context.Context, repo overrides.Repo, apps []string, selected overrides.ValuesRequest) error {
+	switch {
+	case o.blame:
+		return fmt.Errorf("--blame takes one app; name one of %s", phrase.List(apps, report.Few))
+	case len(selected.Path) == 0:
+		return fmt.Errorf("several apps are shown only for one key; add --path, or name one of %s", phrase.List(apps, report.Few))
 	}
-	result, err := editor.Search(ctx, tree, query)
+	list, err := overrides.ListValuesByApp(ctx, repo, apps, selected)
 	if err != nil {
 		return err
 	}
-	return o.printKeys(result)
+	return o.finish(o.view().ValuesByApp(list), list, list.IsIncomplete(), outcome{})
 }
 
-func (o *valuesOptions) printKeys(result *editor.KeyList) error {
+// searchKeys prints the keys that match --search.
+func (o *valuesOptions) searchKeys(ctx context.Context, repo overrides.Repo, query editor.Query) error {
+	tuneGC(o.env, 200, 270) // All charts stay in memory, and a heap of five times their size costs more than it saves.
+	result, err := overrides.SearchKeys(ctx, repo, query)
+	if err != nil {
+		return err
+	}
 	return o.finish(o.view().Keys(result), result, finding.HasError(result.Findings), outcome{})
 }

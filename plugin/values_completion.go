@@ -43,7 +43,7 @@ func helmName(path merge.Path) string {
 //   - format writes a path in the flag's syntax.
 //   - suffix follows a complete path, like the "=" of --set.
 //   - cut shortens a path to the part that the flag accepts.
-func (o *valuesOptions) completePaths(format func(merge.Path) string, suffix string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
+func (o *repoOptions) completePaths(format func(merge.Path) string, suffix string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 		isInBrackets := strings.LastIndex(word, "[") > strings.LastIndex(word, "]")
@@ -72,7 +72,7 @@ func (o *valuesOptions) completePaths(format func(merge.Path) string, suffix str
 }
 
 // valuePaths returns the paths of an app's values, within the time that a completion has.
-func (o *valuesOptions) valuePaths(ctx context.Context, name string) ([]merge.Path, error) {
+func (o *repoOptions) valuePaths(ctx context.Context, name string) ([]merge.Path, error) {
 	ctx, cancel := context.WithTimeout(ctx, completionTime)
 	defer cancel()
 	repo, err := o.openForCompletion(ctx)

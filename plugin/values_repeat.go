@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -19,17 +18,13 @@ func (o *valuesOptions) head() *gitrepo.Repo {
 
 // finishEarlier resumes an edit of apps that is already committed. It changes no file, but checks the edit again, and
 // pushes and waits as the flags say.
-func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error {
-	tree, err := openTree(o.repo.dir)
-	if err != nil {
-		return err
-	}
-	defer tree.Close()
+func (o *valuesOptions) finishEarlier(ctx context.Context, apps []string) error {
 	o.clone = nil // The branch may have moved.
-	repo, err := o.repoToRender(ctx, tree)
+	repo, err := o.openToRender(ctx, o.forEdit())
 	if err != nil {
 		return err
 	}
+	defer repo.Close()
 	o.streams.busy(ctx, "checking the edit")
 	edits, err := overrides.FinishEdit(ctx, repo, apps, o.editRequest())
 	if err != nil {
@@ -44,7 +39,7 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []app.ID) error 
 func (o *valuesOptions) pushRebased(ctx context.Context, edits *overrides.Edits) error {
 	o.warn("the remote has changed a managed file, so the branch was rebased, and the edit is checked again")
 	o.isRebased = true
-	if err := o.finishEarlier(ctx, edits.IDs()); err != nil {
+	if err := o.finishEarlier(ctx, edits.Names()); err != nil {
 		return err
 	}
 	if edits.MissesFields() {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
@@ -15,6 +14,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
+
+// forEdit returns the purpose of a command that edits the apps of some names.
+func (o *valuesOptions) forEdit(names ...string) purpose {
+	hasChartFlag := o.has("charts") || o.has("fetch")
+	addsNoValues := o.edits() && !o.sets() // --unset or --keep
+	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
+	return purpose{names: names, writes: o.apply, head: o.head, chartOptional: addsNoValues && !hasChartFlag}
+}
 
 // editRequest returns a request with the options that all edits share, such as the reason and whether to write. The
 // caller adds the changes themselves.
@@ -108,12 +115,8 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 		return outcome{text: "Nothing to do: the apps already have these values."}
 	case sets:
 		return outcome{text: "Nothing to do: the app already has these values."}
-	case o.argoRoot != "":
-		return outcome{text: "Nothing to do: no value file or inline value sets this."}
-	case several:
-		return outcome{text: "Nothing to do: the custom files do not set this."}
 	}
-	return outcome{text: "Nothing to do: the custom file does not set this."}
+	return outcome{text: "Nothing to do: " + o.notSetAnywhere(several) + "."}
 }
 
 // writeEdit asks for the confirmations that an edit needs, writes the edit, and prints the outcome. r is the report of
@@ -176,18 +179,6 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		ending.undo = unchanged.undo
 	}
 	return o.finish(r, editData(edits), edits.MissesFields(), ending)
-}
-
-// undoCommand returns the command that takes back a pushed edit.
-func (o *valuesOptions) undoCommand(commit string, edits *overrides.Edits) string {
-	if o.argoRoot != "" {
-		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.pushCommand()
-	}
-	command := history.UndoCommand(commit, edits.Changed()) + " --push"
-	if o.allowImmutable {
-		command += " --allow-immutable"
-	}
-	return command
 }
 
 // confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.

@@ -13,10 +13,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-type whyOptions struct{ valuesOptions }
+type whyOptions struct{ repoOptions }
 
 func newCmdWhy(streams Streams, env Env) *cobra.Command {
-	o := &whyOptions{valuesOptions{command: newCommand(streams, env, nil)}}
+	o := &whyOptions{repoOptions{command: newCommand(streams, env, nil)}}
 	f := o.define(o.run, &cobra.Command{
 		Use:   "why KIND/NAME FIELD",
 		Short: "Show the key that sets a field of an object",
@@ -49,7 +49,8 @@ func (o *whyOptions) run(ctx context.Context, args []string) error {
 	if len(field) == 0 {
 		return errors.New("FIELD is empty; name one such as spec.replicas")
 	}
-	repo, err := o.openForSearch(ctx)
+	o.streams.busy(ctx, "finding the keys")
+	repo, err := o.openToRender(ctx, purpose{})
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -22,26 +21,6 @@ import (
 )
 
 // This file reads the apps of an Argo CD repository that is no values repo.
-
-// argoApps returns the apps that --app leaves to choose from.
-func (r Repo) argoApps() []*argoapps.App {
-	if r.Selected != nil {
-		return r.Selected
-	}
-	return r.Argo.Apps
-}
-
-// chartNamed loads the one chart that a name fits.
-func (r Repo) chartNamed(name string) (App, error) {
-	charts, err := argoapps.Charts(r.argoApps(), name)
-	if err != nil {
-		return App{}, err
-	}
-	if len(charts) > 1 {
-		return App{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(charts), phrase.List(argoapps.Names(charts), maxChoices))
-	}
-	return r.loadArgoApp(charts[0])
-}
 
 // loadArgoApp returns an app with its chart and layers. An app of another tool has no chart, and one empty layer.
 func (r Repo) loadArgoApp(source *argoapps.App) (App, error) {

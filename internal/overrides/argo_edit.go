@@ -13,8 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -243,18 +241,4 @@ func joinFiles(edits []*EditResult) {
 			edited.files.owned[i] = whole[f.path]
 		}
 	}
-}
-
-// previewOfStacks returns the request for the preview of an edit of stacks. That preview also records the objects of each
-// edited app, because a generator or a parent chart can read an edited file too.
-func (e *Edits) previewOfStacks(ctx context.Context, request preview.Request) preview.Request {
-	request.LongNames = true
-	request.Inspect = func(pairs []*graph.Pair) {
-		for _, edited := range e.Apps {
-			if texts, isRendered := edited.before.argo.ObjectsAmong(ctx, pairs); isRendered && edited.previewed == nil {
-				edited.previewed = texts
-			}
-		}
-	}
-	return request
 }

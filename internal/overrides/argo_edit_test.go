@@ -55,7 +55,7 @@ func openArgoFolder(t fixture.T, dir, file string, files previewtest.Files) Repo
 	request := preview.Request{Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}}
 	index, err := argoapps.Open(context.Background(), argoapps.Input{Repo: sides, Request: request, Read: tree.Read, File: file})
 	fixture.Check(t, err)
-	return Repo{Deps: workflow.Deps{Warn: func(string, ...any) {}}, Tree: tree, Schemas: request.Schemas, Argo: index, File: file}
+	return Repo{Deps: workflow.Deps{Warn: func(string, ...any) {}}, Tree: tree, Schemas: request.Schemas, Source: NewArgoSource(index), File: file}
 }
 
 // allValuesChart returns a chart whose one object has all its values.
@@ -280,7 +280,7 @@ func drawStack(t *rapid.T) previewtest.Files {
 
 // renderedValues returns the values that the templates of an app get from Helm.
 func renderedValues(t *rapid.T, repo Repo, name string) map[string]any {
-	texts, err := argoapps.Matching(repo.Argo.Apps, name)[0].Objects(t.Context())
+	texts, err := argoapps.Matching(repo.Source.(argoSource).apps, name)[0].Objects(t.Context())
 	fixture.Check(t, err)
 	return fixture.Tree(t, kube.NestedString(fixture.Must(manifest.Objects(texts))[0].Tree, "data", "all"))
 }

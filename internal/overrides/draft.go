@@ -16,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -30,7 +29,8 @@ var ErrOutdatedDraft = errors.New("the values have changed while you edited them
 
 // Draft is a text for the user's editor: the overrides of an app, one of its values, or one of its objects.
 type Draft struct {
-	App app.ID
+	// Files holds the files in which the user keeps the values of the app.
+	Files []string
 	// Names holds the names of the apps that get the edit. The text is that of the first.
 	Names []string
 	// Object is the KIND/NAME of the object, or "" for values.
@@ -50,7 +50,7 @@ func DraftValues(ctx context.Context, repo Repo, name string, path merge.Path) (
 	if err != nil {
 		return nil, err
 	}
-	draft := &Draft{App: opened.ID, Names: []string{opened.Name}, Text: text}
+	draft := &Draft{Files: opened.UserFiles(), Names: []string{opened.Name}, Text: text}
 	if len(path) > 0 {
 		draft.Conflicts = conflictsAt(ctx, opened, itempath.Key(path))
 	}

@@ -43,7 +43,7 @@ func DraftObject(ctx context.Context, repo Repo, namespace, name string) (*Draft
 		}
 		return repo.changeObjects(ctx, changeRequest{EditRequest: request, wanted: wanted})
 	}
-	draft := &Draft{App: opened[0].app.ID, Object: opened[0].Name(), Text: text, Check: check}
+	draft := &Draft{Files: opened[0].app.UserFiles(), Object: opened[0].Name(), Text: text, Check: check}
 	for _, t := range opened {
 		draft.Names = append(draft.Names, t.app.Name)
 	}

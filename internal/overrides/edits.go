@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
 // Edits is one edit of one or more apps, which is checked and previewed, but not written.
@@ -31,6 +30,8 @@ type Edits struct {
 	FinishesEarlier bool `json:"-"`
 	// Override writes the edit, once it has a RootApp.
 	Override OverrideRequest `json:"-"`
+
+	source Source
 }
 
 // UnreadKey is an edited key that an app's chart does not read.
@@ -57,11 +58,11 @@ func EditApps(ctx context.Context, repo Repo, names []string, request EditReques
 }
 
 // FinishEdit checks an edit of some apps that is committed already, so that Override can push it and wait for it.
-func FinishEdit(ctx context.Context, repo Repo, apps []app.ID, request EditRequest) (*Edits, error) {
+func FinishEdit(ctx context.Context, repo Repo, apps []string, request EditRequest) (*Edits, error) {
 	request.Request = customedit.Request{Helm: request.Helm}
 	var each []AppEdit
-	for _, id := range apps {
-		each = append(each, AppEdit{App: id.String(), Request: request.Request})
+	for _, name := range apps {
+		each = append(each, AppEdit{App: name, Request: request.Request})
 	}
 	edits, err := EditEach(ctx, repo, each, request)
 	if err != nil {
@@ -110,6 +111,7 @@ func newEdits(request EditRequest) *Edits {
 // the elements of the plans slice, so that their parsed files can be freed.
 func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequest) (*Edits, error) {
 	edits := newEdits(request)
+	edits.source = r.Source
 	hasSeveralApps := len(plans) > 1
 	var editedTexts map[string][]byte // Outside a values repo, several apps can edit one file.
 	for i := range plans {
@@ -167,24 +169,20 @@ func (r Repo) editOne(ctx context.Context, a App, request EditRequest, editedTex
 	for _, warning := range warnings {
 		r.Deps.Warn("%s", warning)
 	}
-	if a.stack != nil {
-		return r.editStack(ctx, a, request, editedTexts)
-	}
-	id := a.ID // The edit frees the parsed file, unless something else holds the app.
-	edited, err := edit(ctx, a, request)
+	edited, err := r.edit(ctx, r, a, request, editedTexts)
 	if err != nil {
-		return nil, r.explainUncommitted(id, err)
+		return nil, err
 	}
 	edited.isForUpgrade = isForUpgrade
 	return edited, nil
 }
 
-// IDs returns the apps of the edit, apart from the ones that are left alone.
-func (e *Edits) IDs() (ids []app.ID) {
+// Names returns the apps of the edit, apart from the ones that are left alone.
+func (e *Edits) Names() (names []string) {
 	for _, edited := range e.Apps {
-		ids = append(ids, edited.before.ID)
+		names = append(names, edited.App)
 	}
-	return ids
+	return names
 }
 
 // Single returns the result of the app if exactly one app was named, and nil otherwise. It copies Effect and Pushed into

@@ -4,14 +4,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -53,19 +50,10 @@ func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree workflow.Wor
 		files = append(files, edited.files.onlyRead()...)
 		written = append(written, pathsOf(edited.files.written())...)
 	}
-	switch {
-	case repo.Argo != nil && allApps:
-		files = nil
-		for _, a := range repo.Argo.Apps {
-			files = append(files, a.Uncommitted()...)
-		}
-		slices.Sort(files)
-		files = slices.Compact(files)
-	case repo.Argo != nil:
-		files = e.Uncommitted()
-	case allApps:
+	files = append(files, e.Uncommitted()...)
+	if allApps {
 		var err error
-		files, err = tree.YAMLFiles(ctx, "env")
+		files, err = repo.uncommittedOfAll(ctx, tree)
 		if err != nil {
 			return err
 		}
@@ -84,11 +72,7 @@ func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree workflow.Wor
 // Uncommitted returns the files that the edited apps are made from, and that may have uncommitted changes.
 func (e *Edits) Uncommitted() (files []string) {
 	for _, edited := range e.Apps {
-		if a := edited.before.argo; a != nil {
-			files = append(files, a.Uncommitted()...)
-		} else {
-			files = append(files, edited.Change.File)
-		}
+		files = append(files, e.source.uncommitted(edited.before)...)
 	}
 	return files
 }
@@ -102,12 +86,8 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 		case edited.before.Chart == nil:
 			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
 		case max(len(layer.before), len(layer.after)) > maxPreviewed:
-			what := "its custom file"
-			if edited.placed != nil {
-				what = layer.path
-			}
 			const format = "%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
-			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, what, maxPreviewed>>20)), nil
+			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, layer.path, maxPreviewed>>20)), nil
 		}
 	}
 	report, err := e.compare(ctx, repo, request, base)
@@ -133,7 +113,9 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 			}
 		}
 	}
-	options := repo.previewOptions()
+	options, known := repo.preview(ctx, repo, e.Apps, base != "")
+	known.Manifests = request.Manifests
+	known.KeysChecked = true
 	options.Base = base
 	options.MergeBase = base != ""
 	sides, err := source.OpenEdit(ctx, options, before, after)
@@ -141,7 +123,6 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		return nil, err
 	}
 	defer sides.Close()
-	known := e.previewRequest(ctx, repo, request, base)
 	report, err := touchedApps(ctx, sides, known)
 	if err != nil {
 		return nil, err
@@ -160,34 +141,4 @@ func touchedApps(ctx context.Context, sides *source.Repo, request preview.Reques
 	}
 	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
 	return report, nil
-}
-
-func (e *Edits) previewRequest(ctx context.Context, repo Repo, request EditRequest, base string) preview.Request {
-	if repo.Argo != nil {
-		known := repo.Argo.Request
-		known.Manifests = request.Manifests
-		known.KeysChecked = true
-		return e.previewOfStacks(ctx, known)
-	}
-	return preview.Request{
-		Cluster: repo.Cluster, Helm: request.Helm, Schemas: repo.Schemas, Detector: e.Apps[0].before.Detector,
-		Server: &apicheck.Server{}, Manifests: request.Manifests, Worker: repo.Deps.Worker, KeysChecked: true,
-		History: sync.OnceValue(repo.History),
-		// MayDeclare picks the charts that are searched for nested Applications. A nested Application of another app cannot
-		// read the edited files. So the other apps are searched only if the preview covers earlier commits too.
-		MayDeclare: func(a *argocd.Application) bool { return base != "" || e.edits(a) },
-	}
-}
-
-// previewOptions says where a preview finds the work tree and the charts. The charts are in the cache by now, so it fetches none.
-func (r Repo) previewOptions() source.Options {
-	if r.Argo != nil { // Its apps load their charts on demand, so the cache can still lack some.
-		return r.Argo.Options
-	}
-	return source.Options{Dir: r.Tree.Dir, Charts: r.ChartsDir, Cache: r.ChartsCache}
-}
-
-// edits reports whether an Application is that of an edited app.
-func (e *Edits) edits(a *argocd.Application) bool {
-	return slices.ContainsFunc(e.Apps, func(edited *EditResult) bool { return edited.before.applicationName() == a.Name() })
 }

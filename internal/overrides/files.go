@@ -81,6 +81,9 @@ func (f appFiles) written() []file {
 // onlyRead returns the paths of the files that the edit is judged by, and does not write.
 func (f appFiles) onlyRead() []string {
 	unchanged := slices.DeleteFunc(slices.Clone(f.otherLayers), file.differs)
+	if f.application == "" {
+		return pathsOf(unchanged)
+	}
 	return append([]string{f.application}, pathsOf(unchanged)...)
 }
 
@@ -95,3 +98,6 @@ func pathsOf(files []file) (paths []string) {
 	}
 	return paths
 }
+
+// UserFiles returns the files in which the user keeps the values of the app.
+func (a App) UserFiles() []string { return pathsOf(filesOf(a, a).owned) }

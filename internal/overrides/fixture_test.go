@@ -142,7 +142,8 @@ func openFolder(t *testing.T, dir string) testRepo {
 	warnings := new([]string)
 	warn := func(format string, args ...any) { *warnings = append(*warnings, fmt.Sprintf(format, args...)) }
 	return testRepo{warnings: warnings, Repo: Repo{
-		Deps: workflow.Deps{Warn: warn, Now: time.Now, Progress: func(string, int, int) {}}, Tree: tree, Schemas: schema.NewCache(nil), Charts: onlyWeb{},
+		Source: NewPlatformSource(fixture.Must(tree.Repo(t.Context()))),
+		Deps:   workflow.Deps{Warn: warn, Now: time.Now, Progress: func(string, int, int) {}}, Tree: tree, Schemas: schema.NewCache(nil), Charts: onlyWeb{},
 		ChartsDir: fixture.Must(filepath.Abs("testdata")), ChartsCache: t.TempDir(), History: func() *filelog.Log { return nil },
 	}}
 }

@@ -4,11 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -26,14 +27,14 @@ type LeftOutApp struct {
 }
 
 // whyLeftOut returns why the workloads of an app cannot be listed, or nil if they can. A finder must have tried to render it.
-func whyLeftOut(ctx context.Context, id app.ID, c *candidate) *LeftOutApp {
+func whyLeftOut(ctx context.Context, ref Ref, c *candidate) *LeftOutApp {
 	isUnreadable := c.app.Name == ""
-	if isUnreadable {
-		return &LeftOutApp{App: id.String(), Reason: c.err.Error() + runValidate, Broken: true}
+	if isUnreadable || (c.app.argo != nil && c.app.Chart == nil) {
+		return leftOutFor(ref, c.err)
 	}
 	for _, layer := range c.app.Layers {
 		if layer.Document == nil {
-			return &LeftOutApp{App: id.String(), Reason: layer.File + " is missing" + runValidate, Broken: true}
+			return &LeftOutApp{App: ref.Name, Reason: layer.File + " is missing" + runValidate, Broken: true}
 		}
 	}
 	// The finder's error wraps the cause in the app's name, and in advice for the values command.
@@ -42,10 +43,10 @@ func whyLeftOut(ctx context.Context, id app.ID, c *candidate) *LeftOutApp {
 		cause = wrapped
 	}
 	if c.app.Chart == nil {
-		return &LeftOutApp{App: id.String(), Reason: withoutChart(c.app, cause)}
+		return &LeftOutApp{App: ref.Name, Reason: withoutChart(c.app, cause)}
 	}
 	if err := c.app.Chart.Incomplete(); err != nil {
-		return &LeftOutApp{App: id.String(), Reason: err.Error()}
+		return &LeftOutApp{App: ref.Name, Reason: err.Error()}
 	}
 	isBroken := errors.Is(cause, chart.ErrRender) && !errors.Is(cause, limit.ErrLimit)
 	if cause == nil {
@@ -55,7 +56,19 @@ func whyLeftOut(ctx context.Context, id app.ID, c *candidate) *LeftOutApp {
 	if cause == nil {
 		return nil
 	}
-	return &LeftOutApp{App: id.String(), Reason: hiderForNames(ctx, c.app).text(cause.Error()), Broken: isBroken}
+	return &LeftOutApp{App: ref.Name, Reason: hiderForNames(ctx, c.app).text(cause.Error()), Broken: isBroken}
+}
+
+// leftOutFor describes an app by an error that has no secret. It returns nil without an error.
+func leftOutFor(ref Ref, err error) *LeftOutApp {
+	if err == nil {
+		return nil
+	}
+	reason := strings.TrimPrefix(err.Error(), ref.Name+": ")
+	if graph.IsSkipped(err) {
+		return &LeftOutApp{App: ref.Name, Reason: reason}
+	}
+	return &LeftOutApp{App: ref.Name, Reason: reason + runValidate, Broken: true}
 }
 
 // withoutChart returns the reason for an app whose chart was not loaded. All charts that are not fetched yet share one.

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -46,47 +45,44 @@ func (item ListedContainer) WorkloadKey() string {
 }
 
 // ListWorkloads renders apps, and lists the containers of their workloads. An app that does not render is named in LeftOut.
-func ListWorkloads(ctx context.Context, repo Repo, ids []app.ID) (*ContainerList, error) {
-	f, err := newFinder(ctx, repo, "")
-	if err != nil {
+func ListWorkloads(ctx context.Context, repo Repo, refs []Ref) (*ContainerList, error) {
+	f := newFinder(repo, "")
+	refs = withApplications(f, refs)
+	if err := f.render(ctx, refs); err != nil {
 		return nil, err
 	}
-	ids = withApplications(f, ids)
-	if err := f.render(ctx, ids); err != nil {
-		return nil, err
-	}
-	items := make([][]ListedContainer, len(ids))
-	leftOut := make([]*LeftOutApp, len(ids))
-	err = concurrent.Each(ctx, ids, func(i int, id app.ID) {
-		leftOut[i] = whyLeftOut(ctx, id, f.apps[id])
+	items := make([][]ListedContainer, len(refs))
+	leftOut := make([]*LeftOutApp, len(refs))
+	err := concurrent.Each(ctx, refs, func(i int, ref Ref) {
+		leftOut[i] = whyLeftOut(ctx, ref, f.apps[ref])
 		if leftOut[i] == nil {
-			items[i] = listContainers(ctx, f.apps[id].rendered)
+			items[i] = listContainers(ctx, f.apps[ref].rendered)
 		}
 	})
 	if err != nil {
 		return nil, err
 	}
 	list := &ContainerList{APIVersion: "kubectl-apl/v1", Kind: "ContainerList", Items: []ListedContainer{}}
-	for i, id := range ids {
+	for i, ref := range refs {
 		if leftOut[i] != nil {
 			list.LeftOut = append(list.LeftOut, *leftOut[i])
 			continue
 		}
-		f.printWarnings(id)
+		f.printWarnings(ref)
 		list.Items = append(list.Items, items[i]...)
 	}
 	return list, nil
 }
 
-// withApplications returns the apps in ids that have an Application, and warns about each other one.
-func withApplications(f *finder, ids []app.ID) (kept []app.ID) {
-	deployed := f.deployed()
-	for _, id := range ids {
-		if !slices.Contains(deployed, id) {
-			f.repo.Deps.Warn("%s has no Application file, so it has no workloads", id)
+// withApplications returns the apps in refs that have an Application, and warns about each other one.
+func withApplications(f *finder, refs []Ref) (kept []Ref) {
+	deployed := f.repo.Deployed()
+	for _, ref := range refs {
+		if !slices.Contains(deployed, ref) {
+			f.repo.Deps.Warn("%s has no Application file, so it has no workloads", ref.Name)
 			continue
 		}
-		kept = append(kept, id)
+		kept = append(kept, ref)
 	}
 	return kept
 }

@@ -7,42 +7,33 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 )
 
-// AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". A
-// pattern stands for the charts that it fits. Any other unknown name is returned unchanged: it is usually a typo, which the
-// caller reports.
+// AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". Any
+// other name is returned unchanged: it is an app's, a pattern, or a typo that the caller reports.
 func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([]string, error) {
-	f, err := newFinder(ctx, repo, namespace)
-	if err != nil {
-		return nil, err
-	}
+	f := newFinder(repo, namespace)
 	var apps []string
 	for _, name := range names {
 		found, err := f.appOf(ctx, name)
 		if err != nil {
 			return nil, err
 		}
-		apps = append(apps, found...)
+		apps = append(apps, found)
 	}
 	return apps, nil
 }
 
 // appOf is AppsOf for one name. It renders all apps only for a name that begins with a kind of Kubernetes, or
 // that looks like a pod's.
-func (f *finder) appOf(ctx context.Context, name string) ([]string, error) {
-	if f.repo.Argo != nil && f.isApp(name) {
-		charts, err := argoapps.Charts(f.repo.argoApps(), name)
-		return argoapps.Names(charts), err
-	}
-	if f.isApp(name) {
-		return []string{name}, nil
+func (f *finder) appOf(ctx context.Context, name string) (string, error) {
+	if f.repo.IsApp(name) || appname.IsPattern(name) {
+		return name, nil
 	}
 	typed := workload.ParseName(name)
 	// A pod's name has a generated suffix, which Stem cuts off. A name that resembles an app is rather a typo.
-	looksLikePod := typed.Stem() != typed.Name && f.similar(name) == ""
+	looksLikePod := typed.Stem() != typed.Name && f.repo.Similar(name) == ""
 	meansObject := typed.HasBuiltInKind() || looksLikePod
 	find := f.inLikelyApps
 	if meansObject {
@@ -50,37 +41,34 @@ func (f *finder) appOf(ctx context.Context, name string) ([]string, error) {
 	}
 	target, err := find(ctx, name)
 	if err == nil {
-		return []string{target.app.Name}, nil
+		return target.app.Name, nil
 	}
 	if errors.Is(err, errNoObject) && !meansObject {
-		return []string{name}, nil
+		return name, nil
 	}
-	return nil, err
+	return "", err
 }
 
 // CompleteObjects returns the names of the objects that begin with a typed KIND/. It returns none if the context ends
 // before it has all, because a shell would take a part of them for all that there is. It leaves out an app that does not
 // render, whose objects no command takes.
 func CompleteObjects(ctx context.Context, repo Repo, namespace, typed string) (names []string) {
-	f, err := newFinder(ctx, repo, namespace)
-	if err != nil {
-		return nil
-	}
+	f := newFinder(repo, namespace)
 	name := workload.ParseName(typed)
-	var ids []app.ID
-	for _, id := range f.deployed() {
+	var refs []Ref
+	for _, ref := range f.repo.Deployed() {
 		if ctx.Err() != nil {
 			return nil
 		}
-		if name.Name == "" || f.hasWords(ctx, id, name.Name) {
-			ids = append(ids, id)
+		if name.Name == "" || f.hasWords(ctx, ref, name.Name) {
+			refs = append(refs, ref)
 		}
 	}
-	if err := f.render(ctx, ids); err != nil || ctx.Err() != nil {
+	if err := f.render(ctx, refs); err != nil || ctx.Err() != nil {
 		return nil
 	}
 	kind, _, _ := strings.Cut(typed, "/")
-	for _, t := range f.objects(ids, name.HasKindOf) {
+	for _, t := range f.objects(refs, name.HasKindOf) {
 		if strings.HasPrefix(t.Object.ID.Name, name.Name) {
 			names = append(names, kind+"/"+t.Object.ID.Name)
 		}

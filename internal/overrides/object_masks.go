@@ -8,13 +8,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -84,7 +81,7 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 
 // export returns an object as kubectl apl render prints it, and reports whether that command has it.
 func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Document, bool) {
-	apps, _ := r.exportApps(ctx, id) // After an error, there are none.
+	apps, _ := r.repo.Export(ctx, r.repo, r.App, id) // After an error, there are none.
 	for _, a := range apps {
 		for _, document := range slices.Backward(a.Documents) { // Argo CD applies the last of two copies.
 			if document.Plain.ID == id {
@@ -93,25 +90,6 @@ func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Docume
 		}
 	}
 	return export.Document{}, false
-}
-
-// exportApps returns the app as kubectl apl render prints it, but with only one object.
-func (r *renderedApp) exportApps(ctx context.Context, id manifest.ID) ([]export.App, error) {
-	if r.argo != nil {
-		return r.argo.Export(ctx, id)
-	}
-	files := map[string][]byte{r.editable().File: r.editable().Text}
-	// The preview compares two sides. Only one render is needed here, so both sides get the same file.
-	sides, err := source.OpenEdit(ctx, r.repo.previewOptions(), files, files)
-	if err != nil {
-		return nil, err
-	}
-	defer sides.Close()
-	request := preview.Request{
-		Apps: []string{r.applicationName()}, Cluster: r.Cluster, Helm: r.Config.Helm, Detector: r.Detector, Worker: r.repo.Deps.Worker,
-		MayDeclare: func(*argocd.Application) bool { return false },
-	}
-	return preview.Render(ctx, sides, request, export.Options{Form: export.MaskedObjects, Object: id})
 }
 
 // withMasksOf copies the masks of another value onto the given one. The other value comes in two versions, plain and masked.

@@ -52,16 +52,14 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	if err != nil {
 		return nil, err
 	}
-	if repo.Argo == nil {
-		request.Mirrors = request.Change.Mirrors()
-	}
+	request.Mirrors = request.Change.Mirrors()
 	edits, err := repo.changeObjects(ctx, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
 	if err != nil {
 		return nil, err
 	}
-	if repo.Argo == nil {
+	if _, isPlatform := repo.PlatformFiles(); isPlatform {
 		edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
-		edits.Objects.OnlyMoved = len(request.Targets) == 0
+		edits.Objects.OnlyMoved = len(request.Targets) == 0 && !repo.IsNarrowed
 	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
 	edits.Objects.Untagged = untaggedNames(request.Change.Mirrors(), targets)
@@ -71,10 +69,7 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 // findTargets returns the objects that request names. If it names no target, findTargets returns the workloads of all apps,
 // and a MissedField for each app that does not render.
 func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, []MissedField, error) {
-	f, err := newFinder(ctx, repo, request.Namespace)
-	if err != nil {
-		return nil, nil, err
-	}
+	f := newFinder(repo, request.Namespace)
 	if request.Change.Mirrors() != nil {
 		f.isImplied = mayNameImages
 	}

@@ -10,9 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -47,15 +44,12 @@ func (t Target) namespace() string { return cmp.Or(t.Object.ID.Namespace, t.app.
 
 // finder finds the objects that a user names among the objects of a repo's apps. It is not safe for concurrent use.
 type finder struct {
-	appList
 	repo Repo
-	// files is empty outside a values repo.
-	files inventory.Repo
 	// namespace limits the objects to one namespace, unless it is "".
 	namespace string
 	// isImplied reports whether an app's name stands for its objects of a kind. By default, it stands for its workloads.
 	isImplied func(manifest.ID) bool
-	apps      map[app.ID]*candidate
+	apps      map[Ref]*candidate
 }
 
 // candidate is an app that may have a named object. Its warnings are only printed if it does.
@@ -66,25 +60,14 @@ type candidate struct {
 	warnings []string
 }
 
-func newFinder(ctx context.Context, repo Repo, namespace string) (*finder, error) {
+func newFinder(repo Repo, namespace string) *finder {
 	repo.ChartOptional = false
-	f := &finder{repo: repo, namespace: namespace, isImplied: workload.Is, apps: map[app.ID]*candidate{}}
-	if repo.Argo != nil {
-		f.appList = newArgoList(repo.argoApps())
-		return f, nil
-	}
-	var err error
-	f.files, err = repo.Tree.Repo(ctx)
-	f.appList = platformList{f.files}
-	return f, err
+	return &finder{repo: repo, namespace: namespace, isImplied: workload.Is, apps: map[Ref]*candidate{}}
 }
 
 // findObjects returns the object of a KIND/NAME, or the workload of a pod, in each app that the user means. The namespace can be "".
 func findObjects(ctx context.Context, repo Repo, namespace, name string) ([]Target, error) {
-	f, err := newFinder(ctx, repo, namespace)
-	if err != nil {
-		return nil, err
-	}
+	f := newFinder(repo, namespace)
 	return f.inEachApp(ctx, name)
 }
 
@@ -95,25 +78,25 @@ func (f *finder) isInNamespace(namespace string) bool {
 
 // read loads an app on the first call, and caches the result. The app's warnings are collected in the candidate, not
 // printed.
-func (f *finder) read(ctx context.Context, id app.ID) *candidate {
-	if f.apps[id] != nil {
-		return f.apps[id]
+func (f *finder) read(ctx context.Context, ref Ref) *candidate {
+	if f.apps[ref] != nil {
+		return f.apps[ref]
 	}
 	c := &candidate{}
-	f.apps[id] = c
+	f.apps[ref] = c
 	quiet := f.repo
 	quiet.Deps.Warn = func(format string, args ...any) { c.warnings = append(c.warnings, fmt.Sprintf(format, args...)) }
-	c.app, c.err = f.load(ctx, quiet, id)
+	c.app, c.err = f.repo.Load(ctx, quiet, ref)
 	return c
 }
 
-// render renders, in parallel, each app in ids that is not rendered yet. An app's error is stored in its candidate. When it
+// render renders, in parallel, each app in refs that is not rendered yet. An app's error is stored in its candidate. When it
 // renders more than a few apps, it frees their parsed templates to save memory.
-func (f *finder) render(ctx context.Context, ids []app.ID) error {
+func (f *finder) render(ctx context.Context, refs []Ref) error {
 	const few = 3
 	var unrendered []*candidate
-	for _, id := range ids {
-		if c := f.read(ctx, id); c.err == nil && c.rendered == nil {
+	for _, ref := range refs {
+		if c := f.read(ctx, ref); c.err == nil && c.rendered == nil {
 			unrendered = append(unrendered, c)
 		}
 	}
@@ -131,9 +114,9 @@ func (f *finder) render(ctx context.Context, ids []app.ID) error {
 }
 
 // objects returns the objects of some rendered apps that are in the namespace, and whose kind passes a test.
-func (f *finder) objects(ids []app.ID, isWanted func(manifest.ID) bool) (targets []Target) {
-	for _, id := range ids {
-		if c := f.apps[id]; c != nil && c.rendered != nil {
+func (f *finder) objects(refs []Ref, isWanted func(manifest.ID) bool) (targets []Target) {
+	for _, ref := range refs {
+		if c := f.apps[ref]; c != nil && c.rendered != nil {
 			targets = append(targets, c.rendered.objects(isWanted)...)
 		}
 	}
@@ -142,18 +125,18 @@ func (f *finder) objects(ids []app.ID, isWanted func(manifest.ID) bool) (targets
 
 // printWarnings prints the warnings that were collected while the app was read, and clears them so that they are printed
 // once.
-func (f *finder) printWarnings(id app.ID) {
-	for _, text := range f.apps[id].warnings {
+func (f *finder) printWarnings(ref Ref) {
+	for _, text := range f.apps[ref].warnings {
 		f.repo.Deps.Warn("%s", text)
 	}
-	f.apps[id].warnings = nil
+	f.apps[ref].warnings = nil
 }
 
 // printWarningsOf is like printWarnings for an app that has rendered.
 func (f *finder) printWarningsOf(rendered *renderedApp) {
-	for id, c := range f.apps {
+	for ref, c := range f.apps {
 		if c.rendered == rendered {
-			f.printWarnings(id)
+			f.printWarnings(ref)
 		}
 	}
 }
@@ -161,31 +144,30 @@ func (f *finder) printWarningsOf(rendered *renderedApp) {
 // inEachApp is like object. But if --app has selected Applications, it returns the object of each one that has it, and an
 // error if one cannot be searched.
 func (f *finder) inEachApp(ctx context.Context, text string) (targets []Target, err error) {
-	if f.repo.Selected == nil {
+	if !f.repo.IsNarrowed {
 		target, err := f.object(ctx, text)
-		if err == nil && f.repo.Argo != nil {
+		if _, isPlatform := f.repo.PlatformFiles(); err == nil && !isPlatform {
 			f.warnOfFailures()
 		}
 		return []Target{target}, err
 	}
-	if err := f.render(ctx, f.deployed()); err != nil {
+	if err := f.render(ctx, f.repo.Deployed()); err != nil {
 		return nil, err
 	}
-	for _, sources := range group.By(f.repo.Selected, func(a *argoapps.App) string { return a.Pair.Name() }) {
-		ids := keysOfApps(sources)
-		target, err := f.among(ctx, ids, text)
-		failed := slices.IndexFunc(ids, func(id app.ID) bool { return f.apps[id].err != nil })
+	for _, refs := range group.By(f.repo.Deployed(), func(ref Ref) string { return ref.Application }) {
+		target, err := f.among(ctx, refs, text)
+		failed := slices.IndexFunc(refs, func(ref Ref) bool { return f.apps[ref].err != nil })
 		switch {
 		case err == nil:
 			targets = append(targets, target)
 		case !errors.Is(err, errNoObject):
 			return nil, err
 		case failed >= 0:
-			return nil, f.apps[ids[failed]].err
+			return nil, f.apps[refs[failed]].err
 		}
 	}
 	if targets == nil {
-		_, err = f.among(ctx, f.deployed(), text) // It suggests the similar objects of all the apps.
+		_, err = f.among(ctx, f.repo.Deployed(), text) // It suggests the similar objects of all the apps.
 	}
 	return targets, err
 }
@@ -197,17 +179,17 @@ func (f *finder) object(ctx context.Context, text string) (Target, error) {
 	if !errors.Is(err, errNoObject) {
 		return target, err
 	}
-	return f.among(ctx, f.deployed(), text)
+	return f.among(ctx, f.repo.Deployed(), text)
 }
 
-// among renders the apps in ids, and returns their object that best matches the name in text. It returns an error if no
+// among renders the apps in refs, and returns their object that best matches the name in text. It returns an error if no
 // object matches, or if several match equally well.
-func (f *finder) among(ctx context.Context, ids []app.ID, text string) (Target, error) {
-	if err := f.render(ctx, ids); err != nil {
+func (f *finder) among(ctx context.Context, refs []Ref, text string) (Target, error) {
+	if err := f.render(ctx, refs); err != nil {
 		return Target{}, err
 	}
 	name := workload.ParseName(text)
-	all := f.objects(ids, func(id manifest.ID) bool { return workload.CanOwnPods(id) || name.HasKind(id.Kind) })
+	all := f.objects(refs, func(id manifest.ID) bool { return workload.CanOwnPods(id) || name.HasKind(id.Kind) })
 	bestMatch := 1 // An object that does not fit at all has 0.
 	for _, t := range all {
 		bestMatch = max(bestMatch, name.Match(t.Object))
@@ -233,14 +215,14 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 	if err != nil {
 		return nil, err
 	}
-	var apps []app.ID
+	var apps []Ref
 	for _, name := range names {
-		if !areObjects && f.isApp(name) {
-			ids, err := f.named(name, f.namespace)
+		if !areObjects && f.repo.IsApp(name) {
+			refs, err := f.repo.Named(name, f.namespace)
 			if err != nil {
 				return nil, err
 			}
-			apps = append(apps, ids...)
+			apps = append(apps, refs...)
 			continue
 		}
 		found, err := f.inEachApp(ctx, name)
@@ -252,11 +234,11 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 	if err := f.render(ctx, apps); err != nil {
 		return nil, err
 	}
-	for _, id := range apps {
-		if err := f.apps[id].err; err != nil {
+	for _, ref := range apps {
+		if err := f.apps[ref].err; err != nil {
 			return nil, err
 		}
-		f.printWarnings(id)
+		f.printWarnings(ref)
 	}
 	return distinct(append(targets, f.workloadsOf(apps)...)), nil
 }
@@ -264,24 +246,24 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 // allWorkloads returns the workloads of all deployed apps, and a MissedField for each app in the namespace that does not
 // render.
 func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []MissedField, err error) {
-	apps := f.deployed()
+	apps := f.repo.Deployed()
 	if err := f.render(ctx, apps); err != nil {
 		return nil, nil, err
 	}
-	for _, id := range apps {
-		failure := f.apps[id].err
+	for _, ref := range apps {
+		failure := f.apps[ref].err
 		switch {
 		case failure == nil:
-			f.printWarnings(id)
-		case f.isInNamespace(id.Namespace):
-			missed = append(missed, MissedField{ObjectName: ObjectName{App: f.nameOf(id)}, Reason: failure.Error()})
+			f.printWarnings(ref)
+		case f.isInNamespace(ref.Namespace):
+			missed = append(missed, MissedField{ObjectName: ObjectName{App: ref.Name}, Reason: failure.Error()})
 		}
 	}
 	return f.workloadsOf(apps), missed, nil
 }
 
 // workloadsOf returns the workloads of some rendered apps, as targets that the user has not named one by one.
-func (f *finder) workloadsOf(apps []app.ID) []Target {
+func (f *finder) workloadsOf(apps []Ref) []Target {
 	targets := f.objects(apps, f.isImplied)
 	for i := range targets {
 		targets[i].isImplied = true

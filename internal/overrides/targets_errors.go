@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
@@ -25,7 +23,8 @@ var errNoObject = errors.New("no app renders")
 // ambiguous returns the error for a name that fits several objects.
 func ambiguous(text string, found []Target) error {
 	var choices []string
-	if apps := group.By(found, func(t Target) string { return t.app.Name }); found[0].app.argo != nil && len(apps) > 1 {
+	_, isPlatform := found[0].app.repo.PlatformFiles()
+	if apps := group.By(found, func(t Target) string { return t.app.Name }); !isPlatform && len(apps) > 1 {
 		for _, same := range apps {
 			choices = append(choices, phrase.ShellQuote(same[0].app.Name))
 		}
@@ -43,7 +42,7 @@ func ambiguous(text string, found []Target) error {
 
 // notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app.
 func (f *finder) notFound(text string, known []Target) error {
-	hint := cmp.Or(f.similar(text), "; print the objects of an app with kubectl apl render APP")
+	hint := cmp.Or(f.repo.Similar(text), "; print the objects of an app with kubectl apl render APP")
 	if similar := similarObjects(workload.ParseName(text), known); similar != nil {
 		hint = "; did you mean " + phrase.List(similar, maxChoices) + "?"
 	}
@@ -84,8 +83,8 @@ func similarObjects(name workload.Name, known []Target) (similar []string) {
 
 // failures returns the errors of the apps that could not be read or rendered so far.
 func (f *finder) failures() (failures []error) {
-	for _, id := range slices.SortedFunc(maps.Keys(f.apps), app.Compare) {
-		if c := f.apps[id]; c.err != nil {
+	for _, ref := range f.repo.Deployed() {
+		if c := f.apps[ref]; c != nil && c.err != nil {
 			failures = append(failures, c.err)
 		}
 	}

@@ -42,7 +42,7 @@ func (f *finder) beginsWithKind(ctx context.Context, words []string) (bool, erro
 		return false, nil
 	}
 	kind := kindOf(words[0])
-	if kind.Kind == "" || f.isApp(words[0]) {
+	if kind.Kind == "" || f.repo.IsApp(words[0]) {
 		return false, nil
 	}
 	if _, err := f.object(ctx, words[0]+"/"+words[1]); !errors.Is(err, errNoObject) {
@@ -52,5 +52,5 @@ func (f *finder) beginsWithKind(ctx context.Context, words []string) (bool, erro
 	if _, err := f.object(ctx, words[0]); !errors.Is(err, errNoObject) {
 		return false, err
 	}
-	return kind.HasBuiltInKind() || f.objects(f.deployed(), kind.HasKindOf) != nil, nil
+	return kind.HasBuiltInKind() || f.objects(f.repo.Deployed(), kind.HasKindOf) != nil, nil
 }

@@ -34,7 +34,7 @@ func (t Target) explain(err error) error {
 
 // editCommand returns the command that opens the object in an editor.
 func (t Target) editCommand() string {
-	if t.app.argo != nil {
+	if _, isPlatform := t.app.repo.PlatformFiles(); !isPlatform {
 		return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " --app " + phrase.ShellQuote(t.app.Name)
 	}
 	return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " -n " + t.namespace()
@@ -66,20 +66,21 @@ func (t Target) inPatch(typed merge.Path) (configMap Target, found []any) {
 // has its collectors among the artifacts of the app that defines the kind. The result is "" if that is not the cause.
 func (f *finder) unmovedCollector(name workload.Name, known []Target) string {
 	collector, fits := name.Collector()
-	if !fits || f.repo.Argo != nil || slices.ContainsFunc(known, func(t Target) bool { return t.Object.ID.Kind == collector.Kind }) {
+	files, isPlatform := f.repo.PlatformFiles()
+	if !fits || !isPlatform || slices.ContainsFunc(known, func(t Target) bool { return t.Object.ID.Kind == collector.Kind }) {
 		return ""
 	}
 	crd := "name: " + strings.ToLower(collector.Kind) + "s." + collector.Group
-	moved := artifactapps.InGit(f.files.Files)
-	for _, id := range f.deployed() {
-		c := f.apps[id]
+	moved := artifactapps.InGit(files.Files)
+	for _, ref := range f.repo.Deployed() {
+		c := f.apps[ref]
 		if c == nil || c.err != nil {
 			continue
 		}
-		hasMoved := slices.ContainsFunc(moved, func(artifacts app.ID) bool { return artifactapps.Owner(artifacts) == id })
+		hasMoved := slices.ContainsFunc(moved, func(artifacts app.ID) bool { return artifactapps.Owner(artifacts) == c.app.ID })
 		if !hasMoved && c.app.Chart.FilesWith(crd) != nil {
 			const advice = ", but the name fits %s. That may be an artifact of the app %s, whose artifacts are not in git; plan their move with %s"
-			return fmt.Sprintf(advice, workload.NameOf(collector), id, "kubectl apl migrate "+id.String()+" --with-artifacts --dry-run")
+			return fmt.Sprintf(advice, workload.NameOf(collector), ref.Name, "kubectl apl migrate "+ref.Name+" --with-artifacts --dry-run")
 		}
 	}
 	return ""

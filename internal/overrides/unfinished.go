@@ -13,9 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // unfinishedName is the file in a clone's git folder that describes an edit from its commit until its command has
@@ -29,6 +27,8 @@ type unfinishedEdit struct {
 	Command string `json:"command"`
 	// Files has the digest of each file that an edit can change, as the edit commits it.
 	Files map[string]string `json:"files"`
+	// Apps holds the names of the edited apps. An older note lacks them, and has the overrides.yaml of each among its files.
+	Apps []string `json:"apps,omitempty"`
 }
 
 func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(charset.LF(text))) }
@@ -51,9 +51,13 @@ func unfinishedFile(repo *gitrepo.Repo) string {
 func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
 	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}}
 	for _, edited := range r.edits {
+		note.Apps = append(note.Apps, edited.App)
 		for _, f := range edited.files.all() {
 			note.Files[f.path] = digest(f.after)
 		}
+	}
+	if len(note.Files) == 0 { // The run only pushes, so an earlier note still describes the commit.
+		return nil
 	}
 	path := unfinishedFile(repo)
 	if err := os.WriteFile(path+".new", []byte(phrase.JSON(note)), 0o600); err != nil {
@@ -74,21 +78,23 @@ func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
 
 // Unfinished returns the apps that an earlier run of the given command edited and committed before it failed.
 // It returns nil if the edited files have changed in HEAD since. The command is EditRequest.Command.
-func Unfinished(repo *gitrepo.Repo, command string) (apps []app.ID) {
+func Unfinished(repo *gitrepo.Repo, command string) []string {
 	if repo == nil {
 		return nil
 	}
-	for file, want := range readUnfinished(repo, command).Files {
+	note := readUnfinished(repo, command)
+	apps := note.Apps
+	for file, want := range note.Files {
 		text, _, err := repo.HeadFile(file)
 		if err != nil || digest(text) != want {
 			return nil
 		}
 		if id, isOverridesFile := platform.OverridesOf(file); isOverridesFile {
-			apps = append(apps, id)
+			apps = append(apps, id.String())
 		}
 	}
-	slices.SortFunc(apps, app.Compare)
-	return apps
+	slices.Sort(apps)
+	return slices.Compact(apps)
 }
 
 // HasFailed reports whether the last edit in the clone was begun by the given command, and has not succeeded.
@@ -96,8 +102,8 @@ func HasFailed(repo *gitrepo.Repo, command string) bool {
 	return repo != nil && readUnfinished(repo, command).Files != nil
 }
 
-// HasUnpushed reports whether HEAD has other overrides for an app than the upstream branch had when it was last fetched.
-func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, id app.ID) bool {
+// HasUnpushed reports whether HEAD has another text in one of some files than the upstream branch had when it was last fetched.
+func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, files []string) bool {
 	if repo == nil {
 		return false
 	}
@@ -107,6 +113,5 @@ func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, id app.ID) bool {
 		return false
 	}
 	log := repo.FileLog()
-	isPushed := log.SameAt(upstream, log.Head, layout.CustomFile(id)) && log.SameAt(upstream, log.Head, platform.OverridesFile(id))
-	return !isPushed
+	return slices.ContainsFunc(files, func(file string) bool { return !log.SameAt(upstream, log.Head, file) })
 }

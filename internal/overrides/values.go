@@ -68,6 +68,9 @@ type selection struct {
 	unread []origin.Key
 }
 
+// noValueError means that an app has no value at a path.
+type noValueError struct{ error }
+
 // selectValues loads the app of request, and returns the values that match request.Path and request.Origin, with secrets
 // masked. It is an error if the app has no value at the path.
 func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (selection, error) {
@@ -77,7 +80,7 @@ func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (select
 	}
 	path, err := withIndexes(a, request.Path)
 	if err != nil {
-		return selection{}, fmt.Errorf("--path: %w", err)
+		return selection{}, noValueError{fmt.Errorf("--path: %w", err)}
 	}
 	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return traceAll(ctx, a, hiderForAll(ctx, a)) })
 	if err != nil {
@@ -88,7 +91,7 @@ func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (select
 		near := report.Near(path)
 		report.Below(path)
 		if len(report.Values)+len(report.Removed) == 0 {
-			return selection{}, fmt.Errorf("--path %s: %s has no such value; %s", path, a.Name, near)
+			return selection{}, noValueError{fmt.Errorf("--path %s: %s has no such value; %s", path, a.Name, near)}
 		}
 	}
 	if request.Origin != "" {

@@ -99,19 +99,11 @@ func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 // effectOn returns the effect on an edited app, or nil.
 func (e *Edits) effectOn(edited *EditResult) *result.App {
 	for i, entry := range e.Effect.Apps {
-		if edited.before.isListedAs(entry) {
+		if e.source.isListedAs(edited.before, entry) {
 			return &e.Effect.Apps[i]
 		}
 	}
 	return nil
-}
-
-// isListedAs reports whether an entry of a preview is that of the app.
-func (a App) isListedAs(entry result.App) bool {
-	if a.argo != nil { // Several of its Applications can have one name.
-		return entry.Name == a.argo.Pair.Name()
-	}
-	return entry.Name == a.Name || entry.Application == a.applicationName()
 }
 
 // hasProblem reports whether the app was not compared, its sync may fail, or the API server's dry run objects to one of

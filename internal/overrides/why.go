@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -47,11 +46,8 @@ type FieldKey struct {
 	Set   bool `json:"set"`
 	Value any  `json:"value"`
 	// Origin is nil if no file has the key.
-	Origin      *origin.Origin  `json:"origin,omitempty"`
-	LastChange  *history.Commit `json:"lastChange,omitempty"`
-	Uncommitted bool            `json:"uncommitted,omitempty"`
-	// Hides holds the values of the lower layers, the highest first. It is nil in a values repo.
-	Hides []origin.Overridden `json:"hides,omitempty"`
+	Origin *origin.Origin `json:"origin,omitempty"`
+	ValuePast
 	// Command changes the key, once its placeholder in capitals is replaced.
 	Command string `json:"command"`
 }
@@ -73,19 +69,11 @@ func Why(ctx context.Context, repo Repo, request WhyRequest) (*FieldOrigin, erro
 	if len(targets) > 1 {
 		return nil, ambiguous(request.Object, targets)
 	}
-	target := targets[0]
-	if repo.Argo != nil {
-		return target.whyAsTyped(ctx, request.Field, nil)
-	}
-	past, err := repo.readHistory(ctx, target.app.App)
-	if err != nil && ctx.Err() == nil {
-		repo.Deps.Warn("the last changes are unknown: %v", err)
-	}
-	return target.whyAsTyped(ctx, request.Field, past)
+	return targets[0].whyAsTyped(ctx, request.Field)
 }
 
-// why finds the keys that set a field of the object. If past is nil, the keys are returned without their last commits.
-func (t Target) why(ctx context.Context, field merge.Path, past *history.History) (*FieldOrigin, error) {
+// why finds the keys that set a field of the object.
+func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error) {
 	masked, err := t.maskedFor(ctx, field)
 	if err != nil {
 		return nil, err
@@ -114,9 +102,10 @@ func (t Target) why(ctx context.Context, field merge.Path, past *history.History
 	if err != nil {
 		return nil, err
 	}
+	past := t.app.repo.Past(ctx, t.app.repo, t.app.App, hidden.text)
 	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
 	result.Field = hidden.path(field)
-	result.Keys = d.describeAll(ctx, traced.Sources)
+	result.Keys = d.describeAll(traced.Sources)
 	result.Incomplete = !traced.IsComplete
 	result.Place = t.app.describePlace(traced.Place)
 	if traced.Place.IsConstant {

@@ -1,10 +1,8 @@
 package overrides
 
 import (
-	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -25,19 +23,18 @@ type keyDescriber struct {
 	effectiveValues map[string]any
 	valuesReport    *origin.Report
 	hidden          hider
-	// past can be nil.
-	past *history.History
+	past            func(*origin.Report) ValuePast
 }
 
 // describeAll returns each key once, with all the fields that it reaches.
-func (d keyDescriber) describeAll(ctx context.Context, sources []keysearch.Source) []FieldKey {
+func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 	keys := []FieldKey{}
 	for _, source := range sources {
 		name := d.hidden.path(source.Key)
 		i := slices.IndexFunc(keys, func(k FieldKey) bool { return k.Key == name })
 		if i < 0 {
 			i = len(keys)
-			keys = append(keys, d.describe(ctx, source))
+			keys = append(keys, d.describe(source))
 		}
 		if source.IsSet {
 			keys[i].Value = d.shownValue(source, keys[i].Value)
@@ -54,7 +51,7 @@ func (d keyDescriber) describeAll(ctx context.Context, sources []keysearch.Sourc
 
 // describe returns the source's key with the command that changes it. If a values file has the key, the result also has
 // the value, the file and, if the history is known, the last commit.
-func (d keyDescriber) describe(ctx context.Context, source keysearch.Source) FieldKey {
+func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
 	listed := *d.valuesReport // Copy the report of all values, and narrow the copy to this key.
 	listed.Removable, listed.Unknown, listed.Removed = nil, nil, nil
@@ -64,18 +61,7 @@ func (d keyDescriber) describe(ctx context.Context, source keysearch.Source) Fie
 	}
 	key.Value = listed.Values[0].Value
 	key.Origin = &listed.Values[0].Origin
-	if d.app.stack != nil {
-		key.Hides = listed.Values[0].Overrides
-		key.LastChange, key.Uncommitted = d.lastChange(ctx, *key.Origin)
-	}
-	if d.past == nil {
-		return key
-	}
-	blamed := d.past.Blame(&listed, d.app.split(), "").Values[0]
-	key.Uncommitted = blamed.Uncommitted
-	if blamed.LastChange != nil {
-		key.LastChange = &blamed.LastChange.Commit
-	}
+	key.ValuePast = d.past(&listed)
 	return key
 }
 

@@ -8,17 +8,16 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // whyAsTyped is like why, but also takes a path in the object's pods, and the last names of a path.
-func (t Target) whyAsTyped(ctx context.Context, typed merge.Path, past *history.History) (*FieldOrigin, error) {
+func (t Target) whyAsTyped(ctx context.Context, typed merge.Path) (*FieldOrigin, error) {
 	hasField := !merge.IsAbsent(merge.At(t.Object.Tree, typed))
 	if hasField || t.isSecret() {
-		return t.why(ctx, typed, past)
+		return t.why(ctx, typed)
 	}
 	// The paths that are found get printed, so they must not have the name of a key or an item that is a secret.
 	masked, err := t.app.masked(ctx, t.Object)
@@ -30,7 +29,7 @@ func (t Target) whyAsTyped(ctx context.Context, typed merge.Path, past *history.
 	fields, err := newFieldFinder(object, t.part(), t.isIndirect).find(typed)
 	if errors.As(err, new(workload.NoFieldError)) {
 		if configMap, inPatch := t.inPatch(typed); inPatch != nil {
-			return configMap.whyInPatch(ctx, inPatch, past)
+			return configMap.whyInPatch(ctx, inPatch)
 		}
 	}
 	if err != nil {
@@ -39,13 +38,13 @@ func (t Target) whyAsTyped(ctx context.Context, typed merge.Path, past *history.
 	if len(fields) > 1 {
 		return nil, t.ambiguousField(ctx, typed, fields)
 	}
-	return t.why(ctx, fields[0], past)
+	return t.why(ctx, fields[0])
 }
 
 // whyInPatch finds the keys that give some values to the patch in a ConfigMap. The patch is one string, so a key is known
 // by its value. If no key has one of the values, the result has all keys of the patch.
-func (t Target) whyInPatch(ctx context.Context, inPatch []any, past *history.History) (*FieldOrigin, error) {
-	result, err := t.why(ctx, merge.Path{{Key: "data"}, {Key: workload.PatchKey}}, past)
+func (t Target) whyInPatch(ctx context.Context, inPatch []any) (*FieldOrigin, error) {
+	result, err := t.why(ctx, merge.Path{{Key: "data"}, {Key: workload.PatchKey}})
 	if err != nil {
 		return nil, err
 	}

@@ -59,8 +59,7 @@ func (r OverrideRequest) begin(repo *gitrepo.Repo) (git.Plan, error) {
 		return plan, err
 	}
 	commits := len(plan.Changes) > 0 && !r.NoCommit
-	mayResume := len(r.edits) > 0 && r.edits[0].placed == nil // Unfinished knows an app by its overrides.yaml.
-	if mayResume && (commits || r.Push) {
+	if commits || r.Push {
 		_ = r.noteUnfinished(repo) // If the git folder is not writable, the commit fails too, and reports why.
 	}
 	return plan, nil
@@ -107,7 +106,7 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 // inputsOf returns the files whose change on the remote stops the push of an app's edit. Outside a values repo, several apps
 // often have their values in one chart's folder or in one file, so a complete preview decides alone.
 func (r OverrideRequest) inputsOf(edited *EditResult) []string {
-	changesStack := edited.placed != nil && edited.Changes
+	changesStack := edited.files.inputs != nil && edited.Changes
 	if changesStack && r.shown != nil && r.shown.isComplete {
 		return nil
 	}

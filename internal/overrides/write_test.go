@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
 // commitEdit checks an edit of shop/web and commits it, as one run of a command does.
@@ -88,7 +87,7 @@ func TestRepeatedEditAfterAFailedPush(t *testing.T) {
 	if _, err := run(); err == nil {
 		t.Fatal("the push has not failed")
 	}
-	same(t, "unpushed", HasUnpushed(t.Context(), repo.atHead().Head, app.ID{Namespace: "shop", Release: "web"}), true)
+	same(t, "unpushed", HasUnpushed(t.Context(), repo.atHead().Head, []string{customFile}), true)
 	same(t, "the unfinished apps of another command", Unfinished(repo.atHead().Head, "another"), nil)
 
 	repo.git.Git(t, "remote", "set-url", "origin", remote.Dir)
@@ -100,13 +99,22 @@ func TestRepeatedEditAfterAFailedPush(t *testing.T) {
 	same(t, "still unfinished", HasFailed(repo.atHead().Head, request.Command), false)
 }
 
+// A note of a7f91939 names no app.
+func TestUnfinishedEditOfAnOlderRelease(t *testing.T) {
+	t.Parallel()
+	repo := newClone(t, platformFiles("shop/web", "", "limit: 3\n"))
+	const format = `{"command":%q,"files":{%q:%q,%q:%q}}`
+	repo.git.Write(t, ".git/"+unfinishedName, fmt.Sprintf(format, digest([]byte("remove")), customFile, digest([]byte("limit: 3\n")), choicesPath, digest(nil)))
+	same(t, "the apps", Unfinished(repo.atHead().Head, "remove"), []string{"shop/web"})
+}
+
 func TestPushedChange(t *testing.T) {
 	t.Parallel()
 	repo := newClone(t, platformFiles("shop/web", "", "limit: 3\n"))
 	first := repo.atHead().Head.FileLog().Head
 	repo.git.Commit(t, map[string]string{customFile: "limit: 4\n"})
 	repo.git.Commit(t, map[string]string{customFile: "limit: 4\nreplicas: 3\n"})
-	edits, err := FinishEdit(t.Context(), repo.atHead(), []app.ID{{Namespace: "shop", Release: "web"}}, EditRequest{})
+	edits, err := FinishEdit(t.Context(), repo.atHead(), []string{"shop/web"}, EditRequest{})
 	fixture.Check(t, err)
 	for name, tc := range map[string]struct {
 		remoteBefore string

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -108,23 +107,15 @@ func (x *Index) Close() {
 	}
 }
 
-// appsOf returns an app for each source of a pair. The only chart, or else the only source, has the name of the Application.
+// appsOf returns an app for each source of a pair, or one without a source if the pair's sources or apps are unknown.
 func (x *Index) appsOf(p *graph.Pair) (apps []*App) {
 	n := p.After
-	if n.Broken != nil {
+	lacksClusters := n.AssumesClusters() && len(n.Children) == 0
+	if n.Broken != nil || lacksClusters {
 		return []*App{{Name: p.Name(), Pair: p, index: x}}
 	}
-	charts := group.Where(n.Inputs, func(in *graph.Input) bool { return in.Tool == render.ToolHelm })
-	for i, in := range n.Inputs {
-		a := &App{Name: p.Name(), Pair: p, Input: in, index: x}
-		isOnlyChart := len(charts) == 1 && charts[0] == in
-		if !isOnlyChart && len(n.Inputs) > 1 {
-			a.Name += ":" + path.Base(cmp.Or(in.Chart, in.Path))
-		}
-		if slices.ContainsFunc(apps, func(other *App) bool { return other.Name == a.Name }) {
-			a.Name += "-" + strconv.Itoa(i+1)
-		}
-		apps = append(apps, a)
+	for i, name := range p.SourceNames() {
+		apps = append(apps, &App{Name: name, Pair: p, Input: n.Inputs[i], index: x})
 	}
 	return apps
 }
@@ -186,11 +177,13 @@ func (a *App) Uncommitted() []string {
 }
 
 // Err returns why the app's files already show that it cannot be rendered, without a secret of its manifest. It loads no chart.
-func (a *App) Err() error {
-	if a.Input == nil {
-		return a.withoutSecrets(a.Pair.After.Broken)
+func (a *App) Err() error { return a.withoutSecrets(a.failure()) }
+
+func (a *App) failure() error {
+	if a.Input != nil {
+		return a.Input.Err
 	}
-	return a.withoutSecrets(a.Input.Err)
+	return cmp.Or[error](a.Pair.After.Broken, graph.ErrNoCluster)
 }
 
 // withoutSecrets returns an error with a mask in place of each secret of the app's manifest. The error may be nil.

@@ -46,18 +46,16 @@ func ListApps(apps []*App) *List {
 			APIVersion: list.APIVersion, Kind: "Source", App: a.Name, File: n.File, Line: n.Line,
 			Cluster: argocd.RedactURL(n.Cluster()), Namespace: a.Namespace(),
 		}
-		failure := n.Broken
 		if in := a.Input; in != nil {
 			item.Tool, item.Path, item.Chart, item.Revision = in.Tool, in.Path, in.Chart, in.TargetRevision
 			if !a.isInThisRepo() {
 				item.RepoURL = argocd.RedactURL(in.RepoURL)
 			}
-			failure = in.Err
 		}
 		if place, exists := a.PlaceForNewKey(); exists {
 			item.EditFile = place.File
 		}
-		if failure != nil {
+		if failure := a.failure(); failure != nil {
 			item.Problem = a.Err().Error()
 			item.Broken = !graph.IsSkipped(failure)
 		}

@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -18,20 +17,20 @@ import (
 // maxNamed limits the apps that a message names.
 const maxNamed = 8
 
-// IsPattern reports whether a name has a wildcard, * or ?.
-func IsPattern(name string) bool { return strings.ContainsAny(name, "*?") }
-
 // Matching returns the apps that a name or a pattern fits. The name of an Application fits all its sources, and its short
 // form all Applications that have it.
 func Matching(apps []*App, name string) []*App {
-	pattern := strings.NewReplacer(`\*`, ".*", `\?`, ".").Replace(regexp.QuoteMeta(name))
-	fits, err := regexp.Compile("^" + pattern + "$")
-	if err != nil { // The name is not UTF-8.
-		return nil
+	fits := appname.Matcher(name)
+	return group.Where(apps, func(a *App) bool { return fits(a.Name) || fits(a.Pair.ListedNames()...) })
+}
+
+// meantBy is like Matching. If no app matches, it tries the other names that the preview takes, such as that of a release.
+func meantBy(apps []*App, name string) []*App {
+	if matching := Matching(apps, name); len(matching) > 0 || len(apps) == 0 {
+		return matching
 	}
-	return group.Where(apps, func(a *App) bool {
-		return slices.ContainsFunc([]string{a.Name, a.Pair.Name(), a.Pair.After.Name}, fits.MatchString)
-	})
+	named := graph.Named(apps[0].index.found.Pairs, name)
+	return group.Where(apps, func(a *App) bool { return slices.Contains(named, a.Pair) })
 }
 
 // Named returns the apps that some names and patterns fit, in their order. Without names, it returns all. It returns an
@@ -39,7 +38,7 @@ func Matching(apps []*App, name string) []*App {
 func Named(apps []*App, names []string) ([]*App, error) {
 	isNamed := map[*App]bool{}
 	for _, name := range names {
-		matching := Matching(apps, name)
+		matching := meantBy(apps, name)
 		if len(matching) == 0 {
 			hint := phrase.Suggest(name, ApplicationNames(apps))
 			return nil, fmt.Errorf("no app is named %q%s", name, cmp.Or(hint, firstUnparsed(apps), "; list the apps with kubectl apl get"))
@@ -64,7 +63,7 @@ func firstUnparsed(apps []*App) string {
 // Select is like Named, but also returns an error for a name that several Applications have. Only a pattern means several.
 func Select(apps []*App, names []string) ([]*App, error) {
 	for _, name := range names {
-		if applications := ApplicationNames(Matching(apps, name)); len(applications) > 1 && !IsPattern(name) {
+		if applications := ApplicationNames(meantBy(apps, name)); len(applications) > 1 && !appname.IsPattern(name) {
 			return nil, errSeveral(name, applications)
 		}
 	}
@@ -84,7 +83,7 @@ func Charts(apps []*App, name string) ([]*App, error) {
 		return nil, fmt.Errorf("%s: %w", selected[0].Name, selected[0].Err())
 	case len(charts) == 0:
 		return nil, errors.New(selected[0].WithoutValues())
-	case len(charts) > 1 && !IsPattern(name):
+	case len(charts) > 1 && !appname.IsPattern(name):
 		return nil, errSeveral(name, Names(charts))
 	}
 	return charts, nil

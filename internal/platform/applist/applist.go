@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -83,7 +84,7 @@ type Files struct {
 // needs to be unique only there.
 func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, error) {
 	if namespace == "" {
-		return repo.Select(names)
+		return repo.Select(appname.WithoutPatterns(names, repo.Apps()))
 	}
 	var files, namespaces []string
 	for _, id := range repo.Apps() {
@@ -99,7 +100,7 @@ func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, er
 		}
 		return nil, fmt.Errorf("no app is deployed to namespace %q; %s", namespace, hint)
 	}
-	ids, err := inventory.Repo{Files: files}.Select(names)
+	ids, err := Select(inventory.Repo{Files: files}, names, "")
 	if err != nil {
 		return nil, fmt.Errorf("namespace %s: %w", namespace, err)
 	}

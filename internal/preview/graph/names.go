@@ -3,13 +3,16 @@ package graph
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -124,10 +127,45 @@ func (p *Pair) shortName() string {
 }
 
 func (d *Declaration) nameInReports() string {
-	if d.App != nil && !d.Guessed {
-		if form, moved := d.App.InNewForm(); moved {
-			return form.ID.String()
-		}
+	if id, isMoved := d.movedID(); isMoved {
+		return id.String()
 	}
 	return d.Name
+}
+
+// movedID returns the ID of an app of the platform that has moved to git, and reports whether the declaration is of one.
+func (d *Declaration) movedID() (app.ID, bool) {
+	if d.App == nil || d.Guessed {
+		return app.ID{}, false
+	}
+	form, isMoved := d.App.InNewForm()
+	return form.ID, isMoved
+}
+
+// ListedNames returns the names of a whole Application or set that a pattern is tried on.
+func (p *Pair) ListedNames() []string {
+	names := []string{p.LongName(), p.shortName(), p.Node().Name}
+	if id, isMoved := p.Node().movedID(); isMoved {
+		names = append(names, id.Release)
+	}
+	return names
+}
+
+// SourceNames returns a name for each of the pair's Inputs. The only chart, or else the only source, has the name of the
+// Application. Any other source adds its chart or folder, as in shop:redis.
+func (p *Pair) SourceNames() (names []string) {
+	inputs := p.Node().Inputs
+	charts := group.Where(inputs, func(in *Input) bool { return in.Tool == render.ToolHelm })
+	for i, in := range inputs {
+		name := p.Name()
+		isOnlyChart := len(charts) == 1 && charts[0] == in
+		if !isOnlyChart && len(inputs) > 1 {
+			name += ":" + path.Base(cmp.Or(in.Chart, in.Path))
+		}
+		if slices.Contains(names, name) {
+			name += "-" + strconv.Itoa(i+1)
+		}
+		names = append(names, name)
+	}
+	return names
 }

@@ -1,12 +1,11 @@
 package graph
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -23,26 +22,26 @@ const (
 	Selected
 )
 
-// Select sets the interest of each pair, from the names of apps. Without names, it selects all. It
+// Select sets the interest of each pair, from the names of apps and from patterns. Without names, it selects all. It
 // returns an error for an unknown name.
 func Select(pairs []*Pair, apps []string) error {
 	if slices.ContainsFunc(apps, func(name string) bool { return strings.Contains(name, "@") }) {
 		UseLongNames(pairs)
 	}
-	known := map[string]bool{}
+	isNamed := map[*Pair]bool{}
+	for _, name := range apps {
+		named := Named(pairs, name)
+		if len(named) == 0 {
+			return fmt.Errorf("no Application is named %q%s", name, hint(name, pairs))
+		}
+		for _, p := range named {
+			isNamed[p] = true
+		}
+	}
 	for _, p := range pairs {
 		goesWithOwner := p.After == nil && p.Owner != nil && p.Owner.Interest == Selected
-		if len(apps) == 0 || goesWithOwner {
+		if len(apps) == 0 || goesWithOwner || isNamed[p] {
 			p.Interest = Selected
-		}
-		if len(apps) == 0 {
-			continue
-		}
-		for _, name := range slices.Concat(p.Before.Names(), p.After.Names(), []string{p.Name()}) {
-			known[name] = true
-			if slices.Contains(apps, name) {
-				p.Interest = Selected
-			}
 		}
 	}
 	for _, p := range pairs {
@@ -50,12 +49,23 @@ func Select(pairs []*Pair, apps []string) error {
 			above.Interest = max(above.Interest, IfUnknown)
 		}
 	}
-	for _, name := range apps {
-		if !known[name] || name == "" {
-			return fmt.Errorf("no Application is named %q%s", name, hint(name, pairs, known))
-		}
-	}
 	return nil
+}
+
+// Named returns the pairs that a name or a pattern fits. A pattern is tried only on the names that kubectl apl get lists,
+// since apps of any name can share a release name or an ApplicationSet.
+func Named(pairs []*Pair, name string) []*Pair {
+	if appname.IsPattern(name) {
+		TellApart(pairs)
+	}
+	fits := appname.Matcher(name)
+	return group.Where(pairs, func(p *Pair) bool {
+		names := slices.Concat(p.ListedNames(), p.SourceNames())
+		if !appname.IsPattern(name) {
+			names = slices.Concat(names, p.Before.Names(), p.After.Names())
+		}
+		return fits(names...)
+	})
 }
 
 // SelectAsNew selects the pairs that pass a test, and takes each for one that only the work tree has. It takes each other pair
@@ -71,19 +81,32 @@ func SelectAsNew(pairs []*Pair, isNew func(*Pair) bool) {
 	}
 }
 
-// hint returns the end of the message about an unknown name. The known names include those of sets.
-func hint(name string, pairs []*Pair, known map[string]bool) string {
-	var ids []app.ID
+// hint returns the end of the message about an unknown name.
+func hint(name string, pairs []*Pair) string {
+	var known, listed []string
+	var ofPlatform []app.ID
 	for _, p := range pairs {
-		application := p.Node().App
-		if application == nil {
-			continue
+		known = append(known, slices.Concat(p.Before.Names(), p.After.Names(), []string{p.Name()})...)
+		if id, isMoved := p.Node().movedID(); isMoved {
+			ofPlatform = append(ofPlatform, id)
 		}
-		if id, err := application.ID(); err == nil {
-			ids = append(ids, id)
+		if p.Node().App != nil {
+			listed = append(listed, p.Name())
 		}
 	}
-	return cmp.Or(phrase.Suggest(name, slices.Sorted(maps.Keys(known))), appname.Hint(name, ids))
+	slices.Sort(known)
+	if similar := phrase.Suggest(name, slices.Compact(known)); similar != "" {
+		return similar
+	}
+	if ofPlatform != nil {
+		return appname.Hint(name, ofPlatform)
+	}
+	if listed == nil {
+		return "; list the apps with kubectl apl get"
+	}
+	const few = 8
+	slices.Sort(listed)
+	return "; the apps are " + phrase.List(slices.Compact(listed), few)
 }
 
 // Names returns the names by which a user can select the app. The node may be nil.

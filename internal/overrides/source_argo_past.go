@@ -16,18 +16,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
-// lastChange returns the commit that git blame names for the line of a value. It returns nil for a line that no file of the
+// Past implements Source.
+func (argoSource) Past(ctx context.Context, r Repo, a App, hide func(string) string) func(*origin.Report) ValuePast {
+	return func(listed *origin.Report) ValuePast {
+		value := listed.Values[0]
+		commit, isUncommitted := r.blameLine(ctx, a, value.Origin, hide)
+		return ValuePast{LastChange: commit, Uncommitted: isUncommitted, Hides: value.Overrides}
+	}
+}
+
+// blameLine returns the commit that git blame names for the line of a value. It returns nil for a line that no file of the
 // work tree has, and reports whether the line is not committed.
-func (d keyDescriber) lastChange(ctx context.Context, at origin.Origin) (_ *history.Commit, isUncommitted bool) {
+func (r Repo) blameLine(ctx context.Context, a App, at origin.Origin, hide func(string) string) (_ *history.Commit, isUncommitted bool) {
 	inputs := changeset.Paths{}
-	inputs.Add(d.app.argo.Inputs()...)
+	inputs.Add(a.argo.Inputs()...)
 	if at.Line == 0 || !inputs.Covers(at.File) {
 		return nil, false
 	}
-	git := gitcmd.FindReader(d.app.repo.Tree.Dir)
+	git := gitcmd.FindReader(r.Tree.Dir)
 	output, err := git.Output(ctx, "blame", "--porcelain", "--no-textconv", fmt.Sprintf("-L%d,%[1]d", at.Line), "--", at.File)
 	if err != nil { // git does not know the file, or it is a default of a dependency that lies in an archive.
-		return nil, slices.Contains(d.app.argo.Uncommitted(), at.File)
+		return nil, slices.Contains(a.argo.Uncommitted(), at.File)
 	}
 	id, _, _ := strings.Cut(output, " ")
 	if strings.Trim(id, "0") == "" {
@@ -39,8 +48,8 @@ func (d keyDescriber) lastChange(ctx context.Context, at origin.Origin) (_ *hist
 		fields[name] = value
 	}
 	seconds, _ := strconv.ParseInt(fields["author-time"], 10, 64) // git always writes it.
-	commit := &history.Commit{ID: id, Author: fields["author"], Date: time.Unix(seconds, 0).UTC(), Subject: d.hidden.text(fields["summary"]), Cause: history.Edit}
-	if workflow.HasSecret(d.app.Detector, commit.Subject) {
+	commit := &history.Commit{ID: id, Author: fields["author"], Date: time.Unix(seconds, 0).UTC(), Subject: hide(fields["summary"]), Cause: history.Edit}
+	if workflow.HasSecret(a.Detector, commit.Subject) {
 		commit.Subject = redact.Mask
 	}
 	if _, startsHistory := fields["boundary"]; startsHistory {

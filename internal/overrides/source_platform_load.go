@@ -1,0 +1,136 @@
+package overrides
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+)
+
+// Load implements Source.
+func (platformSource) Load(ctx context.Context, r Repo, ref Ref) (App, error) {
+	files, err := r.regularFiles(ctx)
+	if err != nil {
+		return App{}, err
+	}
+	settings, err := r.Tree.Config()
+	if err != nil {
+		return App{}, err
+	}
+	settings.Helm = r.Helm
+	ids, err := files.Select([]string{ref.Name})
+	if err != nil {
+		return App{}, err
+	}
+	files.Read = r.reader(ids[0])
+	parsed, err := withSizeLimit(files).App(ids[0])
+	if err != nil {
+		return App{}, err
+	}
+	a, err := newPlatformApp(parsed, files, r.History)
+	if err != nil {
+		return App{}, err
+	}
+	a.Cluster = r.Cluster
+	a.Rules = NewRules(settings, r.Schemas, &blame.Repo{Files: files, Charts: r.LocalCharts, Cluster: r.Cluster})
+	if err := r.checkValueFiles(a, files.Files); err != nil {
+		return App{}, err
+	}
+	a.Source, a.Chart, err = r.loadChart(ctx, a)
+	if err != nil && ctx.Err() == nil && r.ChartOptional {
+		r.Deps.Warn("without --charts or --fetch: the chart's defaults are not shown")
+		return a, nil
+	}
+	return a, err
+}
+
+// maxListed limits the size of a value file, in bytes. Tracing every key takes about 100 times that in memory.
+const maxListed = 16 << 20
+
+// regularFiles returns the files of the work tree that Argo CD can read.
+func (r Repo) regularFiles(ctx context.Context) (inventory.Repo, error) {
+	all, err := r.Tree.Files(ctx)
+	if err != nil {
+		return inventory.Repo{}, err
+	}
+	files := inventory.Repo{Read: r.Tree.Read, Helm: r.Helm}
+	for _, file := range all {
+		if !file.Irregular {
+			files.Files = append(files.Files, file.Path)
+		}
+	}
+	return files, nil
+}
+
+// withSizeLimit returns a repo that refuses to read a file above maxListed.
+func withSizeLimit(files inventory.Repo) inventory.Repo {
+	read := files.Read
+	files.Read = func(file string) ([]byte, error) {
+		text, err := read(file)
+		if len(text) > maxListed {
+			return nil, fmt.Errorf("larger than %d MiB, too large to list; validate still checks it", maxListed>>20)
+		}
+		return text, err
+	}
+	return files
+}
+
+// checkValueFiles warns about a missing value file. It returns an error if --write would create a file that may
+// already exist under another name: Argo CD would then sync the app without its overrides.
+func (r Repo) checkValueFiles(a App, files []string) error {
+	for i, layer := range a.Layers {
+		if layer.Document != nil {
+			continue
+		}
+		renamed := repofiles.RenamedValueFile(layer.File, files)
+		switch {
+		case renamed == "":
+			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; run kubectl apl validate", layer.File)
+		case r.Writes && i == a.Editable:
+			return fmt.Errorf("%s is missing, and %s may hold its overrides; rename that file, or remove it", layer.File, renamed)
+		default:
+			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; %s is not read: rename it", layer.File, renamed)
+		}
+	}
+	return nil
+}
+
+// loadChart returns the source of an app's chart, and the chart. With --skip-charts, it warns and returns a nil chart.
+func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart, error) {
+	const without = "--skip-charts shows only the value files"
+	if r.Charts == nil {
+		r.Deps.Warn("--skip-charts: the chart's defaults are not shown")
+		return argocd.Source{}, nil, nil
+	}
+	if a.Application == nil {
+		return argocd.Source{}, nil, fmt.Errorf("%s has no Application file, so its chart is unknown; %s", a.Name, without)
+	}
+	source, err := a.Application.ChartSource()
+	if err != nil {
+		return source, nil, fmt.Errorf("%s: %w; %s", a.Name, err, without)
+	}
+	for _, field := range inlineValues(source) {
+		r.Deps.Warn("helm.%s in the Application wins over these values; run kubectl apl validate", field)
+	}
+	loaded, err := r.Charts.Chart(ctx, live.ChartSource(source))
+	if err != nil {
+		return source, nil, fmt.Errorf("the chart of %s: %w: %s; %s", a.Name, err, workflow.NextForChart(err), without)
+	}
+	if err := loaded.Incomplete(); err != nil {
+		r.Deps.Warn("the defaults of subcharts are not shown: %v", err)
+	}
+	return source, loaded, nil
+}
+
+// inlineValues returns the fields of a source's helm section that hold values.
+func inlineValues(source argocd.Source) []string {
+	holdValues := []string{"values", "valuesObject", "parameters", "fileParameters"}
+	return slices.DeleteFunc(source.Inline(), func(field string) bool { return !slices.Contains(holdValues, field) })
+}

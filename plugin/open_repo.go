@@ -1,0 +1,262 @@
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// This file opens either kind of repository, and has the advice that depends on its kind.
+
+// repoOptions holds the flags with which a command finds and renders the apps of a repository.
+type repoOptions struct {
+	command
+	charts     chartFlags
+	skipCharts bool
+	schemaDir  string
+	argo       argoFlags
+	loaded     *offeredCharts // It is shared by the apps of a run.
+	known      *facts.Cluster // It is nil until the first open has read the facts.
+}
+
+// purpose says what a command opens a repository for. The zero value is for rendering its apps.
+type purpose struct {
+	// names holds arguments that can be apps, patterns, workloads or pods.
+	names []string
+	// onlyLists is true if the command goes on without the facts of the cluster.
+	onlyLists bool
+	// chartOptional, writes and head are as in overrides.Repo.
+	chartOptional, writes bool
+	head                  func() *gitrepo.Repo
+}
+
+func (p purpose) clone() *gitrepo.Repo {
+	if p.head == nil {
+		return nil
+	}
+	return p.head()
+}
+
+// isArgoRepo reports whether the command runs in an Argo CD repository that is no values repo, and sets c.argoRoot.
+func (c *command) isArgoRepo(ctx context.Context) bool {
+	if c.argoRoot == "" {
+		c.argoRoot = c.findArgoRepo(ctx)
+	}
+	return c.argoRoot != ""
+}
+
+// open opens a values repo or another Argo CD repository, and refuses the flags of the other kind. It also returns the names of
+// the purpose, with each workload or pod replaced by its app. The caller must close the repo.
+func (o *repoOptions) open(ctx context.Context, p purpose) (overrides.Repo, []string, error) {
+	silenceHelm()
+	openFiles, openApps := openTree, o.openPlatformApps
+	if o.isArgoRepo(ctx) {
+		openFiles, openApps = repotree.Open, o.openArgoApps
+	}
+	tree, err := openFiles(cmp.Or(o.argoRoot, o.repo.dir))
+	if err != nil {
+		return overrides.Repo{}, nil, err
+	}
+	repo, apps, err := openApps(ctx, tree, p)
+	if err != nil {
+		tree.Close()
+	}
+	return repo, apps, err
+}
+
+// openToRender is like open for a command without names. Rendering apps makes much garbage on a small heap, so it also tunes
+// the garbage collector.
+func (o *repoOptions) openToRender(ctx context.Context, p purpose) (overrides.Repo, error) {
+	tuneGCForSmallHeap(o.env)
+	repo, _, err := o.open(ctx, p)
+	return repo, err
+}
+
+// openForCompletion opens the repo so that reading it prints nothing, and uses no network. The caller closes it.
+func (o *repoOptions) openForCompletion(ctx context.Context) (overrides.Repo, error) {
+	if err := o.applyInputs(); err != nil {
+		return overrides.Repo{}, err
+	}
+	quiet := o.withoutWarnings()
+	quiet.charts.offline = true
+	quiet.charts.fetch = false
+	quiet.known = &facts.Cluster{}
+	repo, _, err := quiet.open(ctx, purpose{})
+	return repo, err
+}
+
+// withoutWarnings returns a copy of the options that prints nothing to stderr.
+func (o *repoOptions) withoutWarnings() *repoOptions {
+	quiet := *o
+	quiet.streams.ErrOut = io.Discard
+	return &quiet
+}
+
+// newRepo returns what the repos of both kinds have, with only the apps of --app.
+func (o *repoOptions) newRepo(tree *repotree.Tree, apps overrides.Source) (overrides.Repo, error) {
+	deps := workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}
+	repo, err := overrides.Repo{Source: apps, Deps: deps, Tree: tree, Helm: o.helm}.Only(o.argo.apps)
+	if err != nil {
+		return repo, fmt.Errorf("--app: %w", err)
+	}
+	return repo, nil
+}
+
+func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo overrides.Repo, apps []string, err error) {
+	if err := o.refuseArgoFlags("file", "filename", "repo-map", "kube-version", "api-versions"); err != nil {
+		return repo, nil, err
+	}
+	apps, err = o.appsFor(ctx, tree, p.names) // This comes before the cluster is asked, because it can clear -n.
+	if err != nil {
+		return repo, nil, err
+	}
+	if err := o.loadFacts(ctx, tree); err != nil {
+		if !p.onlyLists {
+			return repo, nil, err
+		}
+		o.warnWithoutFacts(tree, err)
+	}
+	repo, err = o.valuesRepo(ctx, tree)
+	if err != nil {
+		return repo, nil, err
+	}
+	repo.Cluster = *o.known
+	repo.ChartOptional = p.chartOptional
+	repo.Writes = p.writes
+	repo.Head = p.clone()
+	return repo, apps, nil
+}
+
+// loadFacts sets o.known to the facts about the cluster, such as its Kubernetes version. It reads them from the
+// recording that the repo names. It asks the live cluster only with --wait, because only then is the current context
+// known to be the app's cluster. Call it before the first use of o.helm.
+func (o *repoOptions) loadFacts(ctx context.Context, tree *repotree.Tree) error {
+	if o.known != nil {
+		return nil
+	}
+	var live facts.Cluster
+	if o.has("wait") {
+		live = o.deps().ClusterFacts(ctx, facts.Flags{})
+	}
+	known, err := o.readRepoFacts(ctx, live, nil, tree)
+	o.known = &known
+	return err
+}
+
+// valuesRepo returns the apps of a values repo with their charts, and without the facts of their cluster.
+func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (overrides.Repo, error) {
+	files, err := tree.Repo(ctx)
+	if err != nil {
+		return overrides.Repo{}, err
+	}
+	repo, err := o.newRepo(tree, overrides.NewPlatformSource(files))
+	if err != nil {
+		return repo, err
+	}
+	repo.ChartsDir = o.charts.dir
+	repo.ChartsCache = o.charts.cacheDir()
+	repo.History = sync.OnceValue(func() *filelog.Log { return o.fileLog(tree.Dir) })
+	// An edit parses the file several times. Each parse can need 60 times the file's size in memory.
+	// So make the garbage collector run more often.
+	repo.BeforeLargeEdit = func() { tuneGC(o.env, 20, 360) }
+	repo.Schemas, err = schemaCache(o.schemaDir)
+	if err != nil || o.skipCharts {
+		return repo, err
+	}
+	if o.loaded == nil {
+		o.loaded, err = o.charts.withOffer()
+		if err != nil {
+			return repo, err
+		}
+	}
+	repo.Charts = o.loaded
+	repo.LocalCharts = o.loaded.cache
+	return repo, nil
+}
+
+func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo overrides.Repo, apps []string, err error) {
+	if err := o.refusePlatformFlags(); err != nil {
+		return repo, nil, err
+	}
+	file, err := o.namedFile(tree)
+	if err != nil {
+		return repo, nil, err
+	}
+	options := o.previewOptions(o.charts, o.argo)
+	options.base.schemaDir = o.schemaDir
+	opened, err := options.openPreview(ctx, source.OpenWorkTree)
+	if err != nil {
+		return repo, nil, err
+	}
+	o.helm = opened.request.Helm
+	index, err := argoapps.Open(ctx, argoapps.Input{Repo: opened.repo, Request: opened.request, Read: tree.Read, File: file})
+	if err != nil {
+		return repo, nil, err
+	}
+	defer func() {
+		if err != nil {
+			index.Close()
+		}
+	}()
+	repo, err = o.newRepo(tree, overrides.NewArgoSource(index))
+	if err != nil {
+		return repo, nil, err
+	}
+	repo.Schemas = opened.request.Schemas
+	repo.Cluster = opened.request.Cluster
+	repo.File = file
+	repo.Head = p.clone()
+	apps, err = overrides.AppsOf(ctx, repo, o.objectNamespace(), p.names)
+	return repo, apps, err
+}
+
+// rootFlags returns the typed flags with which the next command finds the same apps. In a values repo, they mean something else.
+func (c *command) rootFlags() []string {
+	if c.argoRoot == "" {
+		return nil
+	}
+	return typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions")
+}
+
+// stepAfterPush returns the command that follows a push into the cluster, or "" outside App Platform.
+func (c *command) stepAfterPush() string {
+	if c.argoRoot != "" {
+		return ""
+	}
+	return statusCommand
+}
+
+// undoCommand returns the command that takes back a pushed edit.
+func (o *valuesOptions) undoCommand(commit string, edits *overrides.Edits) string {
+	if o.argoRoot != "" {
+		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.pushCommand()
+	}
+	command := history.UndoCommand(commit, edits.Changed()) + " --push"
+	if o.allowImmutable {
+		command += " --allow-immutable"
+	}
+	return command
+}
+
+// notSetAnywhere says that no layer of one or several apps has a key to take back.
+func (c *command) notSetAnywhere(several bool) string {
+	switch {
+	case c.argoRoot != "":
+		return "no value file or inline value sets this"
+	case several:
+		return "the custom files do not set this"
+	}
+	return "the custom file does not set this"
+}
