@@ -201,7 +201,11 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 		return repo, nil, err
 	}
 	o.helm = opened.request.Helm
-	index, err := argoapps.Open(ctx, argoapps.Input{Repo: opened.repo, Request: opened.request, Read: tree.Read, File: file})
+	in := argoapps.Input{Repo: opened.repo, Request: opened.request, Read: tree.Read, File: file}
+	if head := p.clone(); head != nil {
+		in.Committed = head.HeadFile
+	}
+	index, err := argoapps.Open(ctx, in)
 	if err != nil {
 		return repo, nil, err
 	}

@@ -26,6 +26,34 @@ import (
 func TestRepeatedEdits(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel()
+	for kind, setup := range map[string][]string{
+		"values repo": movedSetup,
+		// The value file is optional, so the first edit of replicas creates it.
+		"plain repository": {
+			`cp -R "$CHARTS/charts" . && git remote add public https://git.example.test/core.git`,
+			`sed 's/v1$/main/; s/shop-web/web/' "$INPUTS/live.yaml" >app.yaml`,
+			`printf '      %s\n' 'ignoreMissingValueFiles: true' 'valueFiles: [/web.yaml]' >>app.yaml`,
+			"git add -A && git commit -qm Start",
+		},
+	} {
+		t.Run(kind, func(t *testing.T) {
+			t.Parallel()
+			testRepeatedEdits(t, newEditSite(t, setup), kind == "values repo")
+		})
+	}
+}
+
+// movedSetup holds the lines that make a values repo.
+var movedSetup = []string{
+	`mkdir env && echo "inputs: {charts: $CHARTS}" >.apl.yaml && git add -A && git commit -qm Configure`,
+	`kubectl apl migrate -f "$INPUTS/live.yaml" --backup none --values-repo-url https://git.example.test/values.git --values-revision main`,
+	"echo 'replicaz: 2' >>" + teamCustom + " && git commit -qam Scale",
+}
+
+// needsPlatform matches the commands that only a values repo takes.
+var needsPlatform = regexp.MustCompile(`--rename|--wait|undo`)
+
+func testRepeatedEdits(t *testing.T, site *editSite, isPlatform bool) {
 	const kill = `rm "$0"; kill -KILL $(cat "$SITE/pid"); exit 1`
 	failures := map[string]struct{ hook, script, flags string }{
 		"a kill before the commit": {hook: "values/.git/hooks/pre-commit", script: kill},
@@ -33,7 +61,6 @@ func TestRepeatedEdits(t *testing.T) {
 		"a rejected push":          {hook: "origin.git/hooks/pre-receive", script: `rm "$0"; exit 1`},
 		"a wait that times out":    {flags: " --wait --timeout 1ms"},
 	}
-	site := newEditSite(t)
 	for _, line := range []string{
 		"values web --set replicas=3",
 		"values web --remove 'args[0]'",
@@ -44,6 +71,9 @@ func TestRepeatedEdits(t *testing.T) {
 		"edit web --path replicas",
 		"undo",
 	} {
+		if !isPlatform && needsPlatform.MatchString(line) {
+			continue
+		}
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			good := site.copy(t)
@@ -53,6 +83,9 @@ func TestRepeatedEdits(t *testing.T) {
 				t.Fatal("a good run has pushed no change")
 			}
 			for name, failure := range failures {
+				if !isPlatform && needsPlatform.MatchString(failure.flags) {
+					continue
+				}
 				t.Run(name, func(t *testing.T) {
 					command := "kubectl apl " + line + " --push" + failure.flags
 					failed := site.copy(t)
@@ -84,7 +117,7 @@ func TestRepeatedEdits(t *testing.T) {
 // advisedCommand matches the commands that the error of a push or a wait names to go on.
 var advisedCommand = regexp.MustCompile(`(?m)(?:retry|keep waiting) with (kubectl apl .*)$`)
 
-// editSite is a folder with a clone of a values repo, its remote, and the charts.
+// editSite is a folder with a clone of a repository, its remote, and the charts.
 type editSite struct {
 	t           *testing.T
 	dir, plugin string
@@ -104,13 +137,25 @@ spec:
       - {name: web, image: web, args: {{ toJson .Values.args }}, resources: {{ toJson .Values.resources }} }
 `
 
-const repeatedApplication = `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop-web, namespace: argocd, labels: {otomi.io/app: managed}},
-  spec: {project: default, destination: {server: 'https://kubernetes.default.svc', namespace: shop},
-  source: {repoURL: 'https://git.example.test/core.git', path: charts/web, targetRevision: v1,
-  helm: {releaseName: web, values: '{args: [--a, --b, --c], resources: {limits: {cpu: 1, memory: 1Gi}}}'}}}}
+const repeatedApplication = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop-web, namespace: argocd, labels: {otomi.io/app: managed}}
+spec:
+  project: default
+  destination: {server: 'https://kubernetes.default.svc', namespace: shop}
+  source:
+    repoURL: https://git.example.test/core.git
+    path: charts/web
+    targetRevision: v1
+    helm:
+      releaseName: web
+      values: |
+        args: [--a, --b, --c]
+        resources: {limits: {cpu: 1, memory: 1Gi}}
 `
 
-func newEditSite(t *testing.T) *editSite {
+// newEditSite returns a site whose first commits are made by the lines of a setup.
+func newEditSite(t *testing.T, setup []string) *editSite {
 	t.Helper()
 	core := gittest.New(t)
 	core.Commit(t, map[string]string{
@@ -134,18 +179,15 @@ func newEditSite(t *testing.T) *editSite {
 	s.env = append(core.Environ(), "CHARTS="+core.Dir, "INPUTS="+inputs.Dir, "KUBECONFIG="+filepath.Join(inputs.Dir, "kubeconfig"),
 		"GIT_AUTHOR_NAME=Ada", "GIT_AUTHOR_EMAIL=ada@example.test", "GIT_COMMITTER_NAME=Ada", "GIT_COMMITTER_EMAIL=ada@example.test",
 		`KUBE_EDITOR=sed -i.old s/replicas:.1/replicas:\ 4/`, "TMPDIR="+t.TempDir(), "GOGC=400")
-	if err := os.MkdirAll(filepath.Join(s.dir, "values", "env"), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(s.dir, "values"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	for _, line := range []string{
-		"git init -q --bare -b main --template= ../origin.git && git init -q -b main --template= && git remote add origin ../origin.git",
-		`echo "inputs: {charts: $CHARTS}" >.apl.yaml && git add -A && git commit -qm Configure`,
-		`kubectl apl migrate -f "$INPUTS/live.yaml" --backup none --values-repo-url https://git.example.test/values.git --values-revision main`,
-		"echo 'replicaz: 2' >>" + teamCustom + " && git commit -qam Scale && git push -qu origin main",
-		"kubectl apl values web --set resources.limits.memory=2Gi --push",
-	} {
+	s.mustType("git init -q --bare -b main --template= ../origin.git && git init -q -b main --template= && git remote add origin ../origin.git")
+	for _, line := range setup {
 		s.mustType(line)
 	}
+	s.mustType("git push -qu origin main")
+	s.mustType("kubectl apl values web --set resources.limits.memory=2Gi --push")
 	return s
 }
 
@@ -199,7 +241,7 @@ func (s *editSite) mustType(line string) string {
 
 // pushed returns the files of the remote, and the number of its commits.
 func (s *editSite) pushed() string {
-	return s.mustType("cd ../origin.git && git rev-list --count main && git grep '' main -- env/values")
+	return s.mustType("cd ../origin.git && git rev-list --count main && git grep '' main")
 }
 
 // retry types some lines after a failure. Each succeeds unless it waits, and leaves the remote as wanted.

@@ -173,7 +173,7 @@ func TestRebasedEditIsCheckedAgain(t *testing.T) {
 
 func TestConventionalCommits(t *testing.T) {
 	t.Parallel()
-	s := newEditSite(t)
+	s := newEditSite(t, movedSetup)
 	s.addHook("values/.git/hooks/commit-msg", `head -n 1 "$1" | grep -E '^(fix|revert)(\(.*\))?!?: '`)
 	s.mustType("git tag before")
 	s.mustType("kubectl apl values web --set replicas=3 --push -m 'fix(web)!: scale up\n\nRefs: 12'")

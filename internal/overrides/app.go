@@ -4,9 +4,6 @@
 package overrides
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -17,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -37,8 +33,13 @@ type App struct {
 	Chart *chart.Chart
 	// Layers holds the user-supplied values, lowest precedence first.
 	Layers []Layer
-	// Editable is the index of the layer that takes an edit.
-	Editable int
+	// Managed counts the first layers, which the platform computes. The others are the user's.
+	Managed int
+	// Defaults is the values.yaml of a chart in this repo, where the users of a wrapper chart keep their values. It has no
+	// Document for any other chart.
+	Defaults Layer
+	// EditFile is the file that takes a new key, or else that of the last layer.
+	EditFile string
 	// Cluster is what is known of the cluster that the app is rendered for.
 	Cluster facts.Cluster
 	Rules
@@ -48,6 +49,10 @@ type App struct {
 	// argo is nil for an app of a values repo. For another app, stack is nil unless it is a chart.
 	argo  *argoapps.App
 	stack *argoapps.Stack
+	// parsedByHelm holds the layers that decide which numbers are integers.
+	parsedByHelm []render.Layer
+	// editedDefaults is nil unless an edit has set keys in Defaults.
+	editedDefaults *editedDefaults
 	// cache is nil unless the app is rendered several times without an edit.
 	cache *renderCache
 }
@@ -57,15 +62,6 @@ type renderCache struct {
 	parsed engine.Parsed
 	// output holds the documents of the app as it is, once renderErrors has rendered them.
 	output []chart.Document
-}
-
-// Layer is one source of an app's values: a file, or a field of its Application. Its Document is nil if the file is missing.
-type Layer struct {
-	render.Layer
-	// File is the path of the file that holds the layer.
-	File string
-	// Text is the YAML that an edit of the layer starts from.
-	Text []byte
 }
 
 // Rules holds what the values of an app are read and checked with.
@@ -91,10 +87,7 @@ func (a App) Release() blame.App {
 		return blame.App{}
 	}
 	release := blame.NewApp(a.split(), a.Chart, a.Cluster)
-	release.Rendering = render.WithOptions(release.Rendering, a.Source.HelmOptions()) // An Application can have several charts.
-	if a.stack != nil {
-		release.Rendering = a.stack.Release.Rendering
-	}
+	release.Rendering = render.WithOptions(release.Rendering, a.Source.HelmOptions())
 	release.Values = a.typedForHelm(a.Supplied())
 	release.SkipSchema = true // Checks has better findings for the schema.
 	if a.cache != nil {
@@ -119,14 +112,7 @@ func (a App) Effective() (map[string]any, error) {
 
 // typedForHelm gives user-supplied values the types that Helm parses them to: a number that a parameter sets is an integer.
 func (a App) typedForHelm(supplied map[string]any) map[string]any {
-	if a.stack != nil { // Its layers can be merged into one.
-		return render.WithIntegers(supplied, a.stack.Release.Layers)
-	}
-	var layers []render.Layer
-	for _, layer := range a.Layers {
-		layers = append(layers, layer.Layer)
-	}
-	return render.WithIntegers(supplied, layers)
+	return render.WithIntegers(supplied, a.parsedByHelm)
 }
 
 // applicationName returns the name of the app's Application. If the app has no Application, it returns the name that the
@@ -149,58 +135,3 @@ func (a App) applicationFile() string {
 
 // hasWholeChart reports whether the chart is loaded with all its subcharts. Only then does a render show all objects.
 func (a App) hasWholeChart() bool { return a.Chart != nil && a.Chart.Incomplete() == nil }
-
-// editable returns the layer that takes an edit.
-func (a App) editable() Layer { return a.Layers[a.Editable] }
-
-// withLayer returns a copy of the app in which the layer at index has the given text and parsed values.
-func (a App) withLayer(index int, text []byte, parsed *values.Document) App {
-	a.Layers = slices.Clone(a.Layers)
-	a.Layers[index].Text = text
-	a.Layers[index].Document = parsed
-	return a
-}
-
-// withValues returns a copy of the app whose editable layer has the parsed values, and keeps its text. parsed can be nil.
-func (a App) withValues(parsed *values.Document) App {
-	return a.withLayer(a.Editable, a.editable().Text, parsed)
-}
-
-// withoutPositions frees memory: it returns the app without the line and column numbers of the keys in its editable file.
-// Those numbers take up to 60 times the size of the file.
-func (a App) withoutPositions() App {
-	parsed := a.editable().Document
-	if parsed == nil {
-		return a
-	}
-	return a.withValues(&values.Document{Name: parsed.Name, Values: parsed.Values, MoreDocuments: parsed.MoreDocuments})
-}
-
-// split returns the app as the two documents that the checks take. Managed has the layers below the editable one. Custom is
-// the editable layer, with the values of the later layers merged over it.
-func (a App) split() inventory.App {
-	pair := inventory.App{ID: a.ID, Application: a.Application, Custom: a.editable().Document}
-	below := documentsOf(a.Layers[:a.Editable])
-	switch {
-	case len(below) == 1:
-		pair.Managed = below[0]
-	case len(below) > 1:
-		pair.Managed = values.Overlay(below[len(below)-1].Name, below...)
-	}
-	for _, later := range documentsOf(a.Layers[a.Editable+1:]) {
-		merged := *cmp.Or(pair.Custom, &values.Document{Name: a.editable().File})
-		merged.Values = values.Merge(merged.Values, later.Values)
-		pair.Custom = &merged
-	}
-	return pair
-}
-
-// documentsOf returns the values of each layer that exists.
-func documentsOf(layers []Layer) (documents []*values.Document) {
-	for _, layer := range layers {
-		if layer.Document != nil {
-			documents = append(documents, layer.Document)
-		}
-	}
-	return documents
-}

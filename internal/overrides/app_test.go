@@ -8,27 +8,23 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
 func TestRelease(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		layers   []string
-		editable int
+		layers []string
 		// parameters is the index of the layer that holds the Application's parameters, unless it is 0.
 		parameters int
 		apis       []string
 		want       string
 	}{
-		"the last layer wins":                {layers: []string{"limit: 1", "limit: 2", "limit: 3"}, editable: 2, want: "limit=3"},
-		"also over the editable one":         {layers: []string{"limit: 1", "limit: 2", "limit: 3"}, editable: 1, want: "limit=3"},
-		"the layers below it count too":      {layers: []string{"limit: 1", "banner: hi", "{}"}, editable: 2, want: "limit=1\n    banner=hi"},
-		"a null clears the layers below it":  {layers: []string{"extras: {a: 1}", "extras: null", "extras: {b: 2}"}, editable: 1, want: `"{\"b\":2}"`},
+		"the last layer wins":                {layers: []string{"limit: 1", "limit: 2", "limit: 3"}, want: "limit=3"},
+		"the layers below it count too":      {layers: []string{"limit: 1", "banner: hi", "{}"}, want: "limit=1\n    banner=hi"},
+		"a null clears the layers below it":  {layers: []string{"extras: {a: 1}", "extras: null", "extras: {b: 2}"}, want: `"{\"b\":2}"`},
 		"a number of a file is a float":      {layers: []string{"{}", "limit: 1000000"}, want: "limit=1e+06"},
 		"a number of a parameter is not":     {layers: []string{"{}", "limit: 1000000"}, parameters: 1, want: "limit=1000000"},
 		"the chart sees the cluster's APIs":  {layers: []string{"route: a"}, apis: []string{"example.test/v1"}, want: "route=a"},
@@ -36,10 +32,9 @@ func TestRelease(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := stack(t, tc.layers...)
-			a.Editable = tc.editable
 			a.Cluster.APIVersions = tc.apis
 			if tc.parameters > 0 {
-				a.Layers[tc.parameters].Field = render.FieldParameters
+				a.parsedByHelm = []render.Layer{{Document: a.Layers[tc.parameters].Document, Field: render.FieldParameters}}
 			}
 			_, output, err := a.Release().TryPinned(t.Context())
 			fixture.Check(t, err)
@@ -48,24 +43,6 @@ func TestRelease(t *testing.T) {
 				t.Errorf("no document has %q:\n%v", tc.want, output.Texts)
 			}
 		})
-	}
-}
-
-// An app of any repository can have many layers, and an edit can go to one in the middle.
-func TestEditOfAMiddleLayer(t *testing.T) {
-	t.Parallel()
-	a := stack(t, "replicas: 2\n", "limit: 3\n", "# Ours.\nbanner: hi\n", "seed: "+generated+"\n")
-	a.Editable = 2
-	unedited := phrase.JSON(a.Supplied())
-	for range 2 { // An edit leaves the app as it was, so it can be repeated.
-		edited, err := edit(t.Context(), a, EditRequest{Request: setting("replicas=5")})
-		fixture.Check(t, err)
-		same(t, "the app after the edit", edited.after.Supplied(), fixture.Values(t, "{replicas: 5, limit: 3, banner: hi, seed: "+generated+"}"))
-		same(t, "the written files", pathsOf(edited.files.written()), []string{"2.yaml"})
-		same(t, "the lines", edited.Change.Lines, []origin.Line{{Number: 3, Text: "replicas: 5"}})
-		same(t, "the value's place", edited.Values[0].Origin, origin.Origin{Layer: origin.Custom, File: "2.yaml", Line: 3})
-		same(t, "the app's name", edited.App, "web-prod")
-		same(t, "the app before the edit", phrase.JSON(a.Supplied()), unedited)
 	}
 }
 

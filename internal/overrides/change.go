@@ -147,6 +147,12 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 	}
 	a.edited = documents
 	for _, w := range a.reached {
+		if w.built != nil {
+			if lacking := w.built.Lacks(edited.previewed); lacking != nil {
+				return fmt.Errorf("%s would not get %s, and nothing was written; look for a patch of it in %s", w.Name(), a.shownPath(lacking[0]), a.argo.Source())
+			}
+			continue
+		}
 		if lacking := w.want.Lacks(documents); lacking != nil {
 			return fmt.Errorf("%s would not get %s, and nothing was written; commit or discard the changes of its files", w.Name(), a.shownPath(lacking[0]))
 		}
@@ -157,7 +163,7 @@ func (a *appChange) prove(ctx context.Context, edits *Edits) error {
 // editedObjects returns the documents that the app has after an edit: those of the preview if it has kept them, or else a new render.
 func (a *appChange) editedObjects(ctx context.Context, edited *EditResult) ([]manifest.Text, error) {
 	if edited.previewed == nil {
-		return a.renderWith(ctx, edited.after.Supplied())
+		return a.rendererOf(edited.after)(ctx, edited.after.Supplied())
 	}
 	documents := slices.Clone(edited.previewed)
 	for i := range documents { // The search knows an object by the namespace of the release, which helm.namespace can set.

@@ -32,6 +32,7 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 	var apps []*appChange
 	byApp := map[*renderedApp][]wantedObject{}
 	for _, w := range wanted {
+		w = w.ofChart(ctx)
 		if byApp[w.app] == nil {
 			apps = append(apps, &appChange{renderedApp: w.app})
 		}
@@ -57,7 +58,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 	var changing []wantedObject
 	for _, w := range allowed {
 		wants = append(wants, w.want)
-		if a.platform != nil && w.hasImageAtMirror() {
+		if a.Managed > 0 && w.hasImageAtMirror() {
 			a.atMirrors = append(a.atMirrors, w)
 		}
 		if len(w.want.Fields()) == 0 {

@@ -78,11 +78,11 @@ func readDraft(ctx context.Context, repo Repo, name string, path merge.Path) (Ap
 	if err != nil {
 		return App{}, nil, err
 	}
-	if len(path) == 0 && a.argo != nil {
+	if len(path) == 0 && a.Managed == 0 {
 		return App{}, nil, fmt.Errorf("only App Platform has one file for the overrides of an app; edit an object of %s as KIND/NAME, or one value with --path", a.Name)
 	}
 	if len(path) == 0 {
-		return a, charset.LF(bytes.TrimPrefix(a.editable().Text, []byte(charset.ByteOrderMark))), nil
+		return a, charset.LF(bytes.TrimPrefix(a.last().Text, []byte(charset.ByteOrderMark))), nil
 	}
 	text, err := valueText(ctx, a, path)
 	return a, text, err
@@ -130,7 +130,7 @@ func documentAt(root map[string]any, path merge.Path) ([]byte, error) {
 // editFromSaved returns the edit that gives an app the text that the user has saved. With a path, the text has only that value.
 func editFromSaved(ctx context.Context, a App, path merge.Path, saved []byte) (customedit.Request, error) {
 	if len(path) == 0 {
-		return customedit.Request{Text: encodedLike(saved, a.editable().Text)}, nil
+		return customedit.Request{Text: encodedLike(saved, a.last().Text)}, nil
 	}
 	value, err := parseSavedValue(a.Config.Helm, path, saved)
 	if err != nil {
@@ -202,7 +202,7 @@ func withPlatformChanges(ctx context.Context, a App, path merge.Path) (layers cu
 	if err != nil {
 		return layers, nil, err
 	}
-	if a.argo != nil { // Several layers can set a key, so a value is written even if it is the chart's default.
+	if a.Managed == 0 { // Several layers can set a key, so a value is written even if it is the chart's default.
 		return layers, conflicts, nil
 	}
 	// Below is what the app would get without the user's overrides.

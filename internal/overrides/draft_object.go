@@ -56,10 +56,9 @@ func findObjectsToEdit(ctx context.Context, repo Repo, namespace, name string) (
 	if err != nil {
 		return nil, err
 	}
-	for i := range targets {
-		targets[i] = targets[i].inKustomizedChart(ctx)
-		if owner := targets[i].app; owner.Chart == nil {
-			return nil, fmt.Errorf("%s: %s", targets[i].Name(), owner.argo.WithoutValues())
+	for _, t := range targets {
+		if inChart, _ := t.inKustomizedChart(ctx); inChart.app.Chart == nil {
+			return nil, fmt.Errorf("%s: %s", t.Name(), t.app.argo.WithoutValues())
 		}
 	}
 	return targets, nil

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -56,23 +55,21 @@ type EditResult struct {
 	Changes bool `json:"-"`
 	Sets    bool `json:"-"`
 
-	// before and after are the app on both sides of the edit. Without a chart, they can lack the values of the editable layer.
+	// before and after are the app on both sides of the edit. Without a chart, they can lack the user's values.
 	before, after App
 	files         appFiles
 	hidden        hider
-	// writtenKeys holds the keys that the edit writes to the editable layer.
-	// shownKeys holds the keys whose values the report has.
-	writtenKeys, shownKeys []values.Path
-	clauses                []customedit.Clause
-	choices                state.Choices
+	// writtenKeys holds the keys that the edit writes to the user's values.
+	writtenKeys []values.Path
+	clauses     []customedit.Clause
+	choices     state.Choices
 	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
 	isValid bool
 	// checkFindingCount counts the findings of the checks, which come first in Change. The later findings only describe the edit.
 	checkFindingCount int
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
-	// placed is the stack after the edit, and previewed holds its objects in the preview. Both can be nil.
-	placed    *argoapps.Stack
+	// previewed holds the objects of the app in the preview, or nil.
 	previewed []manifest.Text
 }
 
@@ -82,28 +79,49 @@ type EditedFile struct {
 	Lines []origin.Line `json:"lines"`
 }
 
-// edit makes an edit of an app's editable layer in memory, and checks the values that it leads to.
-func edit(ctx context.Context, before App, request EditRequest) (*EditResult, error) {
-	if err := checkSingleDocument(before.editable(), request); err != nil {
+// placedEdit is an edit that has been written to the texts of an app's layers, and is not checked yet.
+type placedEdit struct {
+	after   App
+	applied *customedit.Edit
+	files   appFiles
+	notes   []string
+	// unplaced is nil unless no layer can take the edit. The app after it then has the new values in a layer without a file.
+	unplaced *unplacedEdit
+}
+
+// placer chooses the layers that take an edit, and edits their texts in memory.
+type placer func(context.Context, App, customedit.Request) (placedEdit, error)
+
+// placeInLast is the placer of an app whose last layer takes every edit.
+func placeInLast(ctx context.Context, before App, request customedit.Request) (placedEdit, error) {
+	after, applied, err := apply(ctx, before, request)
+	if err != nil {
+		return placedEdit{}, err
+	}
+	return placedEdit{after: after, applied: applied, files: filesOf(before, after)}, nil
+}
+
+// edit places an edit in the layers of an app, and checks the app that those layers give.
+func edit(ctx context.Context, before App, request EditRequest, place placer) (*EditResult, error) {
+	if err := checkSingleDocument(before.last(), request); err != nil {
 		return nil, err
 	}
 	hidden := hiderBeforeEdit(ctx, before, request.Request)
 	suspectsBefore := suspectedSecretTexts(before)
-	before = before.withValues(nil) // A large file does not fit in memory twice, so validate parses it again.
-	after, applied, err := apply(ctx, before, request.Request)
+	before = before.unparsed()
+	placed, err := place(ctx, before, request.Request)
 	if err != nil {
 		return nil, err
 	}
-
+	after, applied, unplaced := placed.after, placed.applied, placed.unplaced
 	editedKeys := slices.Concat(applied.Paths, applied.Shown, request.Paths())
-	hidden, newSecrets := hiderAfterEdit(ctx, hidden, after, editedKeys, suspectsBefore)
+	hidden, newSecrets := hiderAfterEdit(ctx, hidden, after.forTrials(), editedKeys, suspectsBefore)
 	if err := checkReason(request.Reason, before.Detector, hidden.texts); err != nil {
 		return nil, err
 	}
-
 	edited := &EditResult{
-		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0,
-		before: before, after: after, files: filesOf(before, after), hidden: hidden,
+		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0, Notes: placed.notes,
+		NoPlace: unplaced.describe(after, hidden), before: before, after: after, files: placed.files, hidden: hidden,
 		writtenKeys: applied.Set, clauses: applied.Clauses, choices: applied.Choices,
 	}
 	if err := edited.check(ctx, request.Request, applied); err != nil {
@@ -136,10 +154,10 @@ func checkReason(reason string, detector *secret.Detector, knownSecrets secret.T
 	return nil
 }
 
-// apply applies a request to the app in memory. It returns the edited app, and the record of what the request did. It does
+// apply applies a request to the app's last layer in memory. It returns the edited app, and the record of what the request did. It does
 // not validate the new values.
 func apply(ctx context.Context, before App, request customedit.Request) (App, *customedit.Edit, error) {
-	layer := before.editable()
+	layer := before.last()
 	request.Chart = before.Chart
 	request.File = layer.File
 	request, err := withChoices(before, request)
@@ -150,7 +168,7 @@ func apply(ctx context.Context, before App, request customedit.Request) (App, *c
 	if err != nil {
 		return App{}, nil, err
 	}
-	after := before.withLayer(before.Editable, applied.Text, applied.App.Custom)
+	after := before.withLayer(len(before.Layers)-1, applied.Text, applied.App.Custom)
 	applied.App.Custom = nil // Only the returned App holds the parsed file, so that withoutPositions can free it.
 	after, err = withRemovals(after, request, applied)
 	return after, applied, err
@@ -168,17 +186,26 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	}
 	var notes []finding.Finding
 	if len(keys) > 0 {
-		notes = e.after.Checks.Notes(e.after.Source, e.after.Chart, e.after.ID, e.after.editable().Document, keys)
+		after := e.after.forTrials()
+		notes = after.locate(after.Checks.Notes(after.Source, after.Chart, after.ID, after.custom(), keys))
 	}
 	notes = append(notes, leftInConsole(e.after, slices.Concat(request.Unset, applied.Unset))...)
-	e.shownKeys = slices.Concat(shown, request.Unset, applied.Unset)
-	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return e.reportValues(ctx, e.shownKeys) })
+	shownKeys := slices.Concat(shown, request.Unset, applied.Unset)
+	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return e.reportValues(ctx, shownKeys) })
 	if err != nil {
 		return err
 	}
 	e.Report = report
 	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.hidden)}
-	if e.after.Chart != nil {
+	for _, f := range e.files.furtherLayers() {
+		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.hidden)})
+	}
+	switch {
+	case e.NoPlace != nil: // No file has the new values.
+		e.Change.Refused = true
+		e.Values = []origin.Leaf{}
+		e.Removed = nil
+	case e.after.Chart != nil:
 		e.validate(ctx, applied)
 	}
 	if !e.Change.Refused {
@@ -192,13 +219,13 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 // neither defines nor reads it. Finding out what the chart reads takes a render, which is not needed if the chart defines
 // all the keys.
 func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*origin.Report, error) {
-	undefined := undefinedKeys(prunedTo(e.after, keys))
+	undefined := undefinedKeys(prunedTo(e.after.forTrials(), keys))
 	report, err := traceAt(e.after, e.hidden, keys, undefined)
 	if err != nil {
 		return nil, err
 	}
 	e.after = e.after.withoutPositions() // Free memory first, because a render copies the values twice.
-	unread := keysOf(unreadKeys(ctx, e.after, undefined))
+	unread := keysOf(unreadKeys(ctx, e.after.forTrials(), undefined))
 	isRead := func(key origin.Key) bool {
 		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
 		return !slices.ContainsFunc(unread, hasSamePath)

@@ -34,7 +34,7 @@ func TestEditChecksValues(t *testing.T) {
 		"a null that removes a default is none":      {request: setting("metrics.path=null")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request})
+			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request}, placeInLast)
 			fixture.Check(t, err)
 			same(t, "the findings", remarks(edited.Change.Findings), tc.want)
 			var unknown []string
@@ -68,7 +68,7 @@ func TestEditHidesSecrets(t *testing.T) {
 		"also in a large file":                       {text: named + long, request: setting("env[0].name=LEVEL")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request})
+			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request}, placeInLast)
 			fixture.Check(t, err)
 			same(t, "the new secrets", edited.NewSecrets, tc.newSecrets)
 			same(t, "changes", edited.Changes, true)
@@ -92,7 +92,7 @@ func TestEditFails(t *testing.T) {
 		"a key cannot stand below a scalar": {text: "limit: 1\n", request: EditRequest{Request: setting("limit.a=1")}, want: "0.yaml:1:1: cannot set limit.a"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := edit(t.Context(), stack(t, tc.text).withoutPositions(), tc.request)
+			_, err := edit(t.Context(), stack(t, tc.text).withoutPositions(), tc.request, placeInLast)
 			failsAs(t, err, tc.want)
 		})
 	}

@@ -3,6 +3,7 @@ package overrides
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
@@ -113,7 +114,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 	edits := newEdits(request)
 	edits.source = r.Source
 	hasSeveralApps := len(plans) > 1
-	var editedTexts map[string][]byte // Outside a values repo, several apps can edit one file.
+	editedTexts := map[string][]byte{} // Outside a values repo, several apps can edit one file.
 	for i := range plans {
 		planned := plans[i]
 		plans[i] = plannedEdit{} // The edit frees the parsed file, unless something else holds it.
@@ -130,9 +131,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 			edits.LeftAlone = append(edits.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: edited.Unknown[0].Reason})
 		default:
 			edits.Apps = append(edits.Apps, edited)
-			if edited.Changes && edited.placed != nil {
-				editedTexts = edited.placed.Edited
-			}
+			maps.Copy(editedTexts, edited.acceptedTexts())
 		}
 	}
 	joinFiles(edits.Apps)

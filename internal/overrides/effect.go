@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// maxPreviewed is the largest editable layer, in bytes, whose edit is previewed. The preview holds both sides in memory.
+// maxPreviewed is the largest file, in bytes, whose edit is previewed. The preview holds both sides in memory.
 const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
@@ -13,6 +14,8 @@ type file struct {
 	before, after []byte
 	// hasManifests is true for the file of an Application, which can have several documents.
 	hasManifests bool
+	// hasChoices is true for overrides.yaml, which is no layer.
+	hasChoices bool
 }
 
 func (f file) differs() bool { return !bytes.Equal(f.before, f.after) }
@@ -24,7 +27,7 @@ func (f file) has(text []byte) bool {
 
 // appFiles holds the files that an edit of an app has read.
 type appFiles struct {
-	// owned holds the files that the user maintains: that of the editable layer, and overrides.yaml.
+	// owned holds the files that the user maintains: those of the user's layers, and overrides.yaml.
 	owned []file
 	// otherLayers holds the files of the other layers. The removal of a key changes the managed file among them.
 	otherLayers []file
@@ -40,7 +43,7 @@ func filesOf(before, after App) appFiles {
 	files := appFiles{application: before.applicationFile()}
 	for i, layer := range before.Layers {
 		edited := file{path: layer.File, before: layer.Text, after: after.Layers[i].Text}
-		if i == before.Editable {
+		if i >= before.Managed {
 			files.owned = append(files.owned, edited)
 		} else {
 			files.otherLayers = append(files.otherLayers, edited)
@@ -52,12 +55,17 @@ func filesOf(before, after App) appFiles {
 	return files
 }
 
-// editable returns the file of the editable layer. Outside a values repo, that is the first file that changes, if any does.
+// editable returns the custom file. Outside a values repo, that is the first file that changes, if any does.
 func (f appFiles) editable() file {
 	if len(f.owned) == 0 {
 		return file{}
 	}
 	return f.owned[0]
+}
+
+// furtherLayers returns the files of the edited layers after the first.
+func (f appFiles) furtherLayers() []file {
+	return group.Where(f.owned[min(1, len(f.owned)):], func(other file) bool { return !other.hasChoices })
 }
 
 // judgedBy returns the files and folders that the verdict on the edit depends on.
@@ -100,4 +108,37 @@ func pathsOf(files []file) (paths []string) {
 }
 
 // UserFiles returns the files in which the user keeps the values of the app.
-func (a App) UserFiles() []string { return pathsOf(filesOf(a, a).owned) }
+func (a App) UserFiles() []string {
+	a.Layers = a.withDefaults()
+	return pathsOf(filesOf(a, a).owned)
+}
+
+// joinFiles gives each file that several apps edit, one after the other, the text before the first edit and that after the last.
+func joinFiles(edits []*EditResult) {
+	whole := map[string]file{}
+	for _, edited := range edits {
+		for _, f := range edited.files.owned {
+			if first, isKnown := whole[f.path]; isKnown {
+				f.before = first.before
+			}
+			whole[f.path] = f
+		}
+	}
+	for _, edited := range edits {
+		for i, f := range edited.files.owned {
+			edited.files.owned[i] = whole[f.path]
+		}
+	}
+}
+
+// acceptedTexts returns the new text of each file that an edit writes, or nil if the edit is refused.
+func (e *EditResult) acceptedTexts() map[string][]byte {
+	if !e.Changes {
+		return nil
+	}
+	texts := map[string][]byte{}
+	for _, f := range e.files.owned {
+		texts[f.path] = f.after
+	}
+	return texts
+}

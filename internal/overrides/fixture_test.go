@@ -69,10 +69,10 @@ type onlyWeb struct{}
 
 func (onlyWeb) Chart(context.Context, chart.Source) (*chart.Chart, error) { return webChart(), nil }
 
-// stack returns an app of no platform. It has a layer for each text, named 0.yaml, 1.yaml and so on, and the last is editable.
+// stack returns an app of no platform. It has a layer for each text, named 0.yaml, 1.yaml and so on, and the first of several is managed.
 func stack(t *testing.T, texts ...string) App {
 	t.Helper()
-	a := App{Name: "web-prod", ID: app.ID{Namespace: "shop", Release: "web"}, Chart: webChart(), Editable: len(texts) - 1}
+	a := App{Name: "web-prod", ID: app.ID{Namespace: "shop", Release: "web"}, Chart: webChart(), Managed: min(len(texts)-1, 1)}
 	a.Application = fixture.Application(t, fmt.Sprintf(applicationText, "shop", "web"))
 	a.Source = fixture.Must(a.Application.ChartSource())
 	a.Rules = NewRules(&config.Config{}, schema.NewCache(nil), &blame.Repo{})
@@ -80,6 +80,7 @@ func stack(t *testing.T, texts ...string) App {
 		name := fmt.Sprintf("%d.yaml", i)
 		a.Layers = append(a.Layers, Layer{Layer: render.Layer{Document: fixture.Document(t, name, text)}, File: name, Text: []byte(text)})
 	}
+	a.EditFile = a.last().File
 	return a
 }
 

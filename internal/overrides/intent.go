@@ -35,7 +35,7 @@ type intent struct {
 	// app is the app after the edit.
 	app           App
 	before, after blame.App
-	// written holds the leaves that the edit writes to the editable layer.
+	// written holds the leaves that the edit writes to the user's values.
 	written []values.Leaf
 }
 
@@ -52,22 +52,24 @@ func checkIntent(ctx context.Context, before, after App, applied *customedit.Edi
 	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, applied.Removed), i.newMaps(ctx))
 }
 
-// leavesAt returns the leaves that the editable layer has at or below some keys.
+// leavesAt returns the leaves that the user's values have at or below some keys.
 func leavesAt(a App, keys []values.Path) (leaves []values.Leaf) {
+	custom := a.custom()
 	for _, key := range keys {
-		if value, isSet := values.Lookup(a.editable().Values, key); isSet {
+		if value, isSet := values.Lookup(custom.Values, key); isSet {
 			leaves = append(leaves, values.Leaves(value, key)...)
 		}
 	}
 	return leaves
 }
 
-// findingAt returns a finding about a key of the editable layer.
+// findingAt returns a finding about a key of the user's values.
 func findingAt(a App, key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
-	return finding.Finding{
-		Rule: rule, Severity: severity, App: a.Name, File: a.editable().File, Path: state.ShownKey(a.Detector, key).String(),
+	f := finding.Finding{
+		Rule: rule, Severity: severity, App: a.Name, File: a.EditFile, Path: state.ShownKey(a.Detector, key).String(),
 		Message: message, Next: next,
 	}
+	return a.locate([]finding.Finding{f})[0]
 }
 
 // changedObjects renders before and after, and returns the old and the new version of the objects that differ. It returns

@@ -15,7 +15,7 @@ import (
 
 // invalidKeys returns the overrides for which validate reports that Argo CD cannot sync the app.
 func invalidKeys(ctx context.Context, a App) (keys []state.InvalidKey) {
-	if a.editable().Document == nil {
+	if a.custom() == nil {
 		return nil
 	}
 	found := errorsOfLayer(a, checkSchema(ctx, a))
@@ -30,12 +30,12 @@ func invalidKeys(ctx context.Context, a App) (keys []state.InvalidKey) {
 	return keys
 }
 
-// errorsOfLayer keeps the errors that the editable layer causes.
+// errorsOfLayer keeps the errors that the user's values cause.
 func errorsOfLayer(a App, found []finding.Finding) []finding.Finding {
-	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity != finding.Error || f.File != a.editable().File })
+	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity != finding.Error || f.File != a.EditFile })
 }
 
-// renderErrors returns the errors that the editable layer causes in a render: a template that fails, or else the objects
+// renderErrors returns the errors that the user's values cause in a render: a template that fails, or else the objects
 // that the API server would refuse.
 func renderErrors(ctx context.Context, a App) []finding.Finding {
 	checker := newChecker(a, recreatingServer{&apicheck.Server{}})

@@ -28,8 +28,7 @@ type LeftOutApp struct {
 
 // whyLeftOut returns why the workloads of an app cannot be listed, or nil if they can. A finder must have tried to render it.
 func whyLeftOut(ctx context.Context, ref Ref, c *candidate) *LeftOutApp {
-	isUnreadable := c.app.Name == ""
-	if isUnreadable || (c.app.argo != nil && c.app.Chart == nil) {
+	if c.app.Layers == nil { // It is unreadable, or no chart.
 		return leftOutFor(ref, c.err)
 	}
 	for _, layer := range c.app.Layers {

@@ -66,7 +66,7 @@ func newPlatformApp(parsed inventory.App, files inventory.Repo, log func() *file
 	}
 	choices, _ := files.Read(platform.OverridesFile(parsed.ID)) // The file is optional, and state.Load reports other errors.
 	return App{
-		Name: parsed.ID.String(), ID: parsed.ID, Application: parsed.Application, Layers: []Layer{managed, custom}, Editable: customLayer,
+		Name: parsed.ID.String(), ID: parsed.ID, Application: parsed.Application, Layers: []Layer{managed, custom}, Managed: 1, EditFile: custom.File,
 		platform: &platformApp{files: files, history: log, choices: choices},
 	}, nil
 }
@@ -149,7 +149,7 @@ func choicesFile(before, after App) (file, bool) {
 	if before.platform == nil {
 		return file{}, false
 	}
-	return file{path: platform.OverridesFile(before.ID), before: before.platform.choices, after: after.platform.choices}, true
+	return file{path: platform.OverridesFile(before.ID), before: before.platform.choices, after: after.platform.choices, hasChoices: true}, true
 }
 
 // ChoicesChange describes an edited overrides.yaml.
@@ -212,15 +212,15 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 		text, _, err := repo.FileAt(ctx, commit, file)
 		return text, err
 	}
-	text, err := read(a.editable().File)
+	text, err := read(a.EditFile)
 	if err != nil {
 		return App{}, err
 	}
-	overrides, err := parser.Skim(a.editable().File, text)
+	overrides, err := parser.Skim(a.EditFile, text)
 	if err != nil {
 		return App{}, err
 	}
-	a = a.withLayer(a.Editable, text, overrides)
+	a = a.withLayer(customLayer, text, overrides)
 	if a.platform == nil {
 		return a, nil
 	}

@@ -2,7 +2,6 @@ package overrides
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -36,8 +34,6 @@ type renderedApp struct {
 	edited []manifest.Text
 	// maskedObjects caches the results of masked.
 	maskedObjects map[manifest.ID]map[string]any
-	// tried is the app whose editable layer takes the edits that a search tries.
-	tried App
 	// kustomized caches the charts of inKustomizedChart.
 	kustomized []*renderedApp
 }
@@ -45,10 +41,10 @@ type renderedApp struct {
 // render renders an app for a search. It returns an error if an Application of the platform has inline values, because
 // those values win over the value files.
 func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
-	if a.argo != nil && a.Chart == nil {
+	if a.Layers == nil {
 		return r.renderWithoutChart(ctx, a)
 	}
-	if fields := inlineValues(a.Source); len(fields) > 0 && a.platform != nil {
+	if fields := inlineValues(a.Source); len(fields) > 0 {
 		return nil, fmt.Errorf("helm.%s in its Application wins over the value files; run kubectl apl validate", fields[0])
 	}
 	release := a.Release()
@@ -57,8 +53,17 @@ func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
 	if err != nil {
 		return nil, err
 	}
-	tried, err := a.merged()
-	return &renderedApp{App: a, repo: r, input: input, output: output, tried: tried, maskedObjects: map[manifest.ID]map[string]any{}}, err
+	return &renderedApp{App: a, repo: r, input: input, output: output, maskedObjects: map[manifest.ID]map[string]any{}}, nil
+}
+
+// renderWithoutChart returns the objects of an app that Kustomize, Jsonnet or plain manifests yield.
+func (r Repo) renderWithoutChart(ctx context.Context, a App) (*renderedApp, error) {
+	rendered := &renderedApp{App: a, repo: r}
+	rendered.input.Namespace = a.argo.Namespace()
+	rendered.input.Engine.Parsed = &engine.Parsed{}
+	var err error
+	rendered.output.Texts, err = a.argo.Objects(ctx)
+	return rendered, err
 }
 
 // renderWith renders the app with other user-supplied values.
@@ -141,7 +146,7 @@ func (r *renderedApp) markers() (marker.Release, error) {
 // searcher returns the input of a search for keys.
 func (r *renderedApp) searcher() (keysearch.Release, error) {
 	release, err := r.markers()
-	return keysearch.Release{Release: release, Trees: r.trees, Edited: r.valuesWith}, err
+	return keysearch.Release{Release: release, Trees: r.trees, Edited: r.trial}, err
 }
 
 // trees returns the parsed templates of the app's chart. If they were dropped to save memory, a render parses them again.
@@ -156,36 +161,21 @@ func (r *renderedApp) trees(ctx context.Context, template string) (engine.Trees,
 	return parsed.TreesWith(template)
 }
 
-// valuesWith returns the user-supplied values that the app would have with some edits. It returns an error if they break the
-// chart's schema, or if apl-operator would revert them.
-func (r *renderedApp) valuesWith(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error) {
-	request := customedit.Request{Helm: r.Config.Helm}
-	request.Add(edits...)
-	after, _, err := apply(ctx, r.tried, request)
+// trial returns the values and the chart that the app would have with some edits.
+func (r *renderedApp) trial(ctx context.Context, edits []customedit.ItemEdit) (keysearch.Trial, error) {
+	after, err := r.repo.Try(ctx, r.App, edits)
 	if err != nil {
-		return nil, err
+		return keysearch.Trial{}, err
 	}
-	for _, f := range newlyReverted(r.tried, after) {
-		if f.Severity == finding.Error {
-			return nil, errors.New(f.Message + "; " + f.Next)
-		}
-	}
-	violations := schemaErrors(ctx, after)
-	if len(violations) > 0 {
-		earlier := schemaErrors(ctx, r.tried)
-		violations = slices.DeleteFunc(violations, func(text string) bool { return slices.Contains(earlier, text) })
-	}
-	if len(violations) > 0 {
-		return nil, fmt.Errorf("the chart's schema refuses %s", violations[0])
-	}
-	return after.Supplied(), nil
+	return keysearch.Trial{Supplied: after.Supplied(), Render: r.rendererOf(after)}, nil
 }
 
-func schemaErrors(ctx context.Context, a App) (texts []string) {
-	for _, f := range checkSchema(ctx, a) {
-		if f.Severity == finding.Error {
-			texts = append(texts, phrase.Join(": ", f.Path, f.Message))
-		}
+// rendererOf returns renderWith for an edited app, which has another chart if the edit has changed its values.yaml.
+func (r *renderedApp) rendererOf(edited App) func(context.Context, map[string]any) ([]manifest.Text, error) {
+	if edited.Chart == r.Chart {
+		return r.renderWith
 	}
-	return texts
+	other := &renderedApp{App: edited, input: r.input}
+	other.input.Chart = edited.Chart
+	return other.renderWith
 }

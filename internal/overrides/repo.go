@@ -115,7 +115,7 @@ func (r Repo) appToEdit(ctx context.Context, name string) (App, error) {
 	if err != nil {
 		return App{}, err
 	}
-	if len(a.editable().Text) > largeFile && r.BeforeLargeEdit != nil {
+	if len(a.last().Text) > largeFile && r.BeforeLargeEdit != nil {
 		r.BeforeLargeEdit()
 	}
 	return a.withoutPositions(), nil

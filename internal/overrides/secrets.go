@@ -1,6 +1,7 @@
 package overrides
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -10,7 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -58,7 +61,7 @@ func keyNames(detector *secret.Detector, keys []values.Path) (names []string) {
 func everyKey() []values.Path { return []values.Path{nil} }
 
 // generatedSecrets returns the values that look generated, such as random passwords, and that end up in a rendered Secret.
-// It searches the whole editable layer, and the lower layers only at keys. If the app does not render, it returns every
+// It searches all the user's values, and the lower layers only at keys. If the app does not render, it returns every
 // value that may be secret, and isKnown is false.
 func generatedSecrets(ctx context.Context, a App, keys []values.Path) (found []marker.Value, isKnown bool) {
 	return secretvalues.Find(ctx, a.searchedForSecrets(), a.Release().Input, keys)
@@ -83,7 +86,7 @@ func hiderForAll(ctx context.Context, a App) hider {
 func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
-	if parsed := a.editable().Document; parsed != nil {
+	if parsed := a.custom(); parsed != nil {
 		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
 		return hidden.with(a.Detector.Texts(parsed.Values))
 	}
@@ -97,11 +100,11 @@ func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) hid
 func hiderAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)
-	hidden = hidden.with(words, secretvalues.Texts(generated))
+	hidden = hidden.with(words, secretvalues.Texts(generated), after.overriddenSecrets())
 	if len(generated) == 0 || !isKnown {
 		return hidden, nil
 	}
-	scanned := after.Detector.Texts(after.editable().Values)
+	scanned := after.Detector.Texts(after.custom().Values)
 	for _, value := range generated {
 		if !inGit[value.Text()] && !scanned.In(value.Text()) {
 			newSecrets = append(newSecrets, hidden.text(after.Detector.MaskPath(value.Path).String()))
@@ -113,14 +116,32 @@ func hiderAfterEdit(ctx context.Context, hidden hider, after App, edited []value
 // suspectedSecretTexts returns the set of the values in an app's layers that look generated, such as random passwords.
 func suspectedSecretTexts(a App) map[string]bool {
 	texts := map[string]bool{}
-	documents := documentsOf(a.Layers)
-	if a.stack != nil {
-		documents = append(documents, &values.Document{Values: a.stack.Layers[0].Values}) // It can be the chart's values.yaml.
-	}
-	for _, parsed := range documents {
+	for _, parsed := range documentsOf(a.withDefaults()) {
 		for _, value := range secretvalues.Generated(parsed.Values) {
 			texts[value.Text()] = true
 		}
+	}
+	return texts
+}
+
+// searchedForSecrets returns the values in which a report looks for secrets. They include the Defaults.
+func (a App) searchedForSecrets() inventory.App {
+	pair := a.split()
+	pair.Managed = cmp.Or(pair.Managed, a.Defaults.Document)
+	return pair
+}
+
+// overriddenSecrets returns the secrets that one of the user's layers has, and that the merged values may lack. No render shows
+// whether an overridden value is secret, so each one that looks generated counts.
+func (a App) overriddenSecrets() (texts secret.Texts) {
+	if a.holdsPositions() { // Nothing overrides that one file.
+		return nil
+	}
+	supplied := a.Supplied()
+	for _, layer := range a.own() {
+		isApplied := func(v marker.Value) bool { return !tree.Differs(layer.Values, supplied, v.Path) }
+		overridden := slices.DeleteFunc(secretvalues.Suspects(layer.Values), isApplied)
+		texts = slices.Concat(texts, a.Detector.Texts(layer.Values), secretvalues.Texts(overridden))
 	}
 	return texts
 }

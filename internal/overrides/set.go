@@ -42,9 +42,6 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 	if err != nil {
 		return nil, err
 	}
-	for i, t := range targets {
-		targets[i] = t.inKustomizedChart(ctx)
-	}
 	wanted, err := wantedBy(request.Change, targets)
 	if err != nil && len(missed) > 0 { // The workloads can be in an app that does not render.
 		return nil, errors.New(missed[0].Reason)

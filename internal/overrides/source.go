@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
@@ -20,6 +21,9 @@ type Ref struct {
 	Name, Application string
 	// Namespace is that of the app's destination.
 	Namespace string
+
+	// isChart tells an entry of helmCharts from its kustomization, which can have the same name.
+	isChart bool
 }
 
 // Source has all that differs between a values repo and any other Argo CD repository: where the apps and their layers come
@@ -52,6 +56,8 @@ type Source interface {
 	searchKeys(ctx context.Context, r Repo, query editor.Query) (*editor.KeyList, error)
 	// edit makes and checks the edit of one app. The earlier apps of the same command have edited some files already.
 	edit(ctx context.Context, r Repo, a App, request EditRequest, earlier map[string][]byte) (*EditResult, error)
+	// try returns an app with the chart and the values that an edit would give it. It checks nothing, and needs no place for the edit.
+	try(ctx context.Context, r Repo, a App, request customedit.Request) (App, error)
 	// preview returns how to open the repository for the preview of some edits, and what to ask of that preview.
 	preview(ctx context.Context, r Repo, edits []*EditResult, hasEarlierCommits bool) (source.Options, preview.Request)
 	// isListedAs reports whether an entry of that preview is that of an app.

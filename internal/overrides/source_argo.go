@@ -32,7 +32,7 @@ type argoSource struct {
 // NewArgoSource returns the Source of any Argo CD repository. It takes over the index, which Repo.Close closes.
 func NewArgoSource(index *argoapps.Index) Source {
 	s := argoSource{index: index, apps: index.Apps, byRef: map[Ref]*argoapps.App{}}
-	for _, a := range index.Apps {
+	for _, a := range slices.Concat(index.Apps, argoapps.ChartsAmong(index.Apps...)) {
 		s.byRef[refOfApp(a)] = a
 	}
 	return s
@@ -60,7 +60,7 @@ func (s argoSource) list(names []string, namespace string) ([]*argoapps.App, err
 }
 
 func refOfApp(a *argoapps.App) Ref {
-	return Ref{Name: a.Name, Application: a.Pair.Name(), Namespace: a.Namespace()}
+	return Ref{Name: a.Name, Application: a.Pair.Name(), Namespace: a.Namespace(), isChart: a.IsChart()}
 }
 
 func refsOfApps(apps []*argoapps.App) (refs []Ref) {
@@ -101,11 +101,6 @@ func (s argoSource) Similar(name string) string {
 // the first that is found need not be the one that is meant.
 func (argoSource) Likeliest(_, _ string) [][]Ref { return nil }
 
-// Load implements Source.
-func (s argoSource) Load(_ context.Context, r Repo, ref Ref) (App, error) {
-	return r.loadArgoApp(s.byRef[ref])
-}
-
 // Export implements Source.
 func (argoSource) Export(ctx context.Context, _ Repo, a App, id manifest.ID) ([]export.App, error) {
 	return a.argo.Export(ctx, id)
@@ -113,7 +108,7 @@ func (argoSource) Export(ctx context.Context, _ Repo, a App, id manifest.ID) ([]
 
 // searchKeys takes the merged values of an app's layers for its custom ones.
 func (s argoSource) searchKeys(ctx context.Context, r Repo, query editor.Query) (*editor.KeyList, error) {
-	charts := group.Where(s.apps, (*argoapps.App).IsChart)
+	charts := argoapps.ChartsAmong(s.apps...)
 	if len(query.Apps) > 0 {
 		charts = group.Where(charts, func(a *argoapps.App) bool { return slices.Contains(query.Apps, a.Name) })
 	}
@@ -133,11 +128,6 @@ func (s argoSource) searchKeys(ctx context.Context, r Repo, query editor.Query) 
 	}
 	result.Sort()
 	return result, nil
-}
-
-func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, earlier map[string][]byte) (*EditResult, error) {
-	request.Mirrors = nil // No layer follows another.
-	return r.editStack(ctx, a, request, earlier)
 }
 
 // preview also has the objects of each edited app recorded, because a generator or a parent chart can read an edited file too.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
@@ -91,8 +92,13 @@ func (platformSource) searchKeys(ctx context.Context, r Repo, query editor.Query
 
 func (platformSource) edit(ctx context.Context, r Repo, a App, request EditRequest, _ map[string][]byte) (*EditResult, error) {
 	id := a.ID // The edit frees the parsed file, unless something else holds the app.
-	edited, err := edit(ctx, a, request)
+	edited, err := edit(ctx, a, request, placeInLast)
 	return edited, r.explainUncommitted(id, err)
+}
+
+func (platformSource) try(ctx context.Context, _ Repo, a App, request customedit.Request) (App, error) {
+	after, _, err := apply(ctx, a, request)
+	return after, err
 }
 
 func (s platformSource) preview(_ context.Context, r Repo, edits []*EditResult, hasEarlierCommits bool) (source.Options, preview.Request) {

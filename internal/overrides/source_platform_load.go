@@ -93,7 +93,7 @@ func (r Repo) checkValueFiles(a App, files []string) error {
 		switch {
 		case renamed == "":
 			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; run kubectl apl validate", layer.File)
-		case r.Writes && i == a.Editable:
+		case r.Writes && i == customLayer:
 			return fmt.Errorf("%s is missing, and %s may hold its overrides; rename that file, or remove it", layer.File, renamed)
 		default:
 			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; %s is not read: rename it", layer.File, renamed)

@@ -25,10 +25,12 @@ type Target struct {
 	parts    []string
 	app      *renderedApp
 	template string
+	// builtName is the KIND/NAME that a kustomization gives the object of its chart, or "".
+	builtName string
 }
 
 // Name returns the object's KIND/NAME.
-func (t Target) Name() string { return t.app.objectName(t.Object.ID) }
+func (t Target) Name() string { return cmp.Or(t.builtName, t.app.objectName(t.Object.ID)) }
 
 // part returns the first of the target's parts.
 func (t Target) part() string {

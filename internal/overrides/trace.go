@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxTraced is the largest editable layer, in bytes, for which an edit traces the origin of every value.
+// maxTraced is the largest custom file, in bytes, for which an edit traces the origin of every value.
 const maxTraced = 128 << 10
 
 // traceAll reports all values of an app.
@@ -23,11 +23,7 @@ func traceAll(ctx context.Context, a App, hidden hider) (*origin.Report, error) 
 // trace returns a report of an app's values, each with its file and line. unknown holds the findings about keys that the
 // chart does not know, which the report lists too.
 func trace(a App, hidden hider, unknown []finding.Finding) (*origin.Report, error) {
-	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: keysOf(unknown)}
-	if isMerged := a.editable().File == mergedFile; a.stack != nil && !isMerged {
-		in.Stack = a.userLayers()
-		locateKeys(in.Unknown, a.stack)
-	}
+	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: keysOf(a.locate(unknown)), Stack: a.originLayers()}
 	if a.Chart != nil {
 		in.Folder = cmp.Or(a.Source.Path, a.Chart.Name())
 	}
@@ -43,6 +39,21 @@ func trace(a App, hidden hider, unknown []finding.Finding) (*origin.Report, erro
 	return report, nil
 }
 
+// originLayers returns the layers that package origin cannot locate by their documents.
+func (a App) originLayers() (layers []origin.Source) {
+	for _, layer := range a.Layers {
+		if layer.Position == nil {
+			continue
+		}
+		lineOf := func(key values.Path) int {
+			line, _ := layer.Position(key)
+			return line
+		}
+		layers = append(layers, origin.Source{Values: layer.Values, File: layer.File, Field: layer.Field, Line: lineOf})
+	}
+	return layers
+}
+
 // dropRepeatedOrigins keeps a value from overriding itself. Helm passes a wrapper chart's value for a nested subchart down twice.
 func dropRepeatedOrigins(leaves []origin.Leaf) {
 	for i, leaf := range leaves {
@@ -55,7 +66,7 @@ func dropRepeatedOrigins(leaves []origin.Leaf) {
 
 // traceAt is like trace, but reports only the values at or below some keys.
 func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
-	if len(a.editable().Text) > maxTraced {
+	if len(a.last().Text) > maxTraced && a.holdsPositions() {
 		return traceLarge(a, hidden, keys, unknown)
 	}
 	report, err := trace(a, hidden, unknown)
@@ -71,11 +82,11 @@ func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding)
 func traceLarge(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	prunedApp := prunedTo(a, withSubchartSwitches(a, keys))
 	// The report keeps the pruned document alive. Emptying the document frees its large table of line numbers.
-	defer func() { *prunedApp.editable().Document = values.Document{} }()
+	defer func() { *prunedApp.custom() = values.Document{} }()
 
 	// Look for secrets in the whole app, because a dropped key can mark its sibling as secret.
 	secrets := mask.Find(a.Detector, a.Supplied())
-	secretTexts := a.Detector.Texts(a.editable().Values)
+	secretTexts := a.Detector.Texts(a.custom().Values)
 
 	report, err := trace(prunedApp, hidden.with(secretTexts), unknown)
 	if err != nil {
@@ -105,9 +116,9 @@ func maskSecretValues(report *origin.Report, secrets mask.Secrets) {
 	}
 }
 
-// prunedTo returns the app with a copy of its editable layer that has only the values at or below some keys.
+// prunedTo returns the app with a copy of the user's values that has only those at or below some keys.
 func prunedTo(a App, keys []values.Path) App {
-	part := *a.editable().Document
+	part := *a.custom()
 	part.Values = pruned(part.Values, keys)
 	return a.withValues(&part)
 }

@@ -9,12 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// undefinedKeys returns a finding for each key of the editable layer that neither the chart nor a lower layer defines.
+// undefinedKeys returns a finding for each key of the user's values that neither the chart nor a lower layer defines.
 func undefinedKeys(a App) []finding.Finding {
-	if a.Chart == nil || a.editable().Document == nil {
+	if a.Chart == nil || a.custom() == nil {
 		return nil
 	}
-	return a.Checks.Unknown(a.Chart, a.ID, a.split().Managed, a.editable().Document)
+	return a.Checks.Unknown(a.Chart, a.ID, a.split().Managed, a.custom())
 }
 
 // unreadKeys narrows the result of undefinedKeys to the keys that no template reads. It renders the app to find out.

@@ -1,7 +1,6 @@
 package overrides
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -21,21 +20,22 @@ func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.M
 // validate checks the edited values, and stores the new warnings and errors in e.Change.Findings. A new error refuses
 // the edit.
 func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
-	e.after = e.after.withValues(nil) // The checks parse the text again, and a large file does not fit in memory twice.
-	before, oldFindings := checkText(ctx, e.before)
+	e.after = e.after.unparsed()
+	isEdited := func(layer Layer) bool { return slices.Contains(pathsOf(e.files.owned), layer.File) }
+	before, oldFindings := checkValues(ctx, e.before, isEdited)
 	e.before = before.withoutPositions() // frees the line numbers, which take much memory
 	isOld := map[findingKey]bool{}
 	for _, f := range oldFindings {
 		isOld[keyOf(f)] = true
 	}
-	after, found := checkText(ctx, e.after)
+	after, found := checkValues(ctx, e.after, isEdited)
 	e.after = after
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
 		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
 	})
-	isParsed := after.editable().Document != nil
+	isParsed := after.custom() != nil
 	if isParsed {
-		found = slices.Concat(found, newlyReverted(e.before, after), checkIntent(ctx, e.before, after, applied))
+		found = slices.Concat(found, newlyReverted(e.before, after), checkIntent(ctx, e.before, after.forTrials(), applied))
 	}
 	e.Change.Refused = finding.HasError(found)
 	e.Change.Findings = withoutNotes(found)
@@ -68,21 +68,4 @@ func isAtOrBelow(path, key string) bool {
 		return false
 	}
 	return rest == "" || strings.ContainsAny(rest[:1], ".[#")
-}
-
-// checkText parses the text of the editable layer, and checks it without rendering. The returned app has the parsed
-// values, or none if Helm cannot parse the text.
-func checkText(ctx context.Context, a App) (App, []finding.Finding) {
-	parsed, found := a.Checks.Text(a.ID, a.editable().File, a.editable().Text)
-	a = a.withValues(parsed)
-	if parsed == nil {
-		return a, found
-	}
-	return a, append(found, checkSchema(ctx, a)...)
-}
-
-// checkSchema validates the values of an app against the schemas of its chart.
-func checkSchema(ctx context.Context, a App) []finding.Finding {
-	pair := a.split()
-	return a.Checks.Chart(ctx, a.Application, a.Source, a.Chart, a.ID, pair.Managed, cmp.Or(pair.Custom, &values.Document{}))
 }

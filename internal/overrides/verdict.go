@@ -82,15 +82,16 @@ func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmut
 // changesObjects says whether the edit as a whole is known to change an object.
 func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	var keys []values.Path
+	after := e.after.forTrials()
 	knownKeys := slices.DeleteFunc(slices.Clone(e.writtenKeys), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
-	for _, leaf := range leavesAt(e.after, knownKeys) {
+	for _, leaf := range leavesAt(after, knownKeys) {
 		keys = append(keys, leaf.Path)
 	}
 	isKnownToReach := len(keys) == 1 && changesObjects // The only key must be what changes the objects.
 	if len(keys) == 0 || isKnownToReach {
 		return
 	}
-	for _, idle := range e.after.Release().Idle(ctx, keys) {
+	for _, idle := range after.Release().Idle(ctx, keys) {
 		why, next := idle.Explain(e.after.Detector)
 		e.add([]finding.Finding{findingAt(e.after, idle.Key, state.RuleIdle, finding.Warning, why, next)})
 	}
@@ -122,17 +123,15 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 		server = recreatingServer{server}
 	}
 	checker := gate.Gate(newChecker(e.after, server))
-	newValues := e.after.split()
-	oldOverrides := e.before.split().Custom
-	found, objects := e.after.Checks.Edit(ctx, checker, e.after.Chart, newValues, oldOverrides)
+	after := e.after.forTrials()
+	found, objects := after.Checks.Edit(ctx, checker, after.Chart, after.split(), e.before.custom())
 	e.Change.Objects = objects.Report()
-	e.add(withoutNotes(found))
+	e.add(after.locate(withoutNotes(found)))
 }
 
 // add records findings about the app's objects. An error among them refuses the edit.
 func (e *EditResult) add(found []finding.Finding) {
 	e.hidden.findings(found) // masks the secrets in them
-	e.locate(found)
 	// The findings of the checks come first. The rest only describes the edit.
 	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindingCount, found...)
 	e.checkFindingCount += len(found)
@@ -200,7 +199,7 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 				continue
 			}
 			found = append(found, finding.Finding{
-				Rule: blame.RuleRefused, Severity: finding.Error, App: entry.Name, File: a.editable().File,
+				Rule: blame.RuleRefused, Severity: finding.Error, App: entry.Name, File: a.EditFile,
 				Message: phrase.Join(": ", "the sync fails on "+subject, r.Detail, r.Reason), Next: cmp.Or(r.Next, "correct the edit"),
 			})
 		}

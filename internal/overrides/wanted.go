@@ -15,6 +15,8 @@ import (
 type wantedObject struct {
 	Target
 	want keysearch.Want
+	// built is the same for the object that a kustomization builds from this one, or nil.
+	built *keysearch.Want
 	// refusal says why the object cannot be wanted that way, or is "".
 	refusal string
 	// replaced is a masked field to which the saved text gives another value, or nil.
@@ -68,6 +70,9 @@ func (w wantedObject) without(fields []merge.Path) (rest wantedObject, isWanted 
 		return w, true
 	}
 	w.want = w.want.Without(fields...)
+	if w.built != nil {
+		w.built = new(w.built.Without(fields...))
+	}
 	return w, w.mirrors != nil && len(w.want.Only) > 0
 }
 

@@ -85,6 +85,10 @@ func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error)
 	if value := merge.At(masked, field); !merge.IsAbsent(value) {
 		result.Value = value
 	}
+	if inChart, isOfChart := t.inKustomizedChart(ctx); isOfChart && t.agreesAt(inChart, field) {
+		t = inChart
+		result.Template = t.template
+	}
 	if t.app.Chart == nil {
 		result.Source = t.app.argo.Source()
 		return result, nil

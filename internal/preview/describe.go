@@ -51,6 +51,8 @@ type description struct {
 	mask *secrets.Masker
 	// unreadKeys holds a finding for each new key that the app's charts do not read.
 	unreadKeys []finding.Finding
+	// triedLayers holds the layers of all charts whose keys were tried.
+	triedLayers []rendered.Layer
 	// isUpgradeChecked is true once the overrides have been tried on the new chart.
 	isUpgradeChecked bool
 }
@@ -63,7 +65,8 @@ func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *descript
 // tryKeys renders the app again, to find the overrides that a new chart rejects or ignores, and the new keys that its
 // charts do not read.
 func (c *description) tryKeys(ctx context.Context) {
-	c.PairCharts(func(before, after *rendered.Release) {
+	c.PairAllCharts(func(before, after *rendered.Release) {
+		c.triedLayers = append(c.triedLayers, after.Layers...)
 		c.checkUpgrade(ctx, before, after)
 		if c.checksKeys {
 			c.checkNewKeys(ctx, before, after)

@@ -207,3 +207,6 @@ func mergeValues(chart types.HelmChart, file []byte) ([]byte, error) {
 func ReadsValuesFile(chart types.HelmChart) bool {
 	return len(chart.ValuesInline) == 0 || chart.ValuesMerge != onlyInline
 }
+
+// ValuesFileWins reports whether ChartValues lays the file over valuesInline.
+func ValuesFileWins(chart types.HelmChart) bool { return chart.ValuesMerge == fileWins }

@@ -100,6 +100,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 	if isKnownChart {
 		s.fail(s.checkHelmOptions())
 	}
+	s.Charts = append(s.Charts, s.chartInput())
 	s.valueParsers = append(s.valueParsers, func() error {
 		_, _, err := s.layers()
 		return err

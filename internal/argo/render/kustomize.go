@@ -54,8 +54,7 @@ type kustomizeSource struct {
 	// settings holds the kustomizations, and the value files of their charts.
 	settings []File
 	// charts holds those that its kustomizations render.
-	charts   []Chart
-	inflated []*inflatedChart
+	charts []Chart
 	// generated holds the files of the snapshot that are made for each render, by their paths.
 	generated map[string]func(context.Context, engine.Options) ([]byte, error)
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // inflatedChart is an entry of helmCharts, with the files that it reads.
@@ -34,6 +33,8 @@ type inflatedChart struct {
 	valueFiles []File
 	// kustomization is the file that has the entry.
 	kustomization string
+	// folder is as in a ChartInput.
+	folder string
 }
 
 // followCharts replaces the charts of a kustomization with a first component that has their output. So their objects
@@ -56,18 +57,18 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 	for i, entry := range charts {
 		w.need(kustomize.EnableHelm, k, entry.Name)
 		inflated := w.loadChart(ctx, k, entry.HelmChart, cmp.Or(entry.ChartHome, types.HelmDefaultHome))
-		if inflated == nil {
-			continue
-		}
 		if i < inField { // A chart among the generators gets no namespace.
 			inflated.inherited = cmp.Or(k.Namespace, k.inherited)
+		}
+		w.Charts = append(w.Charts, inflated.input(w.Source, i))
+		if inflated.files.Load == nil {
+			continue
 		}
 		name := fmt.Sprintf("./%d/%s.yaml", i, path.Base(entry.Name))
 		output.Resources = append(output.Resources, name)
 		w.charts++
 		w.result.settings = append(w.result.settings, inflated.valueFiles...)
 		w.result.charts = append(w.result.charts, inflated.files)
-		w.result.inflated = append(w.result.inflated, inflated)
 		w.result.generated[path.Join(dir, chartsFolder, name)] = inflated.render
 	}
 	w.result.generated[path.Join(dir, chartsFolder, chartMarker)] = w.loader.markCharts
@@ -107,7 +108,7 @@ func (w *kustomizeWalk) checkInherited(k *kustomization) {
 	}
 }
 
-// loadChart reads a chart and its value files. It reads those even if the chart is missing, and then returns nil.
+// loadChart reads a chart and its value files. It reads those even if the chart is missing, which then has no files.
 func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry types.HelmChart, home string) *inflatedChart {
 	if entry.Version != "" && entry.Repo != "" {
 		home = path.Join(home, entry.Name+"-"+entry.Version)
@@ -115,6 +116,9 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	dir := path.Join(home, entry.Name)
 	checkout, isPulled := w.findChart(ctx, k, entry, dir)
 	c := &inflatedChart{HelmChart: entry, loader: w.loader, rendering: w.chartRendering(entry), kustomization: k.file.Name}
+	if entry.Repo == "" && !k.repo.isRemote { // The folder of a chart with a repo is a cache.
+		c.folder = path.Join(k.dir, dir)
+	}
 	found := wordsOf([]byte(phrase.JSON(entry.ValuesInline)))
 	for i, name := range slices.Concat([]string{cmp.Or(entry.ValuesFile, path.Join(dir, "values.yaml"))}, entry.AdditionalValuesFiles) {
 		file := File{Name: name}
@@ -139,7 +143,7 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	found.declaration = found.declaration || entry.Name == appsChart
 	if checkout.Files == nil {
 		w.Declares = max(w.Declares, found.likelihood())
-		return nil
+		return c
 	}
 	c.files = checkout.Chart()
 	w.Declares = max(w.Declares, found.with(w.loader.chartWords(c.files)).likelihood())
@@ -195,21 +199,6 @@ func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
 	return rendering
 }
 
-// KustomizedCharts loads the charts that a kustomization renders with helmCharts. Each has one layer, which is named after
-// the kustomization. A chart that does not load is left out, because rendering the source reports its error.
-func (s *Source) KustomizedCharts() (releases []*Release) {
-	k, isKustomization := s.renderer.(*kustomizeSource)
-	if !isKustomization {
-		return nil
-	}
-	for _, c := range k.inflated {
-		if release, err := c.release(); err == nil {
-			releases = append(releases, release)
-		}
-	}
-	return releases
-}
-
 // release loads the chart, and merges its values.
 func (c *inflatedChart) release() (*Release, error) {
 	loaded, _, err := c.files.Load()
@@ -230,8 +219,7 @@ func (c *inflatedChart) release() (*Release, error) {
 			return nil, err
 		}
 	}
-	layer := Layer{Document: &values.Document{Name: c.kustomization, Values: rendering.Values}}
-	return &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values, Layers: []Layer{layer}}, nil
+	return &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values}, nil
 }
 
 // render returns the output of helm template.
@@ -253,31 +241,4 @@ func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]b
 		}
 	}
 	return text, nil
-}
-
-func (c *inflatedChart) values() (merged map[string]any, err error) {
-	for i, file := range c.valueFiles {
-		if i == 0 {
-			file.Text, err = kustomize.ChartValues(c.HelmChart, file.Text)
-			if err != nil {
-				return nil, fmt.Errorf("chart %s: %w", c.Name, err)
-			}
-		}
-		document, err := c.loader.Helm.Parse(file.Name, file.Text)
-		if err != nil {
-			return nil, err
-		}
-		merged = values.Merge(merged, document.Values)
-	}
-	return merged, nil
-}
-
-// parseValueFiles returns the error of the first value file that does not parse. One inside a missing chart has no text.
-func (c *inflatedChart) parseValueFiles() error {
-	for _, file := range c.valueFiles {
-		if _, err := c.loader.Helm.Parse(file.Name, file.Text); err != nil {
-			return err
-		}
-	}
-	return nil
 }

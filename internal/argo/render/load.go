@@ -29,6 +29,7 @@ type loading struct {
 	checkout       Checkout // Files is nil if the repo is not available
 	options        options
 	parameterFiles []parameterFile
+	skippedFiles   []skippedFile
 	// buildFlags holds those build options of Kustomize that change the objects.
 	buildFlags string
 	// instance is Argo CD's name for the Application, which includes the namespace unless that is its own.

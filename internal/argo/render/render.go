@@ -96,6 +96,8 @@ type Source struct {
 	IgnoresMissingValueFiles bool
 	// MissingValueFiles holds the entries that are skipped for that reason.
 	MissingValueFiles []string
+	// Charts holds the charts that the source renders.
+	Charts []*ChartInput
 	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
 	Folders   []string
 	Manifests []File

@@ -19,6 +19,7 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 	options := s.options.Helm
 	found := make([][]File, len(options.ValueFiles))
 	var named []File
+	missing := map[int]string{}
 	for i, entry := range options.ValueFiles {
 		if slices.Contains(options.ValueFiles[:i], entry) {
 			s.fail(Unsupported("helm.valueFiles names a file twice, so its precedence depends on the version of Argo CD"))
@@ -33,6 +34,9 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 			named = append(named, file)
 		}
 		if errors.Is(err, errMissing) && options.IgnoreMissingValueFiles {
+			if cause, isPlain := errors.AsType[missingFileError](err); isPlain && !strings.Contains(entry, "://") {
+				missing[i] = string(cause)
+			}
 			found[i] = nil
 			s.MissingValueFiles = append(s.MissingValueFiles, entry)
 			continue
@@ -40,6 +44,9 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 		s.fail(err)
 	}
 	for i, entry := range options.ValueFiles {
+		if name, isMissing := missing[i]; isMissing {
+			s.skippedFiles = append(s.skippedFiles, skippedFile{name: name, after: len(files)})
+		}
 		if s.expands(entry) {
 			files = withMatches(files, found[i], named)
 		} else {
@@ -50,6 +57,15 @@ func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 }
 
 var errMissing = errors.New("does not exist")
+
+// missingFileError is the path of a value file that its repo lacks.
+type missingFileError string
+
+func (e missingFileError) Error() string {
+	return fmt.Sprintf("the value file %s %v", phrase.Printable(string(e)), errMissing)
+}
+
+func (missingFileError) Unwrap() error { return errMissing }
 
 // checkoutOf returns the repo that a path in the Helm options means, and the path without its ref and variables.
 func (s *loading) checkoutOf(ctx context.Context, entry string) (Checkout, string, error) {
@@ -94,7 +110,7 @@ func readForHelm(files fs.FS, name string) (File, error) {
 	}
 	text, err := fs.ReadFile(files, name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return File{}, fmt.Errorf("the value file %s %w", phrase.Printable(name), errMissing)
+		return File{}, missingFileError(name)
 	}
 	return File{name, text}, err
 }

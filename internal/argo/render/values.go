@@ -24,6 +24,8 @@ const (
 	FieldValues       = "values"
 	FieldValuesObject = "valuesObject"
 	FieldParameters   = "parameters"
+	// FieldValuesInline is the field of an entry of helmCharts.
+	FieldValuesInline = "valuesInline"
 )
 
 // Merge merges the values of a source in Argo CD's order: the value files, the inline values, the parameters. The
@@ -178,4 +180,12 @@ func integersOf(value, fromParameters any) any {
 		}
 	}
 	return value
+}
+
+// FieldName returns what messages call a field that holds values, as in helm.valuesObject.
+func FieldName(field string) string {
+	if field == FieldValuesInline {
+		return field
+	}
+	return "helm." + field
 }

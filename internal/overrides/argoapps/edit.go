@@ -25,7 +25,7 @@ type NoPlaceError struct {
 	Key values.Path
 	// Decides is the place that has the last word on the key, or nil if no layer sets it.
 	Decides *Place
-	// Places holds the places from there on, lowest precedence first, and the value files that do not exist yet.
+	// Places holds the places from there on, lowest precedence first.
 	Places []Place
 }
 
@@ -54,7 +54,7 @@ func (s *Stack) newEditor(named string) (*editor, error) {
 		return &editor{Stack: s, named: named, changes: map[int][]Change{}}, nil
 	}
 	var files []string
-	for _, place := range s.placesFrom(0) {
+	for _, place := range s.layerPlaces() {
 		canBeNamed := place.Obstacle == "" || place.IsMissing()
 		if canBeNamed && !slices.Contains(files, place.File) {
 			files = append(files, place.File)
@@ -86,7 +86,7 @@ func (s *Stack) Set(ctx context.Context, changes []Change, named string) (Edit, 
 }
 
 // Unset returns the stack with each key removed from the highest layer that has it, or from the named file. A lower layer
-// then decides the key. The defaults of a chart that other apps use too are no overrides, and stay.
+// then decides the key. The chart's defaults stay, unless they are the app's overrides.
 func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Edit, error) {
 	e, err := s.newEditor(named)
 	if err != nil {
@@ -95,8 +95,8 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Ed
 	for _, key := range keys {
 		for i, layer := range slices.Backward(s.Layers) {
 			_, isSet := values.Lookup(layer.Values, key)
-			isPassedOver := !layer.Place.takesEdit(named) && (named != "" || layer.IsDefaults())
-			if !isSet || isPassedOver {
+			isOtherFile := named != "" && !layer.Place.takesEdit(named)
+			if !isSet || isOtherFile || e.isOnlyDefault(layer, key) {
 				continue
 			}
 			if err := e.give(i, Change{Key: key, Value: merge.Absent{}}); err != nil {
@@ -108,11 +108,37 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Ed
 	return e.apply(ctx)
 }
 
+// RemoveFromChart returns the stack without some keys in the chart's values.yaml, as far as they are the app's overrides. A
+// null in a later layer would not do, because Helm can pass that on to a dependency.
+func (s *Stack) RemoveFromChart(ctx context.Context, keys []values.Path, named string) (Edit, error) {
+	e := &editor{Stack: s, named: named, changes: map[int][]Change{}}
+	lowest := s.Layers[0]
+	for _, key := range keys {
+		if _, isSet := values.Lookup(lowest.Values, key); isSet && lowest.IsDefaults() && !e.isOnlyDefault(lowest, key) {
+			e.changes[0] = append(e.changes[0], Change{Key: key, Value: merge.Absent{}})
+		}
+	}
+	return e.apply(ctx)
+}
+
+// isOnlyDefault reports whether a layer is the chart's values.yaml, and an edit of a key belongs above it. The next copy of a
+// chart replaces the defaults of its own templates, so those are edited only if the app has no better place.
+func (e *editor) isOnlyDefault(layer Layer, key values.Path) bool {
+	switch {
+	case !layer.IsDefaults():
+		return false
+	case !layer.Place.takesEdit(e.named):
+		return true
+	}
+	isBestPlace := placeForNewKey(e.layerPlaces(), e.named) == 0
+	return !isBestPlace && !e.isForDependency(key)
+}
+
 // set gives a change to the highest layer that sets its key, or else to the best of the layers after that one.
 func (e *editor) set(c Change) error {
 	highest := e.highestThatSets(c.Key)
 	chosen := highest
-	if highest < 0 || !e.canTake(highest, c) {
+	if highest < 0 || !e.canTake(highest, c) || e.isOnlyDefault(e.Layers[highest], c.Key) {
 		later := placeForNewKey(e.layerPlaces()[highest+1:], e.named)
 		if later < 0 {
 			return e.noPlace(c.Key, highest)
@@ -167,7 +193,7 @@ func (e *editor) canTake(layer int, c Change) bool {
 	case map[string]any, []any:
 		return false
 	}
-	return rendered.ParameterOf(helmOptions(e.node, e.input)[render.FieldParameters], c.Key) >= 0
+	return rendered.ParameterOf(helmOptions(e.chart)[render.FieldParameters], c.Key) >= 0
 }
 
 // noteCopy says so if a change replaces a list that a lower layer, or a chart of another repo, has items in.
@@ -194,7 +220,7 @@ func (e *editor) note(text string) {
 }
 
 func (e *editor) noPlace(key values.Path, decides int) error {
-	err := NoPlaceError{Key: key, Places: e.placesFrom(max(decides, 0))}
+	err := NoPlaceError{Key: key, Places: e.layerPlaces()[max(decides, 0):]}
 	if decides >= 0 {
 		err.Decides = &e.Layers[decides].Place
 	}
@@ -206,17 +232,6 @@ func (s *Stack) layerPlaces() (places []Place) {
 		places = append(places, layer.Place)
 	}
 	return places
-}
-
-// placesFrom returns the places of the layers from an index on. If the inline values are among them, it adds the value files
-// that do not exist yet.
-func (s *Stack) placesFrom(first int) []Place {
-	places := s.layerPlaces()[first:]
-	inline := slices.IndexFunc(places, func(p Place) bool { return p.kind == inlineValues || p.kind == newValuesObject })
-	if inline < 0 {
-		return places
-	}
-	return slices.Insert(places, inline, s.App.missingPlaces()...)
 }
 
 // apply edits the texts of the layers that get changes, and loads the app from them.

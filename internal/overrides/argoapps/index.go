@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -37,8 +38,8 @@ type Index struct {
 	found       *preview.Apps
 	// read returns a file as it is on disk. The preview's tree has it as git would store it, perhaps with other line endings.
 	read func(file string) ([]byte, error)
-	// newFile is the value file that does not exist yet, and that counts as empty.
-	newFile string
+	// replaced holds the files that count with another text than they have on disk. One that is to be created has none.
+	replaced map[string][]byte
 	// readers holds the names of the apps that read each file, and owned those of each owner's apps.
 	readers map[string][]string
 	owned   map[*graph.Pair][]string
@@ -56,7 +57,13 @@ type App struct {
 	// Input is nil if the Application or set yields no source.
 	Input *graph.Input
 
+	// Kustomized holds an app for each entry of a kustomization's helmCharts. The only entry has the name of its source, and one
+	// of several adds its release, as in shop:redis. The index does not list them.
+	Kustomized []*App
+
 	index *Index
+	// chart is nil unless the app is a chart.
+	chart *render.ChartInput
 	// reads holds the files of the work tree from which the app can take values.
 	reads map[string]bool
 }
@@ -70,33 +77,49 @@ type Input struct {
 	Read func(file string) ([]byte, error)
 	// File is the value file that the user has named, or "". If it does not exist, it counts as empty.
 	File string
+	// Committed returns a file of HEAD, and reports whether HEAD has it. It is nil unless an edit is going to be committed.
+	Committed func(file string) ([]byte, bool, error)
 }
 
 // Open finds the apps of a work tree. It loads only the charts that may render Applications. The caller must call Close.
 func Open(ctx context.Context, in Input) (*Index, error) {
 	in.Request.Parsed = &graph.ParsedFiles{} // The preview of an edit reads the same manifests.
-	x := &Index{
-		Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read,
-		readers: map[string][]string{}, owned: map[*graph.Pair][]string{}, users: map[*graph.Declaration][]*App{},
-	}
+	empty := Index{Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read}
+	replaced := map[string][]byte{}
 	if _, err := in.Read(in.File); in.File != "" && errors.Is(err, fs.ErrNotExist) {
-		x.newFile = in.File
-		in.Repo.Work = in.Repo.Work.With(map[string][]byte{in.File: nil})
+		replaced[in.File] = nil
 	}
-	var err error
-	x.found, err = preview.FindApps(ctx, in.Repo, in.Request)
+	x, err := empty.find(ctx, replaced)
 	if err != nil {
 		in.Repo.Close()
 		return nil, err
 	}
-	graph.UseLongNames(x.found.Pairs)
-	for _, p := range x.found.Pairs {
+	return x.atHead(ctx, in), nil
+}
+
+// find returns a new index of the same repo, in which some files have other texts.
+func (x *Index) find(ctx context.Context, replaced map[string][]byte) (_ *Index, err error) {
+	index := &Index{Request: x.Request, Options: x.Options, uncommitted: x.uncommitted, repo: x.repo, read: x.read, replaced: replaced}
+	x.repo.Work = x.repo.Work.With(replaced)
+	index.found, err = preview.FindApps(ctx, x.repo, x.Request)
+	if err != nil {
+		return nil, err
+	}
+	graph.UseLongNames(index.found.Pairs)
+	index.addAll(index.found.Pairs)
+	return index, nil
+}
+
+func (x *Index) addAll(pairs []*graph.Pair) {
+	x.readers = map[string][]string{}
+	x.owned = map[*graph.Pair][]string{}
+	x.users = map[*graph.Declaration][]*App{}
+	for _, p := range pairs {
 		for _, a := range x.appsOf(p) {
 			x.add(a)
 		}
 	}
 	slices.SortStableFunc(x.Apps, func(a, b *App) int { return strings.Compare(a.Name, b.Name) })
-	return x, nil
 }
 
 // Close ends the index's processes. The index may be nil.
@@ -138,7 +161,7 @@ func (x *Index) add(a *App) {
 		return
 	}
 	a.reads = map[string]bool{}
-	for _, read := range a.Input.Reads.Paths {
+	for _, read := range slices.Concat(a.Input.Reads.Paths, a.Input.Reads.Missing) {
 		// A chart's folder counts as read whole, but of the value files in it Helm takes only values.yaml by itself.
 		for _, file := range []string{read, path.Join(read, defaultsFile)} {
 			if !a.reads[file] {
@@ -147,10 +170,41 @@ func (x *Index) add(a *App) {
 			}
 		}
 	}
+	a.addCharts()
 }
 
-// IsChart reports whether Argo CD renders the app with Helm.
-func (a *App) IsChart() bool { return a.Input != nil && a.Input.Tool == render.ToolHelm }
+func (a *App) addCharts() {
+	charts := a.Input.Charts
+	for i, chart := range charts {
+		switch a.Input.Tool {
+		case render.ToolHelm:
+			a.chart = chart
+		case render.ToolKustomize:
+			entry := &App{Name: a.Name, Pair: a.Pair, Input: a.Input, index: a.index, reads: a.reads, chart: chart}
+			if len(charts) > 1 {
+				entry.Name += ":" + chart.ReleaseName
+			}
+			if slices.Contains(Names(a.Kustomized), entry.Name) {
+				entry.Name += "-" + strconv.Itoa(i+1)
+			}
+			a.Kustomized = append(a.Kustomized, entry)
+		}
+	}
+}
+
+// IsChart reports whether the app has Helm values: it is a Helm source, or an entry of helmCharts.
+func (a *App) IsChart() bool { return a.chart != nil }
+
+// ChartsAmong returns the apps that are charts, and the entries of helmCharts of the others.
+func ChartsAmong(apps ...*App) (charts []*App) {
+	for _, a := range apps {
+		if a.IsChart() {
+			charts = append(charts, a)
+		}
+		charts = append(charts, a.Kustomized...)
+	}
+	return charts
+}
 
 // Namespace returns the namespace of the app's destination, or "".
 func (a *App) Namespace() string { return kube.NestedString(a.Pair.After.Destination(), "namespace") }

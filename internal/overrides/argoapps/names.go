@@ -21,7 +21,9 @@ const maxNamed = 8
 // form all Applications that have it.
 func Matching(apps []*App, name string) []*App {
 	fits := appname.Matcher(name)
-	return group.Where(apps, func(a *App) bool { return fits(a.Name) || fits(a.Pair.ListedNames()...) })
+	return group.Where(apps, func(a *App) bool {
+		return fits(a.Name) || fits(a.Pair.ListedNames()...) || slices.Contains(Names(a.Kustomized), name)
+	})
 }
 
 // meantBy is like Matching. If no app matches, it tries the other names that the preview takes, such as that of a release.
@@ -77,7 +79,10 @@ func Charts(apps []*App, name string) ([]*App, error) {
 	if err != nil {
 		return nil, err
 	}
-	charts := group.Where(selected, (*App).IsChart)
+	charts := ChartsAmong(selected...)
+	if exact := group.Where(charts, func(a *App) bool { return a.Name == name }); len(exact) == 1 {
+		return exact, nil
+	}
 	switch {
 	case len(charts) == 0 && selected[0].Input == nil:
 		return nil, fmt.Errorf("%s: %w", selected[0].Name, selected[0].Err())

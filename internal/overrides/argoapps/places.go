@@ -2,18 +2,18 @@ package argoapps
 
 import (
 	"bytes"
+	"cmp"
 	"io/fs"
 	"path"
 	"regexp"
 	"slices"
-	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -28,10 +28,14 @@ type Place struct {
 	Field string `json:"field,omitempty"`
 	// Apps holds all apps that read the place.
 	Apps []string `json:"apps"`
+	// UnknownAppsOf names an ApplicationSet whose apps for the clusters that git does not show read the place too.
+	UnknownAppsOf string `json:"unknownAppsOf,omitempty"`
 	// Obstacle says why the place is never written, as in "it is encrypted", or is "".
 	Obstacle string `json:"obstacle,omitempty"`
 
 	kind placeKind
+	// isNew is true for an optional value file that does not exist yet.
+	isNew bool
 }
 
 // placeKind is the rank of a place for a key that no layer sets yet. The lowest takes the edit.
@@ -51,6 +55,7 @@ const (
 const (
 	isEncrypted = "it is encrypted"
 	isMissing   = "it does not exist yet"
+	isElsewhere = "it is in another repository or revision, or behind a symbolic link"
 )
 
 // String returns the file, with the field if there is one.
@@ -58,11 +63,14 @@ func (p Place) String() string {
 	if p.Field == "" {
 		return p.File
 	}
-	return "helm." + p.Field + " in " + p.File
+	return render.FieldName(p.Field) + " in " + p.File
 }
 
 // IsShared reports whether the only thing that keeps the place from taking an edit is that other apps read it.
-func (p Place) IsShared() bool { return p.Obstacle == "" && len(p.Apps) > 1 }
+func (p Place) IsShared() bool { return p.Obstacle == "" && (len(p.Apps) > 1 || p.UnknownAppsOf != "") }
+
+// IsPlainText reports whether this repository has the values of the place, and not in an encrypted form.
+func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstacle != isElsewhere }
 
 // IsMissing reports whether the place is a file that does not exist, and that --file can create.
 func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
@@ -75,45 +83,93 @@ func (p Place) takesEdit(named string) bool {
 	return p.Obstacle == "" && !p.IsShared()
 }
 
-// places returns the places of a chart's values, lowest precedence first: its values.yaml if this repo has the chart, its
-// value files, and its inline values. It loads no chart.
-func (a *App) places(n *graph.Node, in *graph.Input) (places []Place) {
-	if a.isInThisRepo() {
-		places = append(places, a.placeOfFile(n, in, path.Join(in.Path, defaultsFile), chartDefaults))
+// inWorkTree returns the app's chart without any edit.
+func (a *App) inWorkTree() rendered.Chart {
+	return rendered.Chart{ChartInput: a.chart, Of: a.Pair.After.WithLines(), In: a.Input}
+}
+
+// places returns the places of a chart's values, lowest precedence first: its values.yaml if this repo has the chart, and
+// then one for each of its slots. It loads no chart.
+func (a *App) places(c rendered.Chart) (places []Place) {
+	if file := c.DefaultsFile(); file != "" {
+		places = append(places, a.placeOfFile(c, file, chartDefaults))
 	}
-	for _, file := range in.ValueFiles {
-		places = append(places, a.placeOfFile(n, in, file.Name, valueFile))
+	for _, slot := range c.Slots {
+		switch {
+		case slot.IsMissing:
+			places = append(places, a.placeOfOptionalFile(c, slot.Name))
+		case !slot.IsInline:
+			places = append(places, a.placeOfFile(c, slot.Name, valueFile))
+		case c.Kustomization != "":
+			places = append(places, a.placeInKustomization(c))
+		default:
+			places = append(places, a.placeInApplication(c))
+		}
 	}
-	helm := helmOptions(n, in)
-	switch {
+	return places
+}
+
+func (a *App) placeInApplication(c rendered.Chart) Place {
+	switch helm := helmOptions(c); {
 	case helm[render.FieldValuesObject] != nil:
-		return append(places, a.placeOfField(render.FieldValuesObject, inlineValues))
+		return a.placeOfField(render.FieldValuesObject, inlineValues)
 	case kube.NestedString(helm, render.FieldValues) != "":
-		return append(places, a.placeOfField(render.FieldValues, inlineValues))
+		return a.placeOfField(render.FieldValues, inlineValues)
 	}
-	return append(places, a.placeOfField(render.FieldValuesObject, newValuesObject))
+	return a.placeOfField(render.FieldValuesObject, newValuesObject)
+}
+
+// placeInKustomization returns the place of valuesInline.
+func (a *App) placeInKustomization(c rendered.Chart) Place {
+	place := a.placeOfFile(c, c.Kustomization, newValuesObject)
+	place.Field = render.FieldValuesInline
+	text, _ := c.Of.Side.Tree.ReadFile(place.File) // The place has an obstacle then.
+	kustomization, _ := values.DecodeObject(place.File, text)
+	field := c.InlinePath()
+	entry, isEntry := values.Lookup(kustomization, field[:len(field)-1])
+	if !isEntry {
+		place.Obstacle = cmp.Or(place.Obstacle, "the chart is a generator, and no entry of helmCharts")
+	}
+	if kube.NestedMap(entry, place.Field) != nil {
+		place.kind = inlineValues
+	}
+	return place
+}
+
+// forSecrets matches the names of the files that teams encrypt.
+var forSecrets = regexp.MustCompile(`(?i)(^|[-_.])(secrets?|sops|enc|encrypted)[-_.]`)
+
+// placeOfOptionalFile returns the place of a missing file that Argo CD skips. An edit creates it, unless it is named for secrets.
+func (a *App) placeOfOptionalFile(c rendered.Chart, file string) Place {
+	place := a.placeOfFile(c, file, valueFile)
+	place.isNew = true
+	if place.IsMissing() && !forSecrets.MatchString(path.Base(file)) {
+		place.Obstacle = ""
+	}
+	return place
 }
 
 // helmOptions returns the Helm options of a source as its Application has them, or nil.
-func helmOptions(n *graph.Node, in *graph.Input) map[string]any {
-	source, _ := values.Lookup(n.Tree, graph.PathOf(in.Source.Source))
+func helmOptions(c rendered.Chart) map[string]any {
+	source, _ := values.Lookup(c.Of.Tree, graph.PathOf(c.In.Source.Source))
 	return kube.NestedMap(source, "helm")
 }
 
-func (a *App) placeOfFile(n *graph.Node, in *graph.Input, file string, kind placeKind) Place {
+func (a *App) placeOfFile(c rendered.Chart, file string, kind placeKind) Place {
 	place := Place{File: file, kind: kind, Apps: []string{a.Name}}
 	isOfWorkTree := a.reads[file]
 	if isOfWorkTree {
 		place.Apps = a.index.readersOf(file, kind)
+		place.UnknownAppsOf = a.Pair.SetOfUnknownReaders(file)
 	}
-	info, err := n.Side.Tree.Lstat(file)
-	text, _ := n.Side.Tree.ReadFile(file) // Loading the app reports this error.
+	info, err := c.Of.Side.Tree.Lstat(file)
+	text, _ := c.Of.Side.Tree.ReadFile(file) // Loading the app reports this error.
 	_, isWhollyEncrypted := valuesinput.Encrypted(file, text)
 	switch {
-	case slices.ContainsFunc(in.Encrypted, func(e render.EncryptedFile) bool { return e.Name == file }):
+	case slices.ContainsFunc(c.In.Encrypted, func(e render.EncryptedFile) bool { return e.Name == file }):
 		place.Obstacle = isEncrypted
 	case !isOfWorkTree:
-		place.Obstacle = "it is in another repository or revision, or behind a symbolic link"
+		place.Obstacle = isElsewhere
 	case err != nil:
 		place.Obstacle = isMissing
 	case info.Mode().Type() == fs.ModeSymlink:
@@ -157,7 +213,7 @@ func (a *App) mayRead(file string, kind placeKind) bool {
 // placeOfField returns the place of a field of the Application's Helm options.
 func (a *App) placeOfField(field string, kind placeKind) Place {
 	n := a.Pair.After
-	place := Place{File: n.File, Field: field, Apps: []string{a.Name}, kind: kind}
+	place := Place{File: n.File, Field: field, Apps: []string{a.Name}, UnknownAppsOf: a.Pair.SetOfUnknownReaders(n.File), kind: kind}
 	written, _ := n.Written()
 	for _, user := range a.index.users[written] { // Two overlays can each make an Application of one manifest.
 		if user.Pair != a.Pair {
@@ -210,19 +266,6 @@ var (
 
 func isGenerated(text []byte) bool { return generatedNote.Match(header.Find(text)) }
 
-// missingPlaces returns the value files that the Application names and that Argo CD skips, because they do not exist.
-func (a *App) missingPlaces() (places []Place) {
-	for _, entry := range a.Input.MissingValueFiles {
-		if _, inRepo, hasRef := strings.Cut(entry, "/"); hasRef && strings.HasPrefix(entry, "$") {
-			entry = "/" + inRepo
-		}
-		if !strings.ContainsAny(entry, "$*?[") {
-			places = append(places, Place{File: argo.ValueFilePath(a.Input.Path, entry), Apps: []string{a.Name}, Obstacle: isMissing})
-		}
-	}
-	return places
-}
-
 // placeForNewKey returns the index of the place that takes a key which none of the places sets, or -1. Among value files, the
 // last one comes first.
 func placeForNewKey(places []Place, named string) int {
@@ -239,10 +282,11 @@ func placeForNewKey(places []Place, named string) int {
 
 // PlaceForNewKey returns the place that takes a key which no layer sets yet, and reports whether the app has one.
 func (a *App) PlaceForNewKey() (Place, bool) {
-	if !a.IsChart() {
+	charts := ChartsAmong(a)
+	if len(charts) != 1 {
 		return Place{}, false
 	}
-	places := a.places(a.Pair.After, a.Input)
+	places := charts[0].places(charts[0].inWorkTree())
 	if i := placeForNewKey(places, ""); i >= 0 {
 		return places[i], true
 	}

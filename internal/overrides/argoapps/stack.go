@@ -3,28 +3,30 @@ package argoapps
 import (
 	"context"
 	"fmt"
+	"path"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Stack is a loaded chart with the layers of its values. Nothing modifies a Stack: an edit returns another one.
 type Stack struct {
-	App         *App
-	Application *argocd.Application
-	Release     *render.Release
+	App *App
+	// Release is nil if the chart was not loaded.
+	Release *render.Release
 	// Layers starts with the chart's values.yaml if this repo has the chart. It has the lowest precedence first.
 	Layers []Layer
 	// Edited holds the text of each file that differs from the work tree.
 	Edited map[string][]byte
 
-	node  *graph.Node
-	input *graph.Input
+	chart rendered.Chart
 }
 
 // Layer is one source of a chart's values, with the place that has it.
@@ -37,7 +39,7 @@ type Layer struct {
 func (l Layer) IsDefaults() bool { return l.Place.kind == chartDefaults }
 
 // Load loads the chart of an app that has one, and parses its values.
-func (a *App) Load() (*Stack, error) { return a.stackOf(a.Pair.After.WithLines(), a.Input, nil) }
+func (a *App) Load() (*Stack, error) { return a.load(a.inWorkTree(), nil) }
 
 // WithFiles returns the stack as Argo CD would load it if some files had other texts.
 func (s *Stack) WithFiles(ctx context.Context, files map[string][]byte) (*Stack, error) {
@@ -48,61 +50,97 @@ func (s *Stack) WithFiles(ctx context.Context, files map[string][]byte) (*Stack,
 	if n.Broken != nil {
 		return nil, s.App.withoutSecrets(n.Broken)
 	}
-	source := slices.Index(s.App.Pair.After.Inputs, s.App.Input)
-	return s.App.stackOf(n, n.Inputs[source], files)
+	in := n.Inputs[slices.Index(s.App.Pair.After.Inputs, s.App.Input)]
+	if in.Err != nil {
+		return nil, s.App.withoutSecrets(in.Err)
+	}
+	same := in.Charts[slices.Index(s.App.Input.Charts, s.App.chart)]
+	return s.App.load(rendered.Chart{ChartInput: same, Of: n, In: in}, files)
 }
 
-func (a *App) stackOf(n *graph.Node, in *graph.Input, edited map[string][]byte) (*Stack, error) {
-	if _, err := in.Release(); err != nil {
+func (a *App) load(c rendered.Chart, edited map[string][]byte) (*Stack, error) {
+	release, err := c.Release()
+	if err != nil {
 		return nil, a.withoutSecrets(err)
 	}
-	release := rendered.NewRelease(n, in)
-	s := &Stack{App: a, Application: n.App, Release: release.Release, Edited: edited, node: n, input: in}
-	places := a.places(n, in)
-	layers := release.Layers
-	if a.isInThisRepo() {
-		noDefaults := rendered.Layer{File: places[0].File, Line: noLine}
-		layers = slices.Insert(slices.Clone(layers), 0, append(release.Defaults, noDefaults)[0])
-	}
-	for i, layer := range layers {
-		place := Place{File: layer.File, Apps: []string{a.Name}, Obstacle: "it is a file parameter", kind: parameters}
-		switch {
-		case i < len(places):
-			place = places[i]
-		case layer.Field == render.FieldParameters:
-			place = a.placeOfField(layer.Field, parameters)
-		}
-		if place.kind == parameters {
-			layer.Values = withWholeLists(layer.Values, release.Values)
-		}
-		s.Layers = append(s.Layers, Layer{Layer: layer, Place: place})
-	}
-	return s, nil
+	return &Stack{App: a, Release: release, Layers: a.layersOf(c, release.Layers, release.Values), Edited: edited, chart: c}, nil
 }
 
-func noLine(values.Path) int { return 0 }
+// layersOf returns a layer for each place of a chart, and then those of its parameters.
+func (a *App) layersOf(c rendered.Chart, parsed []render.Layer, merged map[string]any) (layers []Layer) {
+	located := c.Locate(parsed)
+	for _, place := range a.places(c) {
+		layer := rendered.FileLayer(&values.Document{Name: place.File}, nil)
+		switch {
+		case place.kind == chartDefaults:
+			layer = append(c.Defaults(), layer)[0]
+		case !place.isNew:
+			layer, located = located[0], located[1:]
+		}
+		layers = append(layers, Layer{Layer: layer, Place: place})
+	}
+	for _, layer := range located {
+		place := Place{File: layer.File, Apps: []string{a.Name}, Obstacle: "it is a file parameter", kind: parameters}
+		if layer.Field == render.FieldParameters {
+			place = a.placeOfField(layer.Field, parameters)
+		}
+		layer.Values = withWholeLists(layer.Values, merged)
+		layers = append(layers, Layer{Layer: layer, Place: place})
+	}
+	return layers
+}
+
+// ID returns the name and the namespace of the release.
+func (s *Stack) ID() app.ID {
+	return app.ID{Namespace: s.chart.Namespace, Release: s.chart.ReleaseName}
+}
+
+// Application returns the app's Application with this chart as its only source. That source has the flags with which Helm
+// renders the chart, and no values, so that a check can render it with any.
+func (s *Stack) Application() (*argocd.Application, error) {
+	flags, in := s.Release.Rendering, s.chart.In
+	var apis []any
+	for _, api := range flags.APIVersions {
+		apis = append(apis, api)
+	}
+	source := map[string]any{"repoURL": in.RepoURL, "targetRevision": in.TargetRevision, "helm": map[string]any{
+		"releaseName": flags.Release, "namespace": flags.Namespace, "kubeVersion": flags.KubeVersion, "apiVersions": apis,
+		"skipCrds": flags.SkipCRDs, "skipSchemaValidation": in.HelmOptions().SkipSchemaValidation,
+	}}
+	if s.chart.Folder != "" {
+		source["path"] = s.chart.Folder
+	} else {
+		source["chart"] = s.Release.Chart.Title()
+	}
+	object := s.chart.Of.Tree
+	for _, field := range []string{"source", "sources", "sourceHydrator"} {
+		object = tree.Without(object, tree.Path("spec", field))
+	}
+	return argocd.New(tree.With(object, tree.Path("spec", "source"), source))
+}
+
+// HasOwnTemplates reports whether a chart of this repo has templates besides those of its dependencies.
+func (s *Stack) HasOwnTemplates() bool {
+	return changeset.Has(s.chart.Of.Side.Tree, path.Join(s.chart.Folder, "templates"))
+}
+
+// isForDependency reports whether the chart's values.yaml sets a key for one of its dependencies, as a wrapper chart does.
+func (s *Stack) isForDependency(key values.Path) bool {
+	_, top, _ := s.Release.Chart.Defaults() // The checks of the edit report this error.
+	isBelow := func(dependency chart.Part) bool { return dependency.Name == key[0].Key }
+	return slices.ContainsFunc(top.Parts, isBelow) || !s.HasOwnTemplates()
+}
 
 // withWholeLists returns what parameters set, with each list as it is in the merged values. A parameter changes one item of
 // a list that a lower layer has, but a layer can only replace the list.
 func withWholeLists(set, merged map[string]any) map[string]any {
 	for _, leaf := range values.Leaves(set, nil) {
-		if _, isList := leaf.Value.([]any); isList {
-			whole, _ := values.Lookup(merged, leaf.Path)
+		_, isList := leaf.Value.([]any)
+		if whole, isMerged := values.Lookup(merged, leaf.Path); isList && isMerged {
 			set = tree.With(set, leaf.Path, whole)
 		}
 	}
 	return set
-}
-
-// KustomizedCharts returns a stack for each chart that the app's kustomization renders with helmCharts. None takes an edit.
-func (a *App) KustomizedCharts() (stacks []*Stack) {
-	for _, release := range a.Input.KustomizedCharts() {
-		file := release.Layers[0].Name
-		place := Place{File: file, Apps: []string{a.Name}, Obstacle: "the values of helmCharts are not edited"}
-		layer := Layer{Layer: rendered.Layer{Values: release.Values, File: file, Line: noLine}, Place: place}
-		stacks = append(stacks, &Stack{App: a, Application: a.Pair.After.App, Release: release, Layers: []Layer{layer}})
-	}
-	return stacks
 }
 
 // sets reports whether a layer decides a key: it has the key, or a value above the key that is no map.
@@ -136,12 +174,15 @@ func (s *Stack) Locate(key values.Path) (file string, line int) {
 	return s.Layers[i].File, s.Layers[i].Line(key)
 }
 
-// Text returns a file with the edits of the stack. It returns nil for the named file that does not exist yet.
+// Text returns a file with the edits of the stack. It returns nil for a file that does not exist yet.
 func (s *Stack) Text(file string) ([]byte, error) {
 	if text, isEdited := s.Edited[file]; isEdited {
 		return text, nil
 	}
-	if file == s.App.index.newFile {
+	if text, isReplaced := s.App.index.replaced[file]; isReplaced {
+		return text, nil
+	}
+	if slices.Contains(s.App.Input.Reads.Missing, file) {
 		return nil, nil
 	}
 	text, err := s.App.index.read(file)

@@ -30,6 +30,9 @@ func (s *Stack) editText(place Place, text []byte, changes []Change) ([]byte, er
 	if place.Field == "" {
 		return editValues(place.File, text, nil, changes)
 	}
+	if place.Field == render.FieldValuesInline {
+		return editValues(place.File, text, s.chart.InlinePath(), changes)
+	}
 	_, number := s.App.Pair.After.Written()
 	found, err := findManifest(place.File, text, number)
 	if err != nil {
@@ -40,7 +43,7 @@ func (s *Stack) editText(place Place, text []byte, changes []Change) ([]byte, er
 	if bytes.Contains(text, []byte("\r\n")) {
 		padding = bytes.ReplaceAll(padding, []byte("\n"), []byte("\r\n"))
 	}
-	field := slices.Concat(found.at, graph.PathOf(s.input.Source.Source), tree.Path("helm", place.Field))
+	field := slices.Concat(found.at, graph.PathOf(s.chart.In.Source.Source), tree.Path("helm", place.Field))
 	edited, err := editField(place, slices.Concat(padding, text[found.start:found.end]), field, changes)
 	if err != nil {
 		return nil, err

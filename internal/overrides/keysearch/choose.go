@@ -213,12 +213,12 @@ var errNotAsWanted = errors.New("the field is not as wanted")
 
 // prove renders a plan, and returns an error unless all its goals hold.
 func (s *search) prove(ctx context.Context, p plan) (plan, error) {
-	supplied, err := s.Edited(ctx, p.edits)
+	trial, err := s.Edited(ctx, p.edits)
 	if err != nil {
 		return p, err
 	}
-	p.supplied = supplied
-	p.output, err = s.render(ctx, supplied)
+	p.supplied = trial.Supplied
+	p.output, err = s.renderTrial(ctx, trial)
 	if err != nil {
 		return p, err
 	}

@@ -33,10 +33,17 @@ type Release struct {
 	marker.Release
 	// Trees returns the parsed templates of the chart. It reports false if they lack the named template file.
 	Trees func(ctx context.Context, template string) (engine.Trees, bool)
-	// Edited returns the supplied values after some edits. Its error means that the app does not take them.
-	Edited func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error)
+	// Edited returns the app after some edits. Its error means that the app does not take them.
+	Edited func(ctx context.Context, edits []customedit.ItemEdit) (Trial, error)
 	// Bulk is nil unless one change is made to many fields, as when all images move to a mirror.
 	Bulk *Bulk
+}
+
+// Trial is an app after some edits.
+type Trial struct {
+	Supplied map[string]any
+	// Render is like that of the Release, but an edit of a chart's values.yaml gives another chart.
+	Render func(context.Context, map[string]any) ([]manifest.Text, error)
 }
 
 // Bulk makes a search set each field that it can, even if it misses others of the same object. The search then prefers one

@@ -51,14 +51,14 @@ func load(t *testing.T, folder, name, custom string) (keysearch.Release, map[str
 		Trees: func(_ context.Context, template string) (engine.Trees, bool) {
 			return input.Engine.Parsed.TreesWith(template)
 		},
-		Edited: func(ctx context.Context, edits []customedit.ItemEdit) (map[string]any, error) {
+		Edited: func(ctx context.Context, edits []customedit.ItemEdit) (keysearch.Trial, error) {
 			request := customedit.Request{Chart: loaded}
 			request.Add(edits...)
 			edit, err := request.Apply(ctx, inventory.App{}, []byte(custom))
 			if err != nil {
-				return nil, err
+				return keysearch.Trial{}, err
 			}
-			return edit.App.User(), nil
+			return keysearch.Trial{Supplied: edit.App.User(), Render: input.Render}, nil
 		},
 	}
 	objects := map[string]keysearch.Want{}

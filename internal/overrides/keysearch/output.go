@@ -23,11 +23,15 @@ type output struct {
 }
 
 func (s *search) render(ctx context.Context, supplied map[string]any) (*output, error) {
+	return s.renderTrial(ctx, Trial{Supplied: supplied, Render: s.Render})
+}
+
+func (s *search) renderTrial(ctx context.Context, trial Trial) (*output, error) {
 	if s.isOver() {
 		return nil, errStopped
 	}
 	s.renders++
-	documents, err := s.Render(ctx, supplied)
+	documents, err := trial.Render(ctx, trial.Supplied)
 	if err != nil {
 		return nil, err
 	}

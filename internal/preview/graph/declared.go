@@ -118,6 +118,7 @@ func (f *parsedFile) add(file string, doc stream.Document, tree object) {
 		_, parsed, _ := doc.Parse() // Decode has succeeded.
 		return cmp.Or(parsed, &values.Document{})
 	})
+	var locating sync.Mutex // The apps of a set share its document, which caches what it looks up.
 	visit := func(item stream.Item) error {
 		d := Declare(item.Object, file, item.Line)
 		if d == nil {
@@ -125,6 +126,8 @@ func (f *parsedFile) add(file string, doc stream.Document, tree object) {
 			return nil
 		}
 		d.Locate = func(path values.Path) int {
+			locating.Lock()
+			defer locating.Unlock()
 			line, _ := positions().Position(slices.Concat(item.At, path))
 			return max(doc.Line+line-1, item.Line)
 		}

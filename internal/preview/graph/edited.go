@@ -3,6 +3,7 @@ package graph
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -68,4 +69,28 @@ func (n *Node) WithFiles(ctx context.Context, files map[string][]byte) *Node {
 		edited.loadSources(ctx)
 	}
 	return edited
+}
+
+// WrittenLine returns the line of the node's file on which a field has the value that it has in the node. That can be a line
+// of a set's template, or of a manifest that Kustomize has changed elsewhere. It returns 0 if the value is generated.
+func (n *Node) WrittenLine(field values.Path) int {
+	if n.Locate != nil {
+		return n.Locate(field)
+	}
+	value, _ := values.Lookup(n.Tree, field)
+	for _, d := range n.Side.ParseFile(n.File).Declared {
+		at := field
+		switch {
+		case d.Line != n.Line:
+			continue
+		case d.isSet() && d.Name == n.Set && !n.isSet():
+			at = slices.Concat(values.Path{}.Key("spec").Key("template"), field)
+		case d.Name != n.Name:
+			continue
+		}
+		if written, isSet := values.Lookup(d.Tree, at); isSet && values.Equal(written, value) {
+			return d.Locate(at)
+		}
+	}
+	return 0
 }

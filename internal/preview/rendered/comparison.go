@@ -159,16 +159,44 @@ func (c *Comparison) compareObjects(ctx context.Context) {
 	c.After.Failed = c.compareReseeded(ctx)
 }
 
-// PairCharts calls a function for each chart that both sides have. Charts are matched by name, or else by position.
+// PairCharts calls a function for each source that is a chart on both sides.
 func (c *Comparison) PairCharts(each func(before, after *Release)) {
-	for i, after := range c.After.Releases {
+	pairReleases(c.Before.Releases, c.After.Releases, each)
+}
+
+// PairAllCharts is like PairCharts, and adds the charts of kustomizations.
+func (c *Comparison) PairAllCharts(each func(before, after *Release)) {
+	c.PairCharts(each)
+	if before := c.Before.kustomized(); before != nil {
+		pairReleases(before, c.After.kustomized(), each)
+	}
+}
+
+// kustomized returns the entries of helmCharts that load.
+func (r Side) kustomized() (releases []*Release) {
+	for _, in := range r.AllInputs() {
+		for _, entry := range in.Charts {
+			if entry.Kustomization == "" {
+				continue
+			}
+			if loaded := releaseOf(Chart{Of: r.Node, In: in, ChartInput: entry}); loaded != nil {
+				releases = append(releases, loaded)
+			}
+		}
+	}
+	return releases
+}
+
+// pairReleases matches charts by name, or else by position.
+func pairReleases(earlier, later []*Release, each func(before, after *Release)) {
+	for i, after := range later {
 		same := func(r *Release) bool { return r.Chart.Title() == after.Chart.Title() }
-		j := slices.IndexFunc(c.Before.Releases, same)
-		if len(c.Before.Releases) == len(c.After.Releases) && (j < 0 || same(c.Before.Releases[i])) {
+		j := slices.IndexFunc(earlier, same)
+		if len(earlier) == len(later) && (j < 0 || same(earlier[i])) {
 			j = i
 		}
 		if j >= 0 {
-			each(c.Before.Releases[j], after)
+			each(earlier[j], after)
 		}
 	}
 }

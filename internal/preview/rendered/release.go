@@ -19,73 +19,21 @@ type Release struct {
 	Defaults []Layer // the chart's values.yaml, if the chart is in this repo
 }
 
-// Layer is a value file, the inline values or the parameters of a source.
-type Layer struct {
-	Values object
-	File   string
-	// Field is the field of the Application's Helm options that has the values. It is "" for a file of values.
-	Field string
-	Line  func(values.Path) int
-}
-
 // NewRelease returns nil if the source is no chart, or does not load.
 func NewRelease(n *graph.Node, in *graph.Input) *Release {
-	loaded, _ := in.Release() // Rendering the source reports the error.
-	if loaded == nil {
+	if loaded, _ := in.Release(); loaded == nil { // Rendering the source reports the error.
 		return nil
 	}
-	out := &Release{Release: loaded, Of: n, In: in}
-	for _, l := range loaded.Layers {
-		out.Layers = append(out.Layers, out.locate(l))
-	}
-	if in.Chart == "" && n.Side.Own(in.RepoURL, in.TargetRevision) {
-		if doc, err := n.Side.Graph.Loader.Helm.Parse(loaded.Defaults.Name, loaded.Defaults.Text); err == nil {
-			out.Defaults = []Layer{{Values: doc.Values, File: doc.Name, Line: linesOf(doc)}}
-		}
-	}
-	return out
+	return releaseOf(Chart{Of: n, In: in, ChartInput: in.Charts[0]})
 }
 
-func linesOf(doc *values.Document) func(values.Path) int {
-	return func(at values.Path) int {
-		line, _ := doc.Position(at)
-		return line
+// releaseOf returns nil if the chart does not load.
+func releaseOf(c Chart) *Release {
+	loaded, err := c.Release()
+	if err != nil {
+		return nil
 	}
-}
-
-// locate finds the place of a layer: its file, the last override file that sets its field, or the Application.
-func (r *Release) locate(l render.Layer) Layer {
-	if l.Field == "" {
-		return Layer{Values: l.Values, File: l.Name, Line: linesOf(l.Document)}
-	}
-	field := values.Path{}.Key("helm").Key(l.Field)
-	file, lineOf := r.Of.File, func(at values.Path) int { return r.Of.LineOf(slices.Concat(graph.PathOf(r.In.Source.Source), at)) }
-	hasLines := r.Of.Locate != nil
-	written, _ := values.Lookup(r.Of.Tree, slices.Concat(graph.PathOf(r.In.Source.Source), field))
-	for _, override := range r.In.Overrides {
-		doc, err := values.Parse(override.Name, override.Text)
-		if err != nil {
-			continue
-		}
-		if value, _ := values.Lookup(doc.Values, field); value != nil {
-			file = override.Name
-			lineOf = linesOf(doc)
-			hasLines = true
-			written = value
-		}
-	}
-	return Layer{Values: l.Values, File: file, Field: l.Field, Line: func(at values.Path) int {
-		switch {
-		case l.Field == render.FieldValuesObject:
-			return lineOf(slices.Concat(field, at))
-		case l.Field == render.FieldValues && hasLines: // This assumes a block scalar.
-			return lineOf(field) + linesOf(l.Document)(at)
-		}
-		if i := ParameterOf(written, at); i >= 0 {
-			return lineOf(field.Index(i).Key("value"))
-		}
-		return lineOf(field)
-	}}
+	return &Release{Release: loaded, Of: c.Of, In: c.In, Layers: c.Locate(loaded.Layers), Defaults: c.Defaults()}
 }
 
 // ParameterOf returns the index of the last item of helm.parameters that sets exactly a key, or -1.

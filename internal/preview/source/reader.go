@@ -20,6 +20,8 @@ import (
 type Reader struct {
 	// Paths holds the files and links that were read, and the folders that were read whole.
 	Paths []string
+	// Missing holds the files that were asked for, and that do not exist.
+	Missing []string
 	// Branches holds the branches of this repo that the change is for, whose files came from the side's tree.
 	// OtherBranches holds the branches of this repo whose files came from git, and are equal on both sides.
 	Branches, OtherBranches []string
@@ -160,7 +162,11 @@ func (w watched) record(name string) {
 		return
 	}
 	real, e, err := w.follow(name, func(link string) { r.Paths = append(r.Paths, link) })
-	if errors.Is(err, fs.ErrNotExist) || e.kind == fs.ModeDir {
+	if errors.Is(err, fs.ErrNotExist) {
+		r.Missing = append(r.Missing, name)
+		return
+	}
+	if e.kind == fs.ModeDir {
 		return
 	}
 	if err == nil {

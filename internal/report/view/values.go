@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -95,10 +96,13 @@ func (v View) history(l origin.Leaf) string {
 func (v View) Origin(o origin.Origin) string {
 	if isOfStack(o) {
 		place := finding.Finding{File: o.File, Line: o.Line}.Place()
-		if o.Layer != fileLayer {
-			place = "helm." + string(o.Layer) + " in " + place
+		switch {
+		case o.Layer == fileLayer:
+			return place
+		case o.Line == 0:
+			return render.FieldName(string(o.Layer)) + ", which " + o.File + " generates"
 		}
-		return place
+		return render.FieldName(string(o.Layer)) + " in " + place
 	}
 	layer, file := string(o.Layer), o.File
 	if o.Chart != "" {

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -37,29 +38,38 @@ func whyNotWritten(place argoapps.Place) string {
 	switch {
 	case place.Obstacle != "":
 		return place.Obstacle
+	case place.UnknownAppsOf != "":
+		return "the ApplicationSet " + place.UnknownAppsOf + " reads it for each cluster; pass -f with the cluster Secrets if there are no others"
 	case place.IsShared():
 		return "it is shared"
 	}
 	return "it cannot take this key"
 }
 
-// stepsWithoutPlace suggests the file that changes the fewest apps, if --file can name one.
+// stepsWithoutPlace suggests the file that changes the fewest apps, if --file can name one for all edited apps.
 func stepsWithoutPlace(edits *overrides.Edits) []string {
+	unplaced := group.Where(edits.Apps, func(a *overrides.EditResult) bool { return a.NoPlace != nil })
+	if len(unplaced) == 0 {
+		return nil
+	}
+	offered := group.Where(unplaced[0].NoPlace.Places, func(p argoapps.Place) bool { return p.IsShared() || p.IsMissing() })
 	var best *argoapps.Place
-	for _, a := range edits.Apps {
-		if a.NoPlace == nil {
-			continue
+	for _, place := range offered {
+		lacksPlace := func(a *overrides.EditResult) bool {
+			return a.NoPlace == nil || !slices.ContainsFunc(a.NoPlace.Places, func(p argoapps.Place) bool { return p.File == place.File })
 		}
-		for _, place := range a.NoPlace.Places {
-			isOffered := place.IsShared() || place.IsMissing()
-			if isOffered && (best == nil || len(place.Apps) <= len(best.Apps)) {
-				best = &place
-			}
+		changesFewest := best == nil || len(place.Apps) <= len(best.Apps)
+		if changesFewest && !slices.ContainsFunc(edits.Apps, lacksPlace) {
+			best = &place
 		}
 	}
 	switch {
-	case best == nil:
+	case len(offered) == 0:
 		return nil
+	case best == nil:
+		return []string{"edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits"}
+	case best.UnknownAppsOf != "":
+		return []string{"to change the app on all clusters, add --file " + phrase.ShellQuote(best.File)}
 	case best.IsShared():
 		return []string{"to change the " + finding.Count(len(best.Apps), "app") + " that read the file, add --file " + phrase.ShellQuote(best.File)}
 	}

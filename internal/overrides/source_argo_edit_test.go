@@ -101,10 +101,25 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		own       = "valueFiles: [/" + sharedFile + ", /" + ownFile + "]\n"
 		shared    = "valueFiles: [/" + sharedFile + "]\n"
 		twoOwn    = "valueFiles: [/" + ownFile + ", /values/last.yaml]\n"
+		optional  = "ignoreMissingValueFiles: true\nvalueFiles: "
 		parameter = "parameters:\n- name: size\n  value: big # Raised.\n"
 		encrypted = "token: ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]\nsops: {mac: a, version: 3.9.0}\n"
 	)
 	type files = previewtest.Files
+	wrapper := files{
+		"own/values.yaml": "sub:\n  limit: 1\n  other: 1\n", "own/charts/sub/Chart.yaml": "{apiVersion: v2, name: sub, version: 1.0.0}\n",
+		"own/Chart.yaml": "{apiVersion: v2, name: own, version: 1.0.0, dependencies: [{name: sub, version: 1.0.0}]}\n",
+	}
+	built := func(fields string) files {
+		return previewtest.Join(allValuesChart("built/charts/web", "size: small\nempty: null\n"),
+			files{"built/kustomization.yaml": "helmCharts:\n- name: web\n  " + fields + "\n", "built/a.yaml": "size: a\n", "built/b.yaml": ""})
+	}
+	perCluster := func(valueFiles string) files {
+		const set = `{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: shops}, spec: {generators: [clusters: {}],
+  template: {metadata: {name: shop}, spec: {project: default, destination: {name: '{{name}}', namespace: shop},
+    source: {repoURL: %q, path: web, helm: {ignoreMissingValueFiles: true, valueFiles: [%s]}}}}}}`
+		return files{appsFile: fmt.Sprintf(set, previewtest.URL, valueFiles)}
+	}
 	for name, tc := range map[string]struct {
 		// chart is web unless it is set. Only shop uses the chart own.
 		chart, helm, file string
@@ -122,14 +137,44 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: "valueFiles: [/" + ownFile + ", /" + sharedFile + "]\n", files: files{sharedFile: "size: a\n"},
 			want: []string{appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
-		"a value file before inline values": {helm: own + "valuesObject: {other: 1}\n", want: []string{ownFile + " +size: new"}},
-		"valuesObject":                      {helm: "valuesObject:\n  other: 1\n", want: []string{appsFile + " +size: new"}},
-		"values":                            {helm: "values: |\n  # Ours.\n  size: a # Why.\n", want: []string{appsFile + " -size: a # Why.", appsFile + " +size: new # Why."}},
-		"values without a final newline":    {helm: "values: |-\n  other: 1\n", want: []string{appsFile + " +size: new"}},
-		"inline values before the chart":    {chart: "own", helm: "values: |\n  other: 1\n", request: new(setting("more=1")), want: []string{appsFile + " +more: 1"}},
-		"the app's own chart":               {chart: "own", want: []string{"own/values.yaml -size: small", "own/values.yaml +size: new"}},
-		"a new valuesObject":                {want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"}},
-		"a parameter":                       {helm: own + parameter, want: []string{appsFile + " -value: big # Raised.", appsFile + " +value: new # Raised."}},
+		"a value file before inline values":    {helm: own + "valuesObject: {other: 1}\n", want: []string{ownFile + " +size: new"}},
+		"valuesObject":                         {helm: "valuesObject:\n  other: 1\n", want: []string{appsFile + " +size: new"}},
+		"values":                               {helm: "values: |\n  # Ours.\n  size: a # Why.\n", want: []string{appsFile + " -size: a # Why.", appsFile + " +size: new # Why."}},
+		"values without a final newline":       {helm: "values: |-\n  other: 1\n", want: []string{appsFile + " +size: new"}},
+		"inline values before the chart":       {chart: "own", helm: "values: |\n  other: 1\n", request: new(setting("more=1")), want: []string{appsFile + " +more: 1"}},
+		"the app's own chart":                  {chart: "own", want: []string{"own/values.yaml -size: small", "own/values.yaml +size: new"}},
+		"but a value file before its defaults": {chart: "own", helm: own, want: []string{ownFile + " +size: new"}},
+		"which --unset leaves too":             {chart: "own", helm: own, request: &customedit.Request{Unset: keys("size")}},
+		"and which --remove hides":             {chart: "own", helm: own, request: &customedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
+		"what a wrapper sets for its dependency": {
+			chart: "own", helm: own, files: wrapper, request: new(setting("sub.limit=2")), want: []string{"own/values.yaml -limit: 1", "own/values.yaml +limit: 2"},
+		},
+		"--remove deletes that":       {chart: "own", helm: own, files: wrapper, request: &customedit.Request{Remove: keys("sub.limit")}, want: []string{"own/values.yaml -limit: 1"}},
+		"an optional file is created": {helm: optional + "[/values/new.yaml]\n", want: []string{"values/new.yaml +size: new"}},
+		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}},
+		"nor one that another app names": {
+			helm: optional + "[/" + ownFile + ", /values/new.yaml]\n", want: []string{ownFile + " +size: new"},
+			files: files{"more.yaml": previewtest.App("more", "path: web, helm: {ignoreMissingValueFiles: true, valueFiles: [/values/new.yaml]}")},
+		},
+		"the file of one cluster":      {files: perCluster("'/values/{{name}}.yaml', /" + ownFile), want: []string{"values/in-cluster.yaml +size: new"}},
+		"not that of unknown clusters": {files: perCluster("/" + ownFile), wantNoPlace: "web/values.yaml sets size"},
+		"the valuesFile of helmCharts": {chart: "built", files: built("valuesFile: a.yaml"), want: []string{"built/a.yaml -size: a", "built/a.yaml +size: new"}},
+		"an additional one":            {chart: "built", files: built("additionalValuesFiles: [b.yaml]"), want: []string{"built/b.yaml +size: new"}},
+		"valuesInline": {
+			chart: "built", files: built("valuesFile: a.yaml\n  valuesInline:\n    size: b"),
+			want: []string{"built/kustomization.yaml -size: b", "built/kustomization.yaml +size: new"},
+		},
+		"unless the file wins": {
+			chart: "built", files: built("valuesFile: a.yaml\n  valuesMerge: merge\n  valuesInline: {size: b}"), want: []string{"built/a.yaml -size: a", "built/a.yaml +size: new"},
+		},
+		"a new valuesInline, and not the pulled chart": {
+			chart: "built", files: built("repo: https://charts.example.test"), want: []string{"built/kustomization.yaml +valuesInline:", "built/kustomization.yaml +size: new"},
+		},
+		"Kustomize drops a null there": {
+			chart: "built", files: built("valuesInline: {other: 1}"), request: &customedit.Request{Remove: keys("size")}, wantError: "a null in valuesInline",
+		},
+		"a new valuesObject": {want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"}},
+		"a parameter":        {helm: own + parameter, want: []string{appsFile + " -value: big # Raised.", appsFile + " +value: new # Raised."}},
 		"a parameter that has to be a string": {
 			helm: parameter, request: &customedit.Request{Set: []values.Assignment{{Name: "size", Value: "true", String: true}}},
 			want: []string{appsFile + " -value: big # Raised.", appsFile + ` +value: "true" # Raised.`, appsFile + " +forceString: true"},

@@ -1,0 +1,63 @@
+package argoapps
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// atHead returns the index from which an edit starts that is going to be committed. Each file that can take an edit has the
+// text of HEAD there, because a killed run can have left its changes in the work tree. The commit later accepts uncommitted
+// changes only if they are exactly this edit. If HEAD's texts give other apps, the index stays that of the work tree.
+func (x *Index) atHead(ctx context.Context, in Input) *Index {
+	if in.Committed == nil || len(x.uncommitted) == 0 {
+		return x
+	}
+	replaced := x.committedPlaces(in)
+	if len(replaced) == 0 {
+		return x
+	}
+	maps.Copy(replaced, x.replaced)
+	committed, err := x.find(ctx, replaced)
+	if err != nil {
+		return x
+	}
+	isSameApp := func(a, b *App) bool { return a.Name == b.Name && (a.failure() == nil) == (b.failure() == nil) }
+	if !slices.EqualFunc(x.Apps, committed.Apps, isSameApp) {
+		committed.found.Close()
+		return x
+	}
+	x.found.Close()
+	return committed
+}
+
+// committedPlaces returns HEAD's text of each uncommitted file that can take an edit. A file that an edit can create has none.
+func (x *Index) committedPlaces(in Input) map[string][]byte {
+	texts := map[string][]byte{}
+	for _, a := range ChartsAmong(x.Apps...) {
+		if len(a.Uncommitted()) == 0 {
+			continue
+		}
+		for _, place := range a.places(a.inWorkTree()) {
+			if !place.takesEdit(in.File) || !slices.Contains(x.uncommitted, place.File) {
+				continue
+			}
+			inHead, isCommitted, errHead := in.Committed(place.File)
+			onDisk, errDisk := in.Read(place.File)
+			mayBeCreated := place.kind == valueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
+			switch {
+			case errHead != nil, errDisk != nil, !isYAML(inHead), !isYAML(onDisk):
+			case isCommitted, mayBeCreated:
+				texts[place.File] = inHead
+			}
+		}
+	}
+	return texts
+}
+
+func isYAML(text []byte) bool {
+	_, err := values.Parse("", text)
+	return err == nil
+}

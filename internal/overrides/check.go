@@ -1,0 +1,62 @@
+package overrides
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// checkValues checks the text of some of the user's layers, and then all values against the chart's schemas, without a render.
+// The returned app has the values that unparsed has freed, unless Helm cannot parse them.
+func checkValues(ctx context.Context, a App, isChecked func(Layer) bool) (App, []finding.Finding) {
+	var found []finding.Finding
+	for _, layer := range a.withDefaults()[a.Managed:] {
+		if layer.IsOpaque || !isChecked(layer) {
+			continue
+		}
+		parsed, inText := checkText(a, layer)
+		found = append(found, inText...)
+		if a.holdsPositions() {
+			a = a.withValues(parsed)
+		}
+	}
+	if a.Chart == nil || a.custom() == nil {
+		return a, found
+	}
+	violations := checkSchema(ctx, a)
+	blamesDefaults := func(f finding.Finding) bool { return f.Rule == check.RuleSchema && f.File == a.Defaults.File }
+	if slices.ContainsFunc(violations, blamesDefaults) { // The advice for a chart's default would be to override it.
+		if reworded := checkSchema(ctx, a.withAllDefaultsAsLayer(ctx)); len(reworded) == len(violations) {
+			violations = reworded
+		}
+	}
+	return a, append(found, violations...)
+}
+
+// checkText checks the syntax and the secrets of one layer. The document is nil if Helm cannot parse the text.
+func checkText(a App, layer Layer) (*values.Document, []finding.Finding) {
+	hasOwnLines := layer.Text != nil || layer.Position == nil
+	text := layer.Text
+	if !hasOwnLines {
+		text, _ = values.Marshal(layer.Values) // These values were parsed from YAML.
+	}
+	parsed, found := a.Checks.Text(a.ID, layer.File, text)
+	for i := range found {
+		f := &found[i]
+		f.App = a.Name
+		if !hasOwnLines && f.File == layer.File {
+			f.Line, f.Column = layer.Position(keyIn(*f))
+		}
+	}
+	return parsed, found
+}
+
+// checkSchema validates the values of an app against the schemas of its chart.
+func checkSchema(ctx context.Context, a App) []finding.Finding {
+	pair := a.split()
+	return a.locate(a.Checks.Chart(ctx, a.Application, a.Source, a.Chart, a.ID, pair.Managed, cmp.Or(pair.Custom, &values.Document{})))
+}

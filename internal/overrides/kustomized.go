@@ -1,0 +1,92 @@
+package overrides
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// This file leads from an object that a kustomization builds to the entry of helmCharts that renders it. The search for keys
+// runs on that chart, and the proof on the whole kustomization.
+
+// inKustomizedChart returns the target as a chart of its kustomization renders it, and reports whether one does.
+func (t Target) inKustomizedChart(ctx context.Context) (Target, bool) {
+	if t.app.Chart != nil {
+		return t, false
+	}
+	var same, renamed []Target
+	for _, chart := range t.app.renderKustomized(ctx) {
+		for _, other := range chart.objects(func(id manifest.ID) bool { return id.Kind == t.Object.ID.Kind }) {
+			switch name := other.Object.ID.Name; {
+			case name == t.Object.ID.Name:
+				same = append(same, other)
+			case strings.Contains(t.Object.ID.Name, name) && !t.app.has(other.Object.ID): // It may have got a prefix or a suffix.
+				renamed = append(renamed, other)
+			}
+		}
+	}
+	if len(same) > 1 {
+		same = group.Where(same, func(other Target) bool { return other.namespace() == t.namespace() })
+	}
+	slices.SortStableFunc(renamed, func(a, b Target) int { return len(b.Object.ID.Name) - len(a.Object.ID.Name) })
+	found := slices.Concat(same, renamed)
+	if len(found) == 0 {
+		return t, false
+	}
+	found[0].builtName = t.Name()
+	return found[0], true
+}
+
+// has reports whether the app has an object of the same kind and name, in any namespace.
+func (r *renderedApp) has(id manifest.ID) bool {
+	sameKind := r.objects(func(other manifest.ID) bool { return other.Kind == id.Kind })
+	return slices.ContainsFunc(sameKind, func(t Target) bool { return t.Object.ID.Name == id.Name })
+}
+
+// renderKustomized renders the charts of a kustomization by themselves, once.
+func (r *renderedApp) renderKustomized(ctx context.Context) []*renderedApp {
+	if r.kustomized != nil {
+		return r.kustomized
+	}
+	r.kustomized = []*renderedApp{}
+	for _, chart := range r.kustomizedCharts() {
+		if rendered, err := r.repo.render(ctx, chart); err == nil { // The kustomization has rendered it before.
+			r.kustomized = append(r.kustomized, rendered)
+		}
+	}
+	return r.kustomized
+}
+
+// agreesAt reports whether two objects have the same value in a field, or both lack it.
+func (t Target) agreesAt(other Target, field merge.Path) bool {
+	return phrase.JSON(merge.At(t.Object.Tree, field)) == phrase.JSON(merge.At(other.Object.Tree, field))
+}
+
+// ofChart returns the same changes of the object as its kustomization's chart renders it. It returns any other object as it is.
+func (w wantedObject) ofChart(ctx context.Context) wantedObject {
+	inChart, isOfChart := w.inKustomizedChart(ctx)
+	if !isOfChart {
+		return w
+	}
+	if w.refusal != "" || w.replaced != nil {
+		w.Target = inChart
+		return w
+	}
+	for _, field := range w.want.Fields() {
+		if !w.agreesAt(inChart, field.Path) {
+			const format = "Kustomize changes %s after the chart has rendered it; edit that in %s"
+			return wantedObject{Target: inChart, refusal: fmt.Sprintf(format, inChart.app.shownPath(field.Path), w.app.argo.Source())}
+		}
+	}
+	moved := inChart.changedLike(w)
+	moved.want.Only = w.want.Only
+	moved.mirrors = w.mirrors
+	moved.built = &w.want
+	return moved
+}

@@ -1,0 +1,97 @@
+package overrides
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Load implements Source.
+func (s argoSource) Load(_ context.Context, r Repo, ref Ref) (App, error) {
+	return r.loadArgoApp(s.byRef[ref])
+}
+
+// loadArgoApp returns an app with its chart and layers. An app of another tool has neither.
+func (r Repo) loadArgoApp(source *argoapps.App) (App, error) {
+	settings, err := r.Tree.Config()
+	if err != nil {
+		return App{}, err
+	}
+	settings.Helm = r.Helm
+	// The preview of an edit finds the CRDs and projects of such a repository.
+	rules := NewRules(settings, r.Schemas, &blame.Repo{Cluster: r.Cluster})
+	a, err := App{Cluster: r.Cluster, Rules: rules}.loadedFrom(source)
+	if err != nil {
+		return App{}, fmt.Errorf("%s: %w", source.Name, err)
+	}
+	return a, nil
+}
+
+// loadedFrom returns the app of a source, with the rules and the cluster of this one.
+func (a App) loadedFrom(source *argoapps.App) (App, error) {
+	a = App{Name: source.Name, Cluster: a.Cluster, Rules: a.Rules, argo: source}
+	if err := source.Err(); err != nil || !source.IsChart() {
+		return a, err
+	}
+	stack, err := source.Load()
+	if err != nil {
+		return a, err
+	}
+	a.Application, err = stack.Application()
+	if err != nil {
+		return a, err
+	}
+	a.Source, err = a.Application.ChartSource()
+	return a.withStack(stack), err
+}
+
+// kustomizedCharts returns the entries of helmCharts that load, for an app without a chart of its own.
+func (a App) kustomizedCharts() (charts []App) {
+	for _, entry := range a.argo.Kustomized {
+		if loaded, err := a.loadedFrom(entry); err == nil {
+			charts = append(charts, loaded)
+		}
+	}
+	return charts
+}
+
+// withStack returns the app with the chart and the layers of a stack.
+func (a App) withStack(stack *argoapps.Stack) App {
+	a.stack = stack
+	a.ID = stack.ID()
+	if stack.Release != nil {
+		a.Chart = stack.Release.Chart
+		a.parsedByHelm = stack.Release.Layers
+	}
+	a.Layers = nil
+	for _, l := range stack.Layers {
+		parsed := render.Layer{Document: &values.Document{Name: l.File, Values: l.Values}, Field: l.Field}
+		layer := Layer{Layer: parsed, File: l.File, Text: l.Text(), Position: l.Position, IsOpaque: !l.Place.IsPlainText()}
+		if l.IsDefaults() {
+			a.Defaults = layer
+		} else {
+			a.Layers = append(a.Layers, layer)
+		}
+	}
+	place, _ := a.argo.PlaceForNewKey()
+	a.EditFile = cmp.Or(place.File, a.last().File)
+	return a
+}
+
+// withAllDefaultsAsLayer is withDefaultsAsLayer for all Defaults. It loads the chart again, and Helm treats a null or an import
+// otherwise then. So it only serves to find the key behind a known problem.
+func (a App) withAllDefaultsAsLayer(ctx context.Context) App {
+	if a.Defaults.Document == nil || len(a.Defaults.Values) == 0 {
+		return a
+	}
+	bare, err := a.stack.WithFiles(ctx, map[string][]byte{a.Defaults.File: []byte("{}\n")})
+	if err != nil {
+		return a
+	}
+	return a.withDefaultsAsLayer(bare.Release.Chart, a.Defaults.Values)
+}
