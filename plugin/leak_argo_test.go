@@ -1,27 +1,16 @@
 package plugin_test
 
 import (
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// TestNoCommandShowsASecretInAnyRepo is like TestNoCommandShowsASecret, with a secret in each kind of layer of an app that is
-// not the platform's. A later layer overrides some of them.
-func TestNoCommandShowsASecretInAnyRepo(t *testing.T) {
-	part.LeaveToGate(t)
-	t.Parallel()
-	archive, err := txtar.ParseFile(filepath.Join("testdata", "leak.txtar"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	const (
-		application = `apiVersion: argoproj.io/v1alpha1
+const plainShop = `apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: shop}
 spec:
@@ -33,42 +22,65 @@ spec:
     helm:
       valueFiles: [/first.yaml, /last.yaml]
 `
-		mine = "smtp: {login: mine}\ndb: {password: mine}\n"
-	)
-	for name, planted := range map[string]map[string]string{
-		"a value file":           {"last.yaml": "smtp: {login: SECRET}\n"},
-		"an overridden file":     {"first.yaml": "smtp: {login: SECRET}\ndb: {password: SECRETx}\n", "last.yaml": mine},
-		"a generated file":       {"last.yaml": "# Do not edit.\nhooks: [SECRET]\n", "app.yaml": "      parameters: [{name: 'hooks[1]', value: a}]\n"},
-		"the chart's values":     {"shop/values.yaml": "hooks: [SECRET]\n"},
-		"valuesObject":           {"app.yaml": "      valuesObject:\n        smtp: {login: SECRET, host: mail}\n"},
-		"values":                 {"app.yaml": "      values: |\n        smtp: {login: SECRET, host: mail}\n"},
-		"a parameter":            {"app.yaml": "      parameters: [{name: smtp.login, value: SECRET}, {name: smtp.host, value: mail}]\n"},
-		"an overridden password": {"app.yaml": "      valuesObject: {db: {password: SECRET}, smtp: {host: a}}\n      parameters: [{name: db.password, value: ''}]\n"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			secrets := madeUpSecrets(len(name))
-			files := map[string]string{"app.yaml": application, "first.yaml": "", "last.yaml": ""}
-			for _, file := range archive.Files {
-				if inChart, isOfChart := strings.CutPrefix(file.Name, "core/charts/"); isOfChart {
-					files[inChart] = string(file.Data)
-				}
-			}
-			for file, text := range planted {
-				files[file] += strings.ReplaceAll(text, "SECRET", secrets[0])
-			}
-			repo := gittest.New(t)
-			repo.Git(t, "remote", "add", "origin", "https://git.example.test/deploy.git")
-			repo.Commit(t, files)
-			apl := newCommandRunner(t)
-			for _, command := range []string{
-				"get", "validate", "values shop", "values shop --search o", "why configmap/shop data.smtp", "why configmap/shop data.db",
-				"set replicas shop 2", "values shop --set smtp.host=relay", "values shop --unset smtp.login", "values shop --append hooks=b",
-				"values shop --set smtp.login=" + secrets[1], "values shop --set smtp.login=" + secrets[1] + " --file first.yaml",
-				"values shop --set db.password=" + secrets[1] + ",fail=true",
-			} {
-				searchOutputs(t, apl, repo.Dir, command, secrets)
-			}
-		})
+
+// inPlainLayers returns the texts that the planting appends to the files of a plain repository, by the layer that gets the
+// secret. It returns none for a planting outside Helm values, or about following.
+func (p planting) inPlainLayers() map[string]map[string]string {
+	switch {
+	case p.choices != "":
+		return nil
+	case p.file == shopManaged:
+		return map[string]map[string]string{"the first file": {"first.yaml": p.text, "last.yaml": p.custom}}
+	case p.custom != "":
+		return map[string]map[string]string{"the chart": {"shop/values.yaml": p.text}, "a generated file": {"last.yaml": "# Do not edit.\n" + p.text}}
+	case p.file != shopCustom:
+		return nil
+	case p.parameters == "":
+		return map[string]map[string]string{"the last file": {"last.yaml": p.text}}
+	}
+	return map[string]map[string]string{
+		"the last file":         {"last.yaml": p.text},
+		"valuesObject":          {"app.yaml": "      valuesObject:\n        " + p.text},
+		"values":                {"app.yaml": "      values: |\n        " + p.text},
+		"a parameter":           {"app.yaml": "      parameters: " + p.parameters + "\n"},
+		"a hidden valuesObject": {"app.yaml": "      valuesObject:\n        " + p.text + "      parameters: " + strings.Replace(p.parameters, "SECRET", "''", 1) + "\n"},
+		"valuesInline":          {"kustomization.yaml": "helmGlobals: {chartHome: .}\nhelmCharts:\n- name: shop\n  valuesFile: first.yaml\n  valuesInline:\n    " + p.text},
+	}
+}
+
+// searchPlainRepo appends texts to the files of a plain repository, and searches the output of each command for their secret.
+func searchPlainRepo(t *testing.T, archive *txtar.Archive, planted map[string]string, secrets []string) {
+	files := map[string]string{"app.yaml": plainShop, "first.yaml": "", "last.yaml": ""}
+	if planted["kustomization.yaml"] != "" {
+		start, _, _ := strings.Cut(plainShop, "path: shop")
+		files["app.yaml"] = start + "path: .\n"
+		files["first.yaml"] = "fail: false\n"
+	}
+	for _, file := range archive.Files {
+		if inChart, isOfChart := strings.CutPrefix(file.Name, "core/charts/"); isOfChart {
+			files[inChart] = string(file.Data)
+		}
+	}
+	for file, text := range planted {
+		files[file] += strings.ReplaceAll(text, "SECRET", secrets[0])
+	}
+	repo := gittest.New(t)
+	repo.Git(t, "remote", "add", "origin", "https://git.example.test/deploy.git")
+	repo.Commit(t, files)
+	commands := []string{
+		"get", "get --workloads", "validate", "values shop", "values shop --search o", "values shop --set smtp.host=relay", "values shop --unset smtp.login",
+		"values shop --set smtp.login=" + secrets[1], "values shop --set smtp.login=" + secrets[1] + " --file first.yaml",
+		"values shop --set db.password=" + secrets[1] + ",fail=true",
+	}
+	all := phrase.JSON(planted)
+	if !strings.Contains(all, "fail: true") {
+		commands = append(commands, "why configmap/shop data.smtp", "why configmap/shop data.db", "set replicas shop 2")
+	}
+	if strings.Contains(all, "hooks: [") {
+		commands = append(commands, "values shop --append hooks=b")
+	}
+	apl := newCommandRunner(t)
+	for _, command := range commands {
+		searchOutputs(t, apl, repo.Dir, command, secrets)
 	}
 }

@@ -32,6 +32,8 @@ type planting struct {
 	// custom and choices are the overrides of a planting in the managed file, and the keys that follow. They are committed
 	// with the first secret, so the second makes them stale.
 	custom, choices string
+	// parameters has the text as helm.parameters. Such a planting is made in each kind of layer, and any other in value files.
+	parameters string
 }
 
 const (
@@ -51,9 +53,9 @@ func plantings() map[string]planting {
 			" template: {metadata: {name: more}, spec: {source: {plugin: {env: [{name: LOGIN, value: '{{login}}'}]}}}}}}\n"
 	)
 	return map[string]planting{
-		"a password":                       {file: shopCustom, text: "db: {password: SECRET}\n"},
+		"a password":                       {file: shopCustom, text: "db: {password: SECRET}\n", parameters: "[{name: db.password, value: SECRET}]"},
 		"a URL":                            {file: shopCustom, text: "db: {url: 'postgres://shop:SECRET@db/shop'}\n"},
-		"a value for a Secret":             {file: shopCustom, text: "smtp: {login: SECRET, host: mail}\n", needsChart: true},
+		"a value for a Secret":             {file: shopCustom, text: "smtp: {login: SECRET, host: mail}\n", needsChart: true, parameters: "[{name: smtp.login, value: SECRET}]"},
 		"a value of an app that fails":     {file: shopCustom, text: "smtp: {login: SECRET}\nfail: true\n", needsChart: true},
 		"a Secret only for some API":       {file: shopCustom, text: "probe: {login: SECRET}\n", needsChart: true},
 		"an overridden value":              {file: shopManaged, text: "smtp: {login: SECRET}\n", custom: "smtp: {login: mine}\n"},
@@ -92,7 +94,8 @@ func plantings() map[string]planting {
 }
 
 // TestNoCommandShowsASecret plants a made-up secret in each kind of input, commits it, and replaces it by another. No
-// format of any command that works without a cluster may show either (cases XA2 to XA4).
+// format of any command that works without a cluster may show either (cases XA2 to XA4). The plantings in Helm values
+// are also made in a repository that is no values repo.
 func TestNoCommandShowsASecret(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel()
@@ -101,6 +104,12 @@ func TestNoCommandShowsASecret(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, p := range plantings() {
+		for layer, planted := range p.inPlainLayers() {
+			t.Run(name+" in "+layer, func(t *testing.T) {
+				t.Parallel()
+				searchPlainRepo(t, archive, planted, madeUpSecrets(len(name)))
+			})
+		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			repo := gittest.New(t)

@@ -59,7 +59,7 @@ func NewCmdValidate(streams Streams, env Env) *cobra.Command {
 		Short: "Check the values, manifests and objects of all apps",
 		Long: `Checks values against the charts' schemas and templates, finds secrets, and
 checks Applications, manifests and environments. Offline; exits 1 on an error.
-Outside App Platform, it renders each app, and checks its objects.`,
+It works in any Argo CD repository.`,
 		Example: `  # Check everything
   kubectl apl validate --repo values --charts apl-core
 

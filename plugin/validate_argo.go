@@ -8,12 +8,14 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -24,7 +26,7 @@ func (o *validateOptions) isInArgoRepo(ctx context.Context, paths []string) bool
 	return probe.inputs.Empty() && o.isArgoRepo(ctx)
 }
 
-// runInArgoRepo reports what the preview would say if each app were new. names holds files, folders and apps.
+// runInArgoRepo checks the values and the objects of each app. names holds files, folders and apps.
 func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) error {
 	for _, flag := range []string{"skip-render", "strict-keys", "releases"} {
 		if o.cmd.Flags().Changed(flag) && o.has(flag) { // The pre-commit hook passes --releases without a value.
@@ -45,19 +47,18 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	}
 	result, err := withEachHelm(o.helm, func(major helm.Major) (*check.Result, error) {
 		o.helm = major
-		return o.checkApps(ctx, tree, names)
+		return o.checkApps(ctx, tree, settings, names)
 	})
 	if err != nil {
 		return err
 	}
-	result.Findings = severity.Configured(settings).Apply(result.Findings)
 	// The work tree's lines may not be the staged ones, and a file of manifests can have a Secret, so no excerpt is shown.
 	noExcerpts := func(string) ([]byte, error) { return nil, fs.ErrNotExist }
 	return o.printResult(result, rulesOf(result.Findings), noExcerpts)
 }
 
 // checkApps renders and checks the selected apps with one version of Helm.
-func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, names []string) (*check.Result, error) {
+func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, settings *config.Config, names []string) (*check.Result, error) {
 	flags := argoFlags{filenames: o.filenames, repos: o.argo.repos, target: o.target}
 	options := o.previewOptions(o.charts, flags)
 	options.base.schemaDir = o.schemaDir
@@ -80,12 +81,12 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, na
 		}
 	}
 	p.request.Apps = options.appsOfObjects(ctx, p.request.Apps)
-	found, err := preview.Validate(ctx, p.repo, p.request, selection)
+	found, err := overrides.Validate(ctx, p.repo, overrides.ValidateRequest{Request: p.request, Selection: selection, Config: settings, RefusesNewSecrets: o.staged})
 	if err != nil {
 		return nil, err
 	}
 	o.unchecked = found.Unchecked
-	return &check.Result{Findings: found.Findings, Checked: found.Checked, Rendered: len(found.Checked), Objects: found.Objects}, nil
+	return &found.Result, nil
 }
 
 // openChanges opens the files that --staged selects, with the base that --changed-since names.

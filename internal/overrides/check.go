@@ -10,6 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// Check returns what is wrong with the values of an app, at their files and lines: their syntax, their secrets, and what the
+// chart's schemas refuse. It renders nothing. Without a chart, it checks only the texts.
+func Check(ctx context.Context, a App) []finding.Finding {
+	_, found := checkValues(ctx, a, func(Layer) bool { return true })
+	return found
+}
+
 // checkValues checks the text of some of the user's layers, and then all values against the chart's schemas, without a render.
 // The returned app has the values that unparsed has freed, unless Helm cannot parse them.
 func checkValues(ctx context.Context, a App, isChecked func(Layer) bool) (App, []finding.Finding) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -15,24 +16,30 @@ import (
 
 // invalidKeys returns the overrides for which validate reports that Argo CD cannot sync the app.
 func invalidKeys(ctx context.Context, a App) (keys []state.InvalidKey) {
-	if a.custom() == nil {
-		return nil
-	}
-	found := errorsOfLayer(a, checkSchema(ctx, a))
-	found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule != check.RuleSchema })
-	if len(found) == 0 && a.Chart.HasTemplates() {
-		found = renderErrors(ctx, a)
-	}
-	for _, f := range found {
+	for _, f := range syncErrors(ctx, a) {
 		key, _ := values.ParsePath(f.Path) // A path that is cut or masked names no single key.
 		keys = append(keys, state.InvalidKey{Key: key, Why: "Argo CD cannot sync the app: " + f.Message})
 	}
 	return keys
 }
 
-// errorsOfLayer keeps the errors that the user's values cause.
-func errorsOfLayer(a App, found []finding.Finding) []finding.Finding {
-	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity != finding.Error || f.File != a.EditFile })
+// syncErrors returns a finding for each of the user's values with which Argo CD cannot sync the app.
+func syncErrors(ctx context.Context, a App) []finding.Finding {
+	if a.custom() == nil {
+		return nil
+	}
+	_, found := checkValues(ctx, a, func(Layer) bool { return false })
+	found = slices.DeleteFunc(errorsOfUser(a, found), func(f finding.Finding) bool { return f.Rule != check.RuleSchema })
+	if len(found) == 0 && a.Chart.HasTemplates() {
+		return renderErrors(ctx, a)
+	}
+	return found
+}
+
+// errorsOfUser keeps the errors that the user's values cause.
+func errorsOfUser(a App, found []finding.Finding) []finding.Finding {
+	files := a.UserFiles()
+	return group.Where(found, func(f finding.Finding) bool { return f.Severity == finding.Error && slices.Contains(files, f.File) })
 }
 
 // renderErrors returns the errors that the user's values cause in a render: a template that fails, or else the objects
@@ -46,14 +53,16 @@ func renderErrors(ctx context.Context, a App) []finding.Finding {
 		}
 		// As for validate, Helm may have installed an object that is too long for a client-side apply.
 		problems := slices.DeleteFunc(result.Problems, func(p blame.Problem) bool { return p.Message == dryrun.TooLongToApply })
-		return errorsOfLayer(a, result.Findings(problems, a.Detector))
+		return a.locate(errorsOfUser(a, result.Findings(problems, a.Detector)))
 	}
 	failure, key := result.App.Failure(ctx, err, func(key values.Path) string { return a.Detector.MaskPath(key).String() })
 	if key == nil {
 		return nil
 	}
 	failure.Message = "the chart does not render with this value" // The chart's own message can quote a secret.
-	return []finding.Finding{failure}
+	failure.Rule = ruleRender
+	failure.Severity = finding.Error
+	return a.locate([]finding.Finding{failure})
 }
 
 // newChecker returns a checker for the app's cluster. It checks only the objects that differ between two states, because the

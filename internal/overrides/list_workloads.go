@@ -142,6 +142,11 @@ func (item ListedContainer) with(container workload.Container, hidden hider) Lis
 // secret in lower case, because a template has to convert it for a name.
 func hiderForNames(ctx context.Context, a App) hider {
 	hidden := hiderForAll(ctx, a).with(a.Detector.Texts(a.Supplied()))
+	if a.Layers == nil {
+		for _, chart := range a.kustomizedCharts() {
+			hidden = hidden.with(hiderForNames(ctx, chart).texts)
+		}
+	}
 	for _, text := range secretvalues.Texts(secretvalues.Generated(a.Supplied())) {
 		if slices.Contains(hidden.texts, text) {
 			hidden.texts = append(hidden.texts, strings.ToLower(text))

@@ -63,7 +63,7 @@ func (a App) kustomizedCharts() (charts []App) {
 // withStack returns the app with the chart and the layers of a stack.
 func (a App) withStack(stack *argoapps.Stack) App {
 	a.stack = stack
-	a.ID = stack.ID()
+	a.ID = stack.App.ID()
 	if stack.Release != nil {
 		a.Chart = stack.Release.Chart
 		a.parsedByHelm = stack.Release.Layers

@@ -38,8 +38,8 @@ func withRenderedStates(ctx context.Context, loaded state.App, a App, unread []o
 // overrideFindings returns the findings about an app's overrides that are stale, in conflict, idle or invalid. It has no
 // findings for the keys in unread, which the chart does not read, because the report of the values already lists them.
 func overrideFindings(ctx context.Context, a App, unread []origin.Key) []finding.Finding {
-	if a.platform == nil {
-		return nil
+	if a.platform == nil { // Only the overrides of managed values have states.
+		return syncErrors(ctx, a)
 	}
 	loaded, err := loadState(a)
 	if err != nil {

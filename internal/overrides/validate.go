@@ -1,71 +1,213 @@
 package overrides
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// findingKey tells whether the file had a finding before an edit. It lacks the line, which the edit can move.
-type findingKey struct{ rule, path, message string }
+// ValidateRequest is the input of Validate.
+type ValidateRequest struct {
+	preview.Request
+	preview.Selection
+	// Config is .apl.yaml.
+	Config *config.Config
+	// RefusesNewSecrets makes a secret an error if the base lacks it, as a pre-commit hook has to.
+	RefusesNewSecrets bool
+}
 
-func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.Message} }
+// Validation is the result of Validate.
+type Validation struct {
+	check.Result
+	// Unchecked counts the apps that could not be rendered here.
+	Unchecked int
+}
 
-// validate checks the edited values, and stores the new warnings and errors in e.Change.Findings. A new error refuses
-// the edit.
-func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
-	e.after = e.after.unparsed()
-	isEdited := func(layer Layer) bool { return slices.Contains(pathsOf(e.files.owned), layer.File) }
-	before, oldFindings := checkValues(ctx, e.before, isEdited)
-	e.before = before.withoutPositions() // frees the line numbers, which take much memory
-	isOld := map[findingKey]bool{}
-	for _, f := range oldFindings {
-		isOld[keyOf(f)] = true
+// validator checks the layers of the apps whose objects the preview has checked. It is safe for concurrent use.
+type validator struct {
+	ValidateRequest
+	index *argoapps.Index
+	// rules has no severities of .apl.yaml, because a finding can still get another rule id.
+	rules      Rules
+	severities severity.ByRule
+	checker    blame.Checker
+	change     *secretChange
+	apps       concurrent.Cache[*argoapps.App, *checkedApp]
+}
+
+// checkedApp is an app with what the check of another app can ask about it. It has no chart if that does not load, and no
+// layers if its values do not parse.
+type checkedApp struct {
+	App
+	// undefined returns the keys that the chart does not define, and dead those of them that no render needs.
+	undefined, dead func() []finding.Finding
+}
+
+// Validate checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
+// their layers as an edit does. The findings have the severities of .apl.yaml.
+func Validate(ctx context.Context, sides *source.Repo, request ValidateRequest) (*Validation, error) {
+	previewed, err := preview.Validate(ctx, sides, request.Request, request.Selection)
+	if err != nil {
+		return nil, err
 	}
-	after, found := checkValues(ctx, e.after, isEdited)
-	e.after = after
-	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
-		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
+	defer previewed.Close()
+	v := newValidator(sides, previewed, request)
+	found := make([][]finding.Finding, len(previewed.Entries))
+	inLayers := make([][]finding.Finding, len(previewed.Entries))
+	err = concurrent.Each(ctx, previewed.Entries, func(i int, entry preview.Entry) { found[i], inLayers[i] = v.checkEntry(ctx, entry) })
+	if err != nil {
+		return nil, err
+	}
+	added := slices.Concat(oncePerPlace(inLayers), v.secretsOutsideLayers(ctx, previewed.Entries))
+	for i, f := range added {
+		added[i].Severity = v.severityOf(f)
+	}
+	isOn := func(f finding.Finding) bool { return f.Severity != config.Off }
+	findings := group.Where(slices.Concat(slices.Concat(found...), added), isOn)
+	checked := check.Result{Findings: findings, Checked: previewed.Checked, Rendered: len(previewed.Checked), Objects: previewed.Objects}
+	return &Validation{Result: checked, Unchecked: previewed.Unchecked}, ctx.Err()
+}
+
+func newValidator(sides *source.Repo, previewed *preview.Validation, request ValidateRequest) *validator {
+	settings := *request.Config
+	settings.Helm = request.Helm
+	settings.Rules = nil
+	known := request.Cluster
+	return &validator{
+		ValidateRequest: request, index: argoapps.Of(previewed.Apps, request.Request),
+		rules: NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
+		checker: blame.Checker{Server: known.Server(request.Server, true), Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
+		change:  &secretChange{sides: sides, paths: sides.Changed(), detector: request.Detector},
+	}
+}
+
+// load returns as much of an app as loads. The preview has reported why the rest does not.
+func (v *validator) load(ctx context.Context, from *argoapps.App) *checkedApp {
+	return v.apps.Get(from, func() *checkedApp {
+		a, err := App{Cluster: v.Cluster, Rules: v.rules}.loadedFrom(from)
+		if err != nil {
+			if stack, err := from.LoadValues(); err == nil {
+				a = a.withStack(stack)
+			}
+		}
+		undefined := sync.OnceValue(func() []finding.Finding { return suspectKeys(a) })
+		return &checkedApp{App: a, undefined: undefined, dead: sync.OnceValue(func() []finding.Finding { return deadKeys(ctx, a, undefined()) })}
 	})
-	isParsed := after.custom() != nil
-	if isParsed {
-		found = slices.Concat(found, newlyReverted(e.before, after), checkIntent(ctx, e.before, after.forTrials(), applied))
+}
+
+// checkEntry returns the preview's findings about an Application, each at its cause and with its severity. It also returns the
+// findings about its layers.
+func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found, inLayers []finding.Finding) {
+	failure := slices.IndexFunc(entry.Findings, func(f preview.Finding) bool { return f.Rule == preview.RuleFailed })
+	var causes []finding.Finding
+	for _, from := range v.index.ChartsOf(entry.Pair) {
+		a := v.load(ctx, from)
+		own := slices.DeleteFunc(checkLayers(ctx, a.App, entry), func(f finding.Finding) bool { return v.isAcceptedForReader(a.App, f) })
+		isViolation := func(f finding.Finding) bool { return f.Rule == check.RuleSchema }
+		switch {
+		case failure >= 0:
+			causes = append(causes, causesOfFailure(ctx, a.App, entry.Findings[failure].Finding, group.Where(own, isViolation))...)
+		case entry.IsChecked && a.Chart != nil:
+			v.placeAtKeys(ctx, a.App, entry)
+			own = append(own, v.keysWithoutEffect(ctx, a)...)
+		}
+		if entry.IsSelected {
+			inLayers = append(inLayers, slices.DeleteFunc(own, isViolation)...)
+		}
 	}
-	e.Change.Refused = finding.HasError(found)
-	e.Change.Findings = withoutNotes(found)
-	e.checkFindingCount = len(e.Change.Findings) // add inserts the findings about objects here.
-	e.isValid = isParsed && !e.Change.Refused
+	for i, f := range entry.Findings {
+		if i != failure || causes == nil {
+			found = append(found, f.Finding)
+		}
+	}
+	found = v.severities.Apply(found)
+	for _, f := range masked(causes, entry.Hide) { // The released rule id stays, and an entry for the cause covers it.
+		f.Severity = cmp.Or(v.severities[preview.RuleFailed], v.severities[f.Rule], finding.Error)
+		f.Rule = preview.RuleFailed
+		f.App = entry.Findings[failure].App
+		found = append(found, f)
+	}
+	return found, masked(inLayers, entry.Hide)
 }
 
-func withoutNotes(found []finding.Finding) []finding.Finding {
-	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
+// checkLayers returns the findings of Check that are about the user's values, and the notes about their types.
+func checkLayers(ctx context.Context, a App, entry preview.Entry) []finding.Finding {
+	if !entry.IsChecked { // The chart may load, but with other values than the real ones.
+		a.Chart = nil
+	}
+	found := Check(ctx, a)
+	if a.Chart != nil {
+		found = append(found, a.locate(a.Checks.Notes(a.Source, a.Chart, a.ID, a.custom(), leafKeys(a)))...)
+	}
+	isAboutChart := func(f finding.Finding) bool { return strings.HasPrefix(f.Rule, "schema-") } // The preview reports an unusable schema.
+	return slices.DeleteFunc(found, isAboutChart)
 }
 
-// countsAgain reports whether a finding that the file already had before the edit must be reported again.
-func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.Path) bool {
+// leafKeys returns the keys of all the user's values.
+func leafKeys(a App) (keys []values.Path) {
+	for _, leaf := range values.Leaves(a.custom().Values, nil) {
+		if len(leaf.Path) > 0 {
+			keys = append(keys, leaf.Path)
+		}
+	}
+	return keys
+}
+
+// masked hides the secrets that only a render shows. A finding about a secret stays, since its advice has to match the key.
+func masked(found []finding.Finding, hide func(string) string) []finding.Finding {
+	for i := range found {
+		if f := &found[i]; f.Rule != check.RuleSecret {
+			f.Path = hide(f.Path)
+			f.Message = hide(f.Message)
+			f.Next = hide(f.Next)
+		}
+	}
+	return found
+}
+
+// oncePerPlace keeps the first finding about each line of a file that several apps read.
+func oncePerPlace(byApp [][]finding.Finding) (kept []finding.Finding) {
+	place := func(f finding.Finding) string { return fmt.Sprintln(f.Rule, f.Place(), f.Path, f.Message) }
+	for _, same := range group.By(slices.Concat(byApp...), place) {
+		kept = append(kept, same[0])
+	}
+	return kept
+}
+
+// severityOf returns the severity of a finding about a layer. Repositories that have passed without these checks keep their exit
+// code, so it is an error only if .apl.yaml says so, or for a secret that a commit is about to add.
+func (v *validator) severityOf(f finding.Finding) finding.Severity {
+	isAccepted := f.File == layout.ConfigFile
 	switch {
-	case f.Rule == check.RuleSchemaUnusable: // The new values could not be checked either.
-		return true
+	case v.severities[f.Rule] != "" && !isAccepted:
+		return v.severities[f.Rule]
+	case f.Severity == finding.Info:
+		return f.Severity
 	case f.Rule != check.RuleSecret:
-		return false
-	case strings.HasPrefix(f.Message, secret.RuleUnscanned): // The new values could not be scanned either.
-		return true
+		return finding.Warning
 	}
-	// A secret at an edited key is a new secret.
-	return slices.ContainsFunc(keyNames(detector, edited), func(key string) bool { return isAtOrBelow(f.Path, key) })
-}
-
-// isAtOrBelow reports whether the path of a finding is a key, or leads into it: a.b, a[0] and a#1 are all below a.
-func isAtOrBelow(path, key string) bool {
-	rest, hasPrefix := strings.CutPrefix(path, key)
-	if !hasPrefix {
-		return false
+	isAdded := v.change.adds(f)
+	switch {
+	case isAdded && v.RefusesNewSecrets:
+		return f.Severity
+	case isAdded, v.change.isLikely(f):
+		return finding.Warning
 	}
-	return rest == "" || strings.ContainsAny(rest[:1], ".[#")
+	return finding.Info
 }

@@ -42,6 +42,7 @@ func ListValues(ctx context.Context, repo Repo, request ValuesRequest) (*ValueLi
 		overlaps := key.HasPrefix(selected.path) || selected.path.HasPrefix(key)
 		return !overlaps
 	})
+	selected.hidden.findings(findings)
 	return &ValueList{Report: selected.report, Findings: findings}, nil
 }
 
@@ -62,6 +63,7 @@ func BlameValues(ctx context.Context, repo Repo, request ValuesRequest, dir stri
 type selection struct {
 	app    App
 	report *origin.Report
+	hidden hider
 	// path is the request's, with an index for each item.
 	path values.Path
 	// unread holds all keys of the app that its chart does not read, also outside the path.
@@ -82,11 +84,15 @@ func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (select
 	if err != nil {
 		return selection{}, noValueError{fmt.Errorf("--path: %w", err)}
 	}
-	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return traceAll(ctx, a, hiderForAll(ctx, a)) })
+	var hidden hider
+	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) {
+		hidden = hiderForAll(ctx, a)
+		return traceAll(ctx, a, hidden)
+	})
 	if err != nil {
 		return selection{}, err
 	}
-	selected := selection{app: a, report: report, path: path, unread: slices.Clone(report.Unknown)}
+	selected := selection{app: a, report: report, hidden: hidden, path: path, unread: slices.Clone(report.Unknown)}
 	if len(path) > 0 {
 		near := report.Near(path)
 		report.Below(path)

@@ -97,7 +97,7 @@ func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error)
 	if err != nil {
 		return nil, err
 	}
-	traced, err := searcher.Trace(ctx, t.wantAs(nil), byIdentity(t.Object.Tree, field))
+	traced, err := searcher.Trace(ctx, t.wantAs(nil), itempath.ByIdentity(t.Object.Tree, field))
 	if err != nil {
 		return nil, err
 	}
@@ -162,20 +162,6 @@ func maybeSecret(text string) bool {
 	_, err := strconv.Atoi(text)
 	mayBePIN := err == nil && len(text) >= shortestPIN
 	return mayBePIN || !mask.Ordinary(text)
-}
-
-// byIdentity returns a copy of path that selects list items by their identity, such as a container's name, instead of by
-// index. An item without an identity keeps its index. An index is unreliable because the search renders with test values
-// (markers), which can add items to a list.
-func byIdentity(tree map[string]any, path merge.Path) merge.Path {
-	path = slices.Clone(path)
-	for i, step := range path {
-		items, _ := merge.At(tree, path[:i]).([]any)
-		if step.IsIndex && step.Index < len(items) {
-			path[i] = merge.Steps(items)[step.Index]
-		}
-	}
-	return path
 }
 
 // suggestMissingKey finds the first key of path that tree lacks, and returns a "did you mean" hint to append to a message. It

@@ -91,7 +91,7 @@ func (f fieldFinder) endingIn(typed merge.Path, value any, at values.Path) (fits
 
 // below returns a path below a place of the object, with names for the items that lead to the place.
 func (f fieldFinder) below(place values.Path, path merge.Path) merge.Path {
-	return slices.Concat(byIdentity(f.tree, itempath.Of(place)), path)
+	return slices.Concat(itempath.ByIdentity(f.tree, itempath.Of(place)), path)
 }
 
 // byLastNames returns the place of a field of the default container or of the pod, which the object may lack.

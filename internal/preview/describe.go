@@ -22,7 +22,8 @@ import (
 
 // The rule IDs of this package's findings.
 const (
-	ruleFailed = "preview-failed"
+	// RuleFailed is for an app that does not render.
+	RuleFailed = "preview-failed"
 	ruleInput  = "preview-input"
 )
 
@@ -53,13 +54,16 @@ type description struct {
 	unreadKeys []finding.Finding
 	// triedLayers holds the layers of all charts whose keys were tried.
 	triedLayers []rendered.Layer
+	// synced is what a sync does to the app, and subjects holds what its findings are about, by their index. Neither is masked.
+	synced   assess.Assessment
+	subjects map[int]Subject
 	// isUpgradeChecked is true once the overrides have been tried on the new chart.
 	isUpgradeChecked bool
 }
 
 // start returns a new description of a compared app. So far, its entry holds only the app's name and location.
 func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *description {
-	return &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
+	return &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m, subjects: map[int]Subject{}}
 }
 
 // tryKeys renders the app again, to find the overrides that a new chart rejects or ignores, and the new keys that its
@@ -79,6 +83,7 @@ func (c *description) tryKeys(ctx context.Context) {
 func (c *description) describe(ctx context.Context, assumptions []result.Assumption, synced assess.Assessment) {
 	keyFindings := c.Findings // The report lists them after the findings about objects.
 	c.Findings = nil
+	c.synced = synced
 	c.Assumptions = assumptions
 	c.Random = c.RandomFields
 	c.Judged = synced.Counts(true) // counts only the added and changed objects

@@ -3,10 +3,13 @@ package preview
 import (
 	"context"
 	"errors"
+	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -21,9 +24,12 @@ func (c *description) place(f *finding.Finding, layers []rendered.Layer, at valu
 
 // failure reports why the work tree does not render. Where it can, it points to the value that is the cause.
 func (c *description) failure(ctx context.Context, err error) finding.Finding {
-	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: c.Name, File: c.After.File, Line: c.After.Line, Message: c.mask.Hide(err.Error())}
+	f := finding.Finding{Rule: RuleFailed, Severity: finding.Error, App: c.Name, File: c.After.File, Line: c.After.Line, Message: c.mask.Hide(err.Error())}
 	if at, ok := errors.AsType[*values.Error](err); ok && changeset.Has(c.apps.Repo.Work.Tree, at.Name) {
 		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
+	}
+	if line := c.lineInInlineValues(err); line > 0 {
+		f.Line = line
 	}
 	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
 		f.Message += " (it fails in the base too)"
@@ -37,4 +43,19 @@ func (c *description) failure(ctx context.Context, err error) finding.Finding {
 		}
 	}
 	return f
+}
+
+// lineInInlineValues returns the line of the Application's file on which helm.values has a syntax error, or 0.
+func (c *description) lineInInlineValues(err error) int {
+	at, hasPlace := errors.AsType[*values.Error](err)
+	if !hasPlace || !strings.HasSuffix(at.Name, "."+render.FieldName(render.FieldValues)) {
+		return 0
+	}
+	field, _ := values.ParsePath(at.Name) // The name is the path of the field.
+	line := c.After.WrittenLine(field)
+	text, _ := c.After.Side.Tree.ReadFile(c.After.File) // Without the file, the field has no line.
+	if start, _ := yamlblock.At(string(text), line); strings.Contains(start, ": |") {
+		return line + at.Line
+	}
+	return line
 }

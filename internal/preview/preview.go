@@ -71,18 +71,24 @@ type Request struct {
 	Parsed *graph.ParsedFiles
 
 	// isNew selects the apps that Validate takes for new. It is nil in a preview of a change.
-	isNew  func(*graph.Pair) bool
-	argoCD argoversion.Version // the version of one comparison
+	isNew func(*graph.Pair) bool
+	// described is called with all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
+	described func([]*graph.Pair, []*description, dryrun.Definitions)
+	argoCD    argoversion.Version // the version of one comparison
 }
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The numbered
 // comments here and in compareSides match the steps in docs/design/architecture.md.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
+	workers := tools.New(request.Worker)
+	defer workers.Close()
+	return runWith(ctx, repo, request, workers)
+}
+
+func runWith(ctx context.Context, repo *source.Repo, request Request, workers *tools.Tools) (*result.Report, error) {
 	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
-	workers := tools.New(request.Worker)
-	defer workers.Close()
 
 	// 1. List the files that differ.
 	changed := changeset.New(repo)
@@ -171,6 +177,9 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 	reportUnreadKeys(descriptions)
 	reportIdleTemplates(descriptions)
+	if request.described != nil {
+		request.described(pairs, descriptions, judge.Definitions)
+	}
 	report := request.startReport(apps, others)
 	report.Apps = append(report.Apps, entries(descriptions)...)
 	if len(request.Apps) == 0 {

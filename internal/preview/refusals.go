@@ -48,6 +48,7 @@ func (c *description) describeRelations(synced assess.Assessment) {
 		f.Path = found.PathText(note.At)
 		f.Message = found.Hide(f.Message)
 		f.Next = found.Hide(f.Next)
+		c.subjects[len(c.Findings)] = Subject{Object: note.Tree, Field: note.At}
 		c.Findings = append(c.Findings, f)
 	}
 }
@@ -65,6 +66,7 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 		f.App = c.Name
 		f.Path = found.PathText(p.At)
 		f.Message = found.Hide(subject + ": " + f.Message)
+		c.subjects[len(c.Findings)] = Subject{Object: trees[len(trees)-1], Field: p.At}
 		c.Findings = append(c.Findings, f)
 	}
 	for _, p := range answer.Dropped[:min(len(answer.Dropped), assess.MaxReasons)] {

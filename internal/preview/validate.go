@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -14,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // The rules of Validate, beside those of the preview's own findings.
@@ -35,31 +37,66 @@ type Selection struct {
 
 // Validation is what Validate has found and checked.
 type Validation struct {
-	Findings []finding.Finding
+	// Apps holds all apps of the work tree, also those that are not selected. They can be rendered until it is closed.
+	*Apps
+	Entries []Entry
+	// Definitions finds the CRDs that the objects were judged by.
+	Definitions dryrun.Definitions
 	// Checked lacks the apps that could not be rendered here, which Unchecked counts.
 	Checked   []finding.Unit
 	Unchecked int
 	Objects   gate.Counts
 }
 
-// Validate reports as findings what Run would say if each selected app of the work tree were new.
+// Entry holds the findings about one app.
+type Entry struct {
+	// Pair is nil if the app was not compared at all.
+	Pair *graph.Pair
+	// IsSelected is false for an app that only has an entry because a selected one breaks it.
+	IsSelected bool
+	// IsChecked is false if the app cannot be rendered here.
+	IsChecked bool
+	Findings  []Finding
+	// Hide masks the secrets of the app in a text. It is nil if Pair is.
+	Hide func(string) string
+}
+
+// Finding is a finding with what it is about.
+type Finding struct {
+	finding.Finding
+	Subject
+}
+
+// Validate reports as findings what Run would say if each selected app of the work tree were new. The caller must call Close.
 func Validate(ctx context.Context, repo *source.Repo, request Request, selection Selection) (*Validation, error) {
 	request.LongNames = true
-	request.KeysChecked = true // Without an earlier state, all keys are new, and shared files have keys for other charts.
+	request.KeysChecked = true // Without an earlier state, no key is new.
 	isSelected := map[string]bool{}
 	request.isNew = func(p *graph.Pair) bool {
 		isSelected[p.Name()] = selection.has(p, request.Apps)
 		return isSelected[p.Name()]
 	}
-	report, err := Run(ctx, repo, request)
+	v := &Validation{Apps: &Apps{workers: tools.New(request.Worker)}}
+	described := map[string]*description{}
+	request.described = func(pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
+		if v.Pairs != nil { // A second comparison is for an older Argo CD.
+			return
+		}
+		v.Pairs = pairs
+		v.Definitions = definitions
+		for _, c := range descriptions {
+			described[entryKey(c.App)+c.Application] = c
+		}
+	}
+	report, err := runWith(ctx, repo, request, v.workers)
 	if err != nil {
+		v.Close()
 		return nil, err
 	}
-	v := &Validation{}
 	for _, a := range report.Apps {
 		// An app that is not selected has an entry if a selected one breaks it.
 		if isSelected[a.Name] || a.Result != result.NotCompared {
-			v.add(a, selection)
+			v.add(a, described[entryKey(a)+a.Application], selection)
 		}
 	}
 	return v, nil
@@ -90,41 +127,68 @@ func readsAny(n *graph.Node, paths []string) bool {
 	return slices.ContainsFunc(paths, read.Covers) || slices.ContainsFunc(inputs, named.Covers)
 }
 
-// add records the entry of one app. A finding without a place of its own gets that of the Application.
-func (v *Validation) add(a result.App, selection Selection) {
-	found := slices.Clone(a.Findings)
-	for _, r := range a.Risks {
-		found = append(found, findingsOf("the Application", r)...)
+// add records the entry of one app, whose description can be nil. A finding without a place gets that of the Application.
+func (v *Validation) add(a result.App, c *description, selection Selection) {
+	entry := Entry{IsChecked: a.Reason == ""}
+	if c != nil {
+		entry.Pair = c.Pair
+		entry.IsSelected = c.Pair.Interest == graph.Selected
+		entry.Hide = c.mask.Hide
+		entry.Findings = c.findingsWithSubjects(a)
 	}
-	for _, o := range a.Objects {
-		for _, r := range o.Risks {
-			found = append(found, findingsOf(o.Kind+" "+o.Name, r)...)
-		}
-	}
-	if a.Reason != "" {
-		v.Unchecked++
-	}
-	switch {
-	case a.Reason == "":
+	if entry.IsChecked {
 		v.Checked = append(v.Checked, finding.Unit{App: a.Name, File: a.File})
 		v.Objects.Add(a.Judged)
-	case a.Cause == result.CauseUnavailable && !selection.MayLackCharts:
-		found = append(found, notChecked(a, ruleUnavailable, finding.Error))
-	default:
-		found = append(found, notChecked(a, ruleUnchecked, finding.Warning))
+	} else {
+		v.Unchecked++
+		entry.Findings = append(entry.Findings, Finding{Finding: notChecked(a, selection)})
 	}
-	for _, f := range found {
+	for i := range entry.Findings {
+		f := &entry.Findings[i]
 		f.App = a.Name
 		if f.File == "" {
 			f.File, f.Line = a.File, a.Line
 		}
-		v.Findings = append(v.Findings, f)
 	}
+	v.Entries = append(v.Entries, entry)
 }
 
-func notChecked(a result.App, rule string, severity finding.Severity) finding.Finding {
+// findingsWithSubjects returns the findings and the risks of the app's entry in the report, which has the masks of all apps.
+func (c *description) findingsWithSubjects(a result.App) (found []Finding) {
+	manifests := newManifestFinder(c)
+	add := func(subject Subject, findings ...finding.Finding) {
+		for _, f := range findings {
+			found = append(found, manifests.place(Finding{Finding: f, Subject: subject}))
+		}
+	}
+	for i, f := range a.Findings {
+		add(c.subjects[i], f)
+	}
+	for _, r := range a.Risks {
+		field, _ := values.ParsePath(r.Detail) // A list of several fields has no one line.
+		add(Subject{Object: c.After.Tree, Field: field}, findingsOf("the Application", r)...)
+	}
+	for i, o := range a.Objects {
+		plain := c.synced.Objects[i]
+		for j, r := range o.Risks {
+			subject := Subject{Object: plain.After}
+			if paths := plain.Risks[j].Paths; len(paths) > 0 {
+				subject.Field = paths[0]
+			}
+			add(subject, findingsOf(o.Kind+" "+o.Name, r)...)
+		}
+	}
+	return found
+}
+
+func notChecked(a result.App, selection Selection) finding.Finding {
 	cause, next, _ := strings.Cut(a.Reason, "; ")
-	return finding.Finding{Rule: rule, Severity: severity, Message: "not checked: " + cause, Next: next}
+	f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, Message: "not checked: " + cause, Next: next}
+	if a.Cause == result.CauseUnavailable && !selection.MayLackCharts {
+		f.Rule = ruleUnavailable
+		f.Severity = finding.Error
+	}
+	return f
 }
 
 // findingsOf returns the finding for a risk of a new object, or none if the risk is only that of a change.

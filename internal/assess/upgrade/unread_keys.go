@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -55,18 +56,19 @@ func unreadAmong(ctx context.Context, app blame.App, defaults object, unknown []
 			found = append(found, finding.Finding{Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: why, Next: next})
 			continue
 		}
-		siblings := defaults
-		if len(at) > 1 {
-			parent, _ := values.Lookup(defaults, at[:len(at)-1])
-			siblings = kube.NestedMap(parent)
-		}
-		suggestion := strings.TrimPrefix(phrase.Suggest(at[len(at)-1].Key, values.Keys(siblings, nil)), "; ")
 		found = append(found, finding.Finding{
 			Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: "the chart does not read this new key",
-			Next: cmp.Or(suggestion, "check its spelling and indentation"),
+			Next: adviceFor(at, defaults),
 		})
 	}
 	return found
+}
+
+// adviceFor suggests a similar key of the defaults for an unknown one.
+func adviceFor(key values.Path, defaults object) string {
+	siblings := kube.NestedMap(tree.At(defaults, key[:len(key)-1]))
+	suggestion := strings.TrimPrefix(phrase.Suggest(key[len(key)-1].Key, values.Keys(siblings, nil)), "; ")
+	return cmp.Or(suggestion, "check its spelling and indentation")
 }
 
 // addedKeys returns the topmost keys of a tree that an earlier one lacks. It does not look into lists.
@@ -84,12 +86,9 @@ func addedKeys(before, after object, at values.Path) (added []values.Path) {
 	return added
 }
 
-// undefinedKeys returns the topmost keys at or below a path that the defaults lack. It leaves out empty values, the
-// globals, and names such as _common or x-base, which usually only hold an anchor.
+// undefinedKeys returns the topmost keys at or below a path that the defaults lack. It leaves out those that MayGoUnread.
 func undefinedKeys(defaults object, value any, at values.Path) (undefined []values.Path) {
-	name := at[len(at)-1].Key
-	isAnchor := strings.HasPrefix(name, "_") || strings.HasPrefix(name, "x-") || strings.HasPrefix(name, ".")
-	if isAnchor || at[0].Key == "global" || slices.Contains([]string{"null", "{}", "[]", `""`}, phrase.JSON(value)) {
+	if MayGoUnread(at, value) {
 		return nil
 	}
 	defined, isDefined := values.Lookup(defaults, at)
@@ -104,4 +103,12 @@ func undefinedKeys(defaults object, value any, at values.Path) (undefined []valu
 		undefined = append(undefined, undefinedKeys(defaults, inner[key], at.Key(key))...)
 	}
 	return undefined
+}
+
+// MayGoUnread reports whether it is no mistake if a chart does not read a key. That holds for empty values, the globals, and
+// names such as _common or x-base, which usually only hold an anchor.
+func MayGoUnread(key values.Path, value any) bool {
+	name := key[len(key)-1].Key
+	isAnchor := strings.HasPrefix(name, "_") || strings.HasPrefix(name, "x-") || strings.HasPrefix(name, ".")
+	return isAnchor || key[0].Key == "global" || slices.Contains([]string{"null", "{}", "[]", `""`}, phrase.JSON(value))
 }

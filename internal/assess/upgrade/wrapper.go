@@ -32,17 +32,34 @@ func (u Upgrade) DeadInWrapper(ctx context.Context, own object) ([]finding.Findi
 // the top counts only if it looks like one of theirs, since other tools and anchors keep values there too. The last
 // argument is true if the chart has templates besides those of its dependencies.
 func UnreadInWrapper(ctx context.Context, app blame.App, before, own object, hasTemplates bool) []finding.Finding {
-	added := addedKeys(before, own, nil)
-	if len(added) == 0 || len(app.Chart.Whole().Parts) == 0 {
-		return nil
+	unknown, defaults := unknownInWrapper(app.Chart, before, own, hasTemplates)
+	return unreadAmong(ctx, withDefaultsAsValues(app, own, unknown), defaults, unknown)
+}
+
+// UndefinedInWrapper returns the keys that UnreadInWrapper would try if all were new, each with advice. Paths are not masked.
+func UndefinedInWrapper(c *chart.Chart, own object, hasTemplates bool) []finding.Finding {
+	unknown, defaults := unknownInWrapper(c, nil, own, hasTemplates)
+	for i, f := range unknown {
+		key, _ := values.ParsePath(f.Path) // It was made from a path.
+		unknown[i].Next = adviceFor(key, defaults)
 	}
-	bare, err := withoutDefaults(app.Chart, own)
+	return unknown
+}
+
+// unknownInWrapper returns the new keys that are meant for a dependency and that it does not define, and the defaults of all
+// dependencies.
+func unknownInWrapper(c *chart.Chart, before, own object, hasTemplates bool) ([]finding.Finding, object) {
+	added := addedKeys(before, own, nil)
+	if len(added) == 0 || len(c.Whole().Parts) == 0 {
+		return nil, nil
+	}
+	bare, err := withoutDefaults(c, own)
 	if err != nil {
-		return nil // The render reports it.
+		return nil, nil // The render reports it.
 	}
 	defaults, wrapper, err := bare.Defaults()
 	if err != nil {
-		return nil
+		return nil, nil
 	}
 	added = slices.DeleteFunc(added, func(key values.Path) bool {
 		isMeantFor := func(dependency chart.Part) bool {
@@ -53,11 +70,10 @@ func UnreadInWrapper(ctx context.Context, app blame.App, before, own object, has
 			return (lacksIndentation && !hasTemplates) || phrase.Suggest(key[0].Key, []string{dependency.Name}) != ""
 		}
 		// The wrapper's own templates may read the key under a condition that holds for another app.
-		isNamedByWrapper := hasTemplates && len(app.Chart.FilesWith(".Values."+key.String())) > 0
+		isNamedByWrapper := hasTemplates && len(c.FilesWith(".Values."+key.String())) > 0
 		return !slices.ContainsFunc(wrapper.Parts, isMeantFor) || isNamedByWrapper
 	})
-	unknown := unknownKeys(defaults, own, added)
-	return unreadAmong(ctx, withDefaultsAsValues(app, own, unknown), defaults, unknown)
+	return unknownKeys(defaults, own, added), defaults
 }
 
 // forDependencies returns the part of a chart's own values.yaml that is below the names of its dependencies.

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strconv"
@@ -45,6 +46,10 @@ type Index struct {
 	owned   map[*graph.Pair][]string
 	// users holds the apps that are made from each manifest.
 	users map[*graph.Declaration][]*App
+	// byPair holds the sources of each Application, also of one that is only assumed to exist.
+	byPair map[*graph.Pair][]*App
+	// generatorFiles holds the files that the generators of sets read.
+	generatorFiles changeset.Paths
 	// broken holds the Applications and sets that yield no source, so that it is unknown what they read.
 	broken []*App
 }
@@ -114,8 +119,14 @@ func (x *Index) addAll(pairs []*graph.Pair) {
 	x.readers = map[string][]string{}
 	x.owned = map[*graph.Pair][]string{}
 	x.users = map[*graph.Declaration][]*App{}
+	x.byPair = map[*graph.Pair][]*App{}
+	x.generatorFiles = changeset.Paths{}
 	for _, p := range pairs {
-		for _, a := range x.appsOf(p) {
+		if p.IsSet() {
+			maps.Copy(x.generatorFiles, p.ReadPaths())
+		}
+		x.byPair[p] = x.appsOf(p)
+		for _, a := range x.byPair[p] {
 			x.add(a)
 		}
 	}

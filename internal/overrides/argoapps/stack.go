@@ -1,6 +1,7 @@
 package argoapps
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path"
@@ -90,9 +91,9 @@ func (a *App) layersOf(c rendered.Chart, parsed []render.Layer, merged map[strin
 	return layers
 }
 
-// ID returns the name and the namespace of the release.
-func (s *Stack) ID() app.ID {
-	return app.ID{Namespace: s.chart.Namespace, Release: s.chart.ReleaseName}
+// ID returns the name and the namespace of a chart's release.
+func (a *App) ID() app.ID {
+	return app.ID{Namespace: cmp.Or(a.chart.Namespace, "default"), Release: a.chart.ReleaseName}
 }
 
 // Application returns the app's Application with this chart as its only source. That source has the flags with which Helm

@@ -75,3 +75,16 @@ func appendLeaves(leaves []Leaf, parent Leaf) []Leaf {
 	}
 	return leaves
 }
+
+// ByIdentity returns a copy of path that selects list items by their identity, such as a container's name, instead of by
+// index. An item without an identity keeps its index. Such a path also fits a list that has more or fewer items.
+func ByIdentity(root map[string]any, path merge.Path) merge.Path {
+	path = slices.Clone(path)
+	for i, step := range path {
+		items, _ := merge.At(root, path[:i]).([]any)
+		if step.IsIndex && step.Index < len(items) {
+			path[i] = merge.Steps(items)[step.Index]
+		}
+	}
+	return path
+}

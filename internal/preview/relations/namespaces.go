@@ -113,7 +113,7 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 		severity = finding.Warning
 	}
 	message := nameOf(o.ID) + ": no app creates or uses the namespace " + namespace + ", so the sync fails unless it exists"
-	return newNote(p, RuleUnknownNamespace, severity, message, next)
+	return newNote(p, RuleUnknownNamespace, severity, message, next).about(o)
 }
 
 // isSwapped reports whether an object is named after a namespace of its app, and its namespace after the app or one of

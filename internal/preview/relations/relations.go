@@ -138,3 +138,9 @@ func newNote(p *graph.Pair, rule string, severity finding.Severity, message, nex
 func nameOf(id manifest.ID) string { return id.Kind + " " + id.Name }
 
 func metadataField(name string) values.Path { return values.Path{}.Key("metadata").Key(name) }
+
+// about returns a note with the object that it concerns.
+func (p Problem) about(o manifest.Object) Problem {
+	p.Note.Tree = o.Tree
+	return p
+}

@@ -62,10 +62,10 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest
 	message := nameOf(o.ID) + ": the app " + other.Name() + " applies it too"
 	const next = "leave it to one app; either can overwrite or prune it"
 	if syncrules.PolicyOf(other.After.App).FailsOnShared {
-		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next)}
+		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next).about(o)}
 	}
 	if o.ID.Kind == "Namespace" || values.Equal(after, o.In(o.ID.Namespace).Tree) {
-		return []Problem{newNote(p, RuleShared, finding.Info, message, next)}
+		return []Problem{newNote(p, RuleShared, finding.Info, message, next).about(o)}
 	}
-	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with other content", next)}
+	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with other content", next).about(o)}
 }

@@ -17,11 +17,17 @@ import (
 // ByRule maps rule ids to their severity. config.Off disables a rule.
 type ByRule map[string]finding.Severity
 
-// Configured returns the severities that c sets, including those of unknown rules.
+// Configured returns the severities that c sets, including those of unknown rules. Outside a values repo, the problems of
+// objects have rule ids of their own, which an entry for the values covers too.
 func Configured(c *config.Config) ByRule {
 	severities := ByRule{}
 	for _, r := range c.Rules {
 		severities[r.Rule] = r.Severity
+	}
+	for _, problem := range []string{"refused", "dropped"} {
+		if ofValues := severities["values-"+problem]; ofValues != "" {
+			severities["object-"+problem] = cmp.Or(severities["object-"+problem], ofValues)
+		}
 	}
 	return severities
 }

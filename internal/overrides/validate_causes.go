@@ -1,0 +1,165 @@
+package overrides
+
+import (
+	"context"
+	"errors"
+	"iter"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file finds the key behind a finding of the preview. Only an app with such a finding is rendered again.
+
+// causesOfFailure returns why the values of a chart keep its Application from rendering, under the rule ids of a values repo.
+// It returns nil if this chart is not the cause.
+func causesOfFailure(ctx context.Context, a App, failure finding.Finding, violations []finding.Finding) []finding.Finding {
+	switch {
+	case a.Layers == nil, a.Chart == nil && failure.File == a.Defaults.File:
+		failure.Rule = check.RuleParse
+		return []finding.Finding{failure}
+	case a.Chart == nil:
+		return nil
+	case len(violations) > 0:
+		for i, f := range violations {
+			if !slices.Contains(a.UserFiles(), f.File) { // The chart requires a key that no layer has.
+				violations[i].File = a.EditFile
+			}
+		}
+		return violations
+	}
+	_, err := a.Release().Documents(ctx)
+	if !errors.Is(err, chart.ErrRender) {
+		return nil
+	}
+	failure.Rule = ruleRender
+	if place := templatePlace.FindStringSubmatch(err.Error()); place != nil && a.templateFile(place[1]) != "" {
+		failure.File = a.templateFile(place[1])
+		failure.Line, _ = strconv.Atoi(place[2]) // The pattern has matched digits.
+	}
+	for tried := range a.withEachLayering(ctx) {
+		if cause, key := tried.Release().Failure(ctx, err, values.Path.String); key != nil {
+			failure.Next = cause.Next
+			return []finding.Finding{a.atKey(failure, key)}
+		}
+	}
+	return []finding.Finding{failure}
+}
+
+// templatePlace matches the template and the line in the error of a render.
+var templatePlace = regexp.MustCompile(`([^\s(]+/templates/[^\s:]+):(\d+)`)
+
+// templateFile returns the file of a template such as web/templates/service.yaml, or "" if this repo lacks it.
+func (a App) templateFile(template string) string {
+	_, inChart, _ := strings.Cut(template, "/")
+	file := path.Join(a.Source.Path, inChart)
+	if a.Defaults.File == "" || !changeset.Has(a.argo.Pair.After.Side.Tree, file) {
+		return ""
+	}
+	return file
+}
+
+// withEachLayering yields the app, and then the same with its Defaults as a layer if it has any.
+func (a App) withEachLayering(ctx context.Context) iter.Seq[App] {
+	return func(yield func(App) bool) {
+		if !yield(a) {
+			return
+		}
+		if lifted := a.withAllDefaultsAsLayer(ctx); lifted.Chart != a.Chart {
+			yield(lifted)
+		}
+	}
+}
+
+// atKey returns a finding at the line of a key. If the finding's path was the field of an object, its message keeps that.
+func (a App) atKey(f finding.Finding, key values.Path) finding.Finding {
+	layer, at := a.layerOf(key)
+	if at == nil || layer.IsOpaque {
+		return f
+	}
+	if f.Path != "" {
+		f.Message += " (" + f.Path + ")"
+	}
+	f.Path = state.ShownKey(a.Detector, key).String()
+	f.File = layer.File
+	f.Line, f.Column = layer.Position(at)
+	return f
+}
+
+// placeAtKeys moves the findings about a chart's objects to the keys that cause them, or else to their templates.
+func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry) {
+	var open []*preview.Finding
+	for i, f := range entry.Findings {
+		if f.Object != nil && !f.IsWritten && f.Severity != finding.Info {
+			open = append(open, &entry.Findings[i])
+		}
+	}
+	if open == nil {
+		return
+	}
+	moveTo := func(f *preview.Finding, key values.Path) {
+		f.Finding = a.atKey(f.Finding, key)
+		f.Path = entry.Hide(f.Path)
+		f.IsWritten = true
+	}
+	for tried := range a.withEachLayering(ctx) {
+		checked, _ := v.checker.Check(ctx, tried.Release()) // After an error, it has no problems.
+		var left []*preview.Finding
+		for _, f := range open {
+			problem, isKnown := problemOf(f.Subject, checked.Problems)
+			switch {
+			case !isKnown: // Only the preview sees other apps and projects.
+				if key := onlyKeyWith(a, tree.At(f.Object, f.Field)); key != nil {
+					moveTo(f, key)
+				}
+			case problem.Key != nil:
+				moveTo(f, problem.Key)
+			case problem.Custom: // No single key is at fault.
+				f.File, f.Line, f.Column = a.EditFile, 0, 0
+			default:
+				if file := a.templateFile(problem.Source); file != "" {
+					f.File, f.Line, f.Column = file, 0, 0
+				}
+				left = append(left, f)
+			}
+		}
+		open = left
+		if open == nil {
+			return
+		}
+	}
+}
+
+// problemOf returns the problem of the same object and field as a finding, and reports whether there is one.
+func problemOf(subject preview.Subject, problems []blame.Problem) (blame.Problem, bool) {
+	fitting := group.Where(problems, func(p blame.Problem) bool { return subject.Is(p.Tree) && slices.Equal(p.At, subject.Field) })
+	if len(fitting) == 0 {
+		return blame.Problem{}, false
+	}
+	return slices.MaxFunc(fitting, func(a, b blame.Problem) int { return len(a.Object.Name) - len(b.Object.Name) }), true
+}
+
+// onlyKeyWith returns the key that has a string, such as the name of a Secret, or nil unless exactly one has.
+func onlyKeyWith(a App, value any) values.Path {
+	text, _ := value.(string)
+	all := values.Overlay(a.Name, documentsOf(a.withDefaults())...).Values
+	same := group.Where(itempath.Leaves(all, nil), func(leaf itempath.Leaf) bool { return leaf.Value == text })
+	if text == "" || len(same) != 1 {
+		return nil
+	}
+	return same[0].At
+}

@@ -1,0 +1,158 @@
+package overrides
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file finds the keys of an app's layers that no chart reads.
+
+// suspectKeys returns a finding for each key that the chart neither defines nor names in a template. It renders nothing.
+func suspectKeys(a App) []finding.Finding {
+	if !a.hasWholeChart() || !a.Chart.HasTemplates() {
+		return nil
+	}
+	found := undefinedKeys(a)
+	if a.Defaults.Document != nil {
+		found = append(found, upgrade.UndefinedInWrapper(a.Chart, a.Defaults.Values, a.stack.HasOwnTemplates())...)
+	}
+	return group.Where(found, func(f finding.Finding) bool { return len(keyIn(f)) > 0 && !isNamedInTemplates(a.Chart, keyIn(f)) })
+}
+
+// isNamedInTemplates reports whether a template spells out a key, or passes on a map around it. It then reads the key, if only
+// under a condition, or to the same effect as without it.
+func isNamedInTemplates(c *chart.Chart, key values.Path) bool {
+	_, top, _ := c.Defaults() // The render has reported this error.
+	for parts := top.Parts; len(key) > 1; {
+		i := slices.IndexFunc(parts, func(p chart.Part) bool { return p.Name == key[0].Key })
+		if i < 0 {
+			break
+		}
+		parts, key = parts[i].Parts, key[1:]
+	}
+	if usesOf(c, ".Values."+key.String(), `\b`) != nil {
+		return true
+	}
+	for depth := 1; depth < len(key); depth++ {
+		uses := usesOf(c, ".Values."+key[:depth].String(), `[^.\w].*(\n.*){0,2}`)
+		if slices.ContainsFunc(uses, passesMap.MatchString) {
+			return true
+		}
+		if uses != nil && usesOf(c, "."+key[depth:].String(), `\b`) != nil { // As in a block of with.
+			return true
+		}
+	}
+	return false
+}
+
+// passesMap matches a function that takes all keys of a map on the first line of a text, or toYaml in a block of with.
+var passesMap = regexp.MustCompile(`\A.*\b(toYaml|toJson|range|merge\w*|omit|tplvalues)\b|\A.*\bwith\b(?s:.*)toYaml \. `)
+
+// usesOf returns each line of a chart's files that has a word, up to the end of a pattern that follows the word.
+func usesOf(c *chart.Chart, word, after string) (uses []string) {
+	use, err := regexp.Compile(regexp.QuoteMeta(word) + after)
+	if err != nil { // The key is not UTF-8.
+		return nil
+	}
+	for _, text := range c.FilesWith(word) {
+		for _, at := range use.FindAllStringIndex(text, -1) {
+			start := strings.LastIndexByte(text[:at[0]], '\n') + 1
+			uses = append(uses, text[start:at[1]])
+		}
+	}
+	return uses
+}
+
+// deadKeys returns the suspect keys without which the app renders the same.
+func deadKeys(ctx context.Context, a App, suspect []finding.Finding) []finding.Finding {
+	isInDefaults := func(f finding.Finding) bool { return !merge.IsAbsent(tree.At(a.Defaults.Values, keyIn(f))) }
+	if a.Defaults.Document != nil && slices.ContainsFunc(suspect, isInDefaults) {
+		a = a.withAllDefaultsAsLayer(ctx)
+	}
+	return unreadKeys(ctx, a, suspect)
+}
+
+// anchor matches the definition of a YAML anchor.
+var anchor = regexp.MustCompile(`[-:] +&\S`)
+
+// keysWithoutEffect returns a warning for each key of an app's layers that none of the layer's apps reads.
+func (v *validator) keysWithoutEffect(ctx context.Context, a *checkedApp) (found []finding.Finding) {
+	for _, suspect := range a.undefined() {
+		key := keyIn(suspect)
+		for _, layer := range a.stack.Layers {
+			value, isSet := values.Lookup(layer.Values, key)
+			if !isSet || !layer.Place.IsPlainText() || upgrade.MayGoUnread(key, value) {
+				continue
+			}
+			shown := state.ShownKey(a.Detector, key).String()
+			f := finding.Finding{
+				Rule: state.RuleDead, Severity: finding.Warning, App: a.Name, File: layer.File, Path: shown,
+				Message: "the chart does not read this key", Next: suspect.Next,
+			}
+			f.Line, f.Column = layer.Position(key)
+			line, below := yamlblock.At(string(layer.Text()), f.Line)
+			isGenerated := f.Line == 0 // A parent often passes the same values to all its apps.
+			if !isGenerated && !anchor.MatchString(line+below) && v.isDeadInAll(ctx, a, layer, key) {
+				found = append(found, f)
+			}
+		}
+	}
+	return append(found, v.idleKeys(ctx, a)...)
+}
+
+// isDeadInAll reports whether each app that gets a key from a layer is known not to read it.
+func (v *validator) isDeadInAll(ctx context.Context, a *checkedApp, layer argoapps.Layer, key values.Path) bool {
+	charts, areAll := a.stack.Readers(layer)
+	if !areAll {
+		return false
+	}
+	covers := func(f finding.Finding) bool { return key.HasPrefix(keyIn(f)) }
+	hasKey := func(l Layer) bool { return l.File == layer.File && !merge.IsAbsent(tree.At(l.Values, key)) }
+	var readers []*checkedApp
+	for _, from := range charts {
+		other := v.load(ctx, from)
+		switch {
+		case other.Layers != nil && !slices.ContainsFunc(other.withDefaults(), hasKey):
+		case slices.ContainsFunc(other.undefined(), covers):
+			readers = append(readers, other)
+		default:
+			return false
+		}
+	}
+	mayRead := func(other *checkedApp) bool { return !slices.ContainsFunc(other.dead(), covers) }
+	return !slices.ContainsFunc(readers, mayRead)
+}
+
+// idleKeys returns a note for each key of the app's own that the chart would read with another setting. That takes many renders,
+// so it is done only if .apl.yaml gives the rule a severity.
+func (v *validator) idleKeys(ctx context.Context, a *checkedApp) (found []finding.Finding) {
+	if cmp.Or(v.severities[state.RuleIdle], config.Off) == config.Off {
+		return nil
+	}
+	dead := keysOf(a.dead())
+	isOwn := func(key values.Path) bool {
+		decides, _ := a.layerOf(key)
+		isShared := func(l argoapps.Layer) bool { return l.File == decides.File && len(l.Place.Apps) > 1 }
+		return !isBelowAny(key, dead) && !slices.ContainsFunc(a.stack.Layers, isShared)
+	}
+	for _, idle := range a.Release().Idle(ctx, group.Where(leafKeys(a.App), isOwn)) {
+		why, next := idle.Explain(a.Detector)
+		found = append(found, findingAt(a.App, idle.Key, state.RuleIdle, finding.Info, why, next))
+	}
+	return found
+}
