@@ -62,6 +62,7 @@ var policies = map[verdict]policy{
 func TestOneVerdict(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel()
+	t.Run("layouts", testLayouts)
 	changes := objectChanges()
 	for name, command := range map[string]struct {
 		run  func(*testing.T, []objectChange) map[string]observed
