@@ -118,7 +118,7 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	}
 	return &openedPreview{repo: repo, request: preview.Request{
 		Cluster: known, Helm: o.helm, Schemas: schemas, Detector: secret.New(), Server: &apicheck.Server{},
-		Ignored: o.ignoredInBase(repo), Worker: o.env.Executable,
+		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable,
 		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(repo.Root) }),
 	}}, nil
 }
@@ -167,7 +167,7 @@ func (o *diffOptions) sameChartsInput(repo *source.Repo) bool {
 	if err != nil {
 		return false
 	}
-	before, errBefore := readBaseConfig(repo, path.Join(folder, layout.ConfigFile))
+	before, errBefore := readConfigOf(repo.Base, path.Join(folder, layout.ConfigFile))
 	after, errAfter := o.readInputs()
 	return errBefore == nil && errAfter == nil && before.Inputs["charts"].Value == after.Inputs["charts"].Value
 }

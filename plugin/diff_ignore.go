@@ -16,16 +16,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ignoredInBase returns a function that reports whether preview.ignore covers a path. It reads each .apl.yaml from the
-// top of the clone down to --repo, in the base alone: a change must not be able to hide its own files.
-func (o *diffOptions) ignoredInBase(repo *source.Repo) func(path string) bool {
+// ignoredPaths returns a function that reports whether preview.ignore covers a path. It reads each .apl.yaml from the
+// top of the clone down to --repo, in the base alone: a change must not be able to hide its own files. A command
+// without --base reads those of the work tree, as it does for all other settings.
+func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
+	side, whose := repo.Work, "the work tree's"
+	if o.has("base") {
+		side, whose = repo.Base, "the base's"
+	}
 	var rules []gitmatch.Rule
 	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.repo.dir, ".")) {
 		name := folder + layout.ConfigFile
-		file, err := readBaseConfig(repo, name)
+		file, err := readConfigOf(side, name)
 		if err != nil {
 			// An error would also stop the preview of the change that repairs the file.
-			o.warn("the base's %s is unusable, so it ignores no path: %v", name, err)
+			o.warn("%s %s is unusable, so it ignores no path: %v", whose, name, err)
 			continue
 		}
 		patterns := strings.Join(file.PreviewIgnore, "\n")
@@ -37,10 +42,10 @@ func (o *diffOptions) ignoredInBase(repo *source.Repo) func(path string) bool {
 	}
 }
 
-// hiddenInBase returns the entries of preview.hide, from the same files as ignoredInBase.
+// hiddenInBase returns the entries of preview.hide, from the same files as ignoredPaths.
 func (o *diffOptions) hiddenInBase(repo *source.Repo) (hidden []config.HiddenChange) {
 	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.repo.dir, ".")) {
-		if file, err := readBaseConfig(repo, folder+layout.ConfigFile); err == nil { // ignoredInBase warns about an invalid file.
+		if file, err := readConfigOf(repo.Base, folder+layout.ConfigFile); err == nil { // ignoredPaths warns about an invalid file.
 			hidden = append(hidden, file.PreviewHide...)
 		}
 	}
@@ -51,17 +56,17 @@ func (o *diffOptions) hiddenInBase(repo *source.Repo) (hidden []config.HiddenCha
 // that a change cannot alter the facts by which it is judged. If the base lacks it, the change may be the one that adds it.
 func (o *diffOptions) recordingInBase(repo *source.Repo) namedRecording {
 	for _, folder := range slices.Backward(foldersDownTo(repo.Root, cmp.Or(o.repo.dir, "."))) {
-		file, err := readBaseConfig(repo, folder+layout.ConfigFile)
-		if err == nil && file.Recording != "" { // ignoredInBase warns about an invalid file.
+		file, err := readConfigOf(repo.Base, folder+layout.ConfigFile)
+		if err == nil && file.Recording != "" { // ignoredPaths warns about an invalid file.
 			return namedRecording{dir: path.Join(folder, file.Recording), read: repo.Base.Tree.ReadFile, isOptional: true}
 		}
 	}
 	return namedRecording{}
 }
 
-// readBaseConfig parses a .apl.yaml of the base. A missing file equals an empty one.
-func readBaseConfig(repo *source.Repo, name string) (*config.Config, error) {
-	text, err := repo.Base.Tree.ReadFile(name)
+// readConfigOf parses a .apl.yaml of the base. A missing file equals an empty one.
+func readConfigOf(side *source.Side, name string) (*config.Config, error) {
+	text, err := side.Tree.ReadFile(name)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}

@@ -161,6 +161,7 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	run.Summary.Rendered = result.Rendered
 	run.Summary.Objects = result.Objects.Report()
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
+	o.view().CountUnknowns(r)
 	var leftOut string
 	if o.unchecked > 0 {
 		leftOut = "That leaves out " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."

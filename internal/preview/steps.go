@@ -78,9 +78,9 @@ func (r Request) selectPairs(ctx context.Context, apps *graph.Graph, base, work 
 	return pairs, unread, nil
 }
 
-// currentPairs returns the Applications and sets that the work tree has, each after its owner.
+// currentPairs returns the Applications and sets that the work tree deploys, each after its owner.
 func currentPairs(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) []*graph.Pair {
-	return group.Where(apps.PairOwners(ctx, base, work).Current(), (*graph.Pair).IsCurrent)
+	return apps.Deployed(group.Where(apps.PairOwners(ctx, base, work).Current(), (*graph.Pair).IsCurrent))
 }
 
 // pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it

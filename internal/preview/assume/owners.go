@@ -1,6 +1,7 @@
 package assume
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"path"
@@ -8,14 +9,18 @@ import (
 	"strings"
 
 	"github.com/gobwas/glob"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 )
 
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
@@ -181,12 +186,34 @@ func (r guesser) isLooseManifest(s *graph.Side, name string, l graph.Ledger) boo
 	if !changeset.IsData(name) || !changeset.IsManifest(text) || isEncrypted {
 		return false
 	}
+	wasManifest := changeset.Has(r.Base.Tree, name) && !isOfOtherTool(r.Base, name)
+	if !wasManifest && isOfOtherTool(s, name) {
+		return false
+	}
 	for _, s := range []*graph.Side{r.Base, r.Work} {
 		if slices.ContainsFunc(s.ParseFile(name).Declared, func(d *graph.Declaration) bool { return !l.Declarations[s][d] }) {
 			return false
 		}
 	}
 	return true
+}
+
+// isOfOtherTool reports whether a file has a document that is valid YAML, but has no name and is of no built-in kind. The
+// settings of Talos, kind and kubeadm have an apiVersion and a kind too.
+func isOfOtherTool(s *graph.Side, name string) bool {
+	text, _ := s.Tree.ReadFile(name) // A file that cannot be read has no documents.
+	documents := stream.New(name, bytes.NewReader(text), 2*len(text)+1)
+	for doc, err := documents.Next(); err == nil; doc, err = documents.Next() {
+		fields, _ := doc.Decode()
+		if len(fields) == 0 || fields["items"] != nil || kube.NestedString(fields, "metadata", "name") != "" {
+			continue
+		}
+		gvk := schema.FromAPIVersionAndKind(kube.NestedString(fields, "apiVersion"), kube.NestedString(fields, "kind"))
+		if typed, _ := apitypes.New(gvk, apitypes.OldestMinor); typed == nil && kube.NestedString(fields, "metadata", "generateName") == "" {
+			return true
+		}
+	}
+	return false
 }
 
 // includePattern returns the directory.include for some changed files. It leaves out the other files of the folder,

@@ -77,7 +77,11 @@ func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side,
 // projectsAmong returns the projects of a name, or all if the name is empty.
 func projectsAmong(objects []manifest.Object, name, condition string) (found []definedProject) {
 	for _, o := range objects {
-		if p, isProject := project.Of(o); isProject && (name == "" || p.Name == name) {
+		p, isProject := project.Of(o)
+		// Argo CD creates the project default, and to apply a manifest without a spec leaves its rules as they are.
+		keepsDefault := p.Name == "default" && len(p.Spec) == 0
+		isAskedFor := name == "" || p.Name == name
+		if isProject && isAskedFor && !keepsDefault {
 			found = append(found, definedProject{p, condition})
 		}
 	}

@@ -1,0 +1,116 @@
+package graph
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Deployed returns the pairs of the work tree without those that nothing is meant to deploy: the roots that preview.ignore
+// covers, and the fragments from which Kustomize makes Applications. A preview keeps them, so that no change is hidden.
+func (g *Graph) Deployed(pairs []*Pair) []*Pair {
+	uses := sync.OnceValue(func() kustomizeUses { return g.findUses(pairs) })
+	isLeftOut := map[*Pair]bool{}
+	for _, p := range pairs {
+		n := p.After
+		isIgnored := g.Ignored != nil && g.Ignored(n.File)
+		switch {
+		case p.Owner != nil: // What a deployed app applies is deployed, and an app in a file of its own counts as a root.
+			isLeftOut[p] = isLeftOut[p.Owner] && (isIgnored || n.File == p.Owner.After.File)
+		case !g.isOutsideGit(p) && changeset.IsData(n.File) && !n.Guessed:
+			isLeftOut[p] = isIgnored || uses().isFragment(n)
+		}
+	}
+	return group.Where(pairs, func(p *Pair) bool { return !isLeftOut[p] })
+}
+
+// kustomizeUses says how the kustomizations of a tree use its files, whether or not they can be built here.
+type kustomizeUses struct {
+	patches, resources changeset.Paths
+	// patched holds the resources of the overlays that a known app or set may build, and that change Applications.
+	patched changeset.Paths
+}
+
+// mentionsSpec matches a patch or a replacement for the sources, the destination or the generators of an Application or a set.
+var mentionsSpec = regexp.MustCompile(`spec[/.](source|destination|generators)|(?m)^\s+(sources?|destination|generators):`)
+
+func (g *Graph) findUses(pairs []*Pair) kustomizeUses {
+	tree := g.Work.Tree
+	uses := kustomizeUses{patches: changeset.Paths{}, resources: changeset.Paths{}, patched: changeset.Paths{}}
+	reached := readBy(pairs)
+	for _, p := range pairs {
+		reached.Add(p.After.ScopedPaths()...)
+	}
+	byFolder := map[string][]string{}
+	var overlays []string
+	for _, name := range group.Where(tree.Paths(), func(name string) bool { return render.IsKustomization(path.Base(name)) }) {
+		text, _ := tree.ReadFile(name) // Its app reports a kustomization that cannot be read.
+		fields, _ := values.DecodeObject(name, text)
+		dir := path.Dir(name)
+		patches := entriesOf(fields, dir, "patches", "patchesStrategicMerge", "patchesJson6902")
+		byFolder[dir] = entriesOf(fields, dir, "resources", "bases", "components")
+		uses.patches.Add(patches...)
+		uses.resources.Add(byFolder[dir]...)
+		changesSpec := func(file string) bool {
+			text, _ := tree.ReadFile(file)
+			return mentionsSpec.Match(text)
+		}
+		if reached.Covers(name) && slices.ContainsFunc(append(patches, name), changesSpec) {
+			overlays = append(overlays, dir)
+		}
+	}
+	for queue := overlays; len(queue) > 0; queue = queue[1:] {
+		if next := queue[0]; !uses.patched[next] {
+			uses.patched.Add(next)
+			queue = append(queue, byFolder[next]...)
+		}
+	}
+	return uses
+}
+
+// entriesOf returns the paths that some fields of a kustomization list, from the top of the repo.
+func entriesOf(kustomization object, dir string, fields ...string) (paths []string) {
+	for _, field := range fields {
+		for _, item := range kube.Nested[[]any](kustomization, field) {
+			entry, _ := item.(string)
+			if name := cmp.Or(entry, kube.NestedString(item, "path")); name != "" {
+				paths = append(paths, path.Join(dir, name))
+			}
+		}
+	}
+	return paths
+}
+
+// isFragment reports whether a root is a patch, or a base that only works with its overlay. The app or set that builds that
+// overlay is reported as not checked in its place.
+func (u kustomizeUses) isFragment(n *Node) bool {
+	switch {
+	case n.Tree == nil:
+		return false
+	case u.resources[n.File]:
+		fails := func(in *Input) bool { return in.Err != nil && !IsSkipped(in.Err) }
+		return u.patched[n.File] && (n.isIncomplete() || slices.ContainsFunc(n.Inputs, fails))
+	case u.patches[n.File]:
+		return true
+	}
+	// A patch that is no longer listed often stays in its overlay.
+	_, isInOverlay := changeset.Nearest(n.File, func(dir string) bool { return changeset.HasKustomization(n.Side.Tree, dir) })
+	return isInOverlay && n.isIncomplete()
+}
+
+// isIncomplete reports whether an Application or a set lacks a part without which it deploys nothing.
+func (n *Node) isIncomplete() bool {
+	spec := kube.NestedMap(n.Tree, "spec")
+	if n.isSet() {
+		return len(kube.Nested[[]any](spec, "generators")) == 0 || spec["template"] == nil
+	}
+	return n.Broken != nil
+}
