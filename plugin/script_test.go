@@ -171,7 +171,7 @@ func setup(env *testscript.Env, recorded string) error {
 		{"HOME", home},
 		{"XDG_CONFIG_HOME", filepath.Join(home, ".config")},
 		{"XDG_CACHE_HOME", filepath.Join(home, ".cache")},
-		{"GIT_CONFIG_GLOBAL", os.DevNull},
+		{"GIT_CONFIG_GLOBAL", filepath.Join(home, "global.gitconfig")}, // As root, git config --global would replace the null device.
 		{"GIT_CONFIG_NOSYSTEM", "1"},
 		{"GIT_CEILING_DIRECTORIES", env.WorkDir},
 		{"GIT_AUTHOR_NAME", "Ada"},

@@ -105,14 +105,15 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 // has reports whether a pair is selected. graph.Select has marked the pairs of the named apps.
 func (s Selection) has(p *graph.Pair, names []string) bool {
 	isChanged := !p.SameInput() || !p.SameSpec() || p.After.MayBeReached()
-	if s.OnlyChanged && !isChanged {
+	if s.OnlyChanged && !isChanged && !p.After.ChangesUnderOtherURL() {
 		return false
 	}
 	if len(names)+len(s.Paths) == 0 {
 		return true
 	}
 	isNamed := len(names) > 0 && p.Interest == graph.Selected
-	return isNamed || readsAny(p.After, s.Paths)
+	isNamedLikePath := slices.Contains(s.Paths, p.After.Name) // A folder can have the name of an app that does not read it.
+	return isNamed || isNamedLikePath || readsAny(p.After, s.Paths)
 }
 
 // readsAny reports whether a node has its manifest or one of its inputs at, above or below one of some paths.
@@ -129,6 +130,9 @@ func readsAny(n *graph.Node, paths []string) bool {
 
 // add records the entry of one app, whose description can be nil. A finding without a place gets that of the Application.
 func (v *Validation) add(a result.App, c *description, selection Selection) {
+	if c != nil {
+		a = withDoubtOfRepo(a, c.Pair.After)
+	}
 	entry := Entry{IsChecked: a.Reason == ""}
 	if c != nil {
 		entry.Pair = c.Pair
@@ -151,6 +155,18 @@ func (v *Validation) add(a result.App, c *description, selection Selection) {
 		}
 	}
 	v.Entries = append(v.Entries, entry)
+}
+
+// withDoubtOfRepo marks an app as not checked if the server's copy of this repo may have been rendered in place of the work
+// tree. If the app's files have changed here, that counts like a missing chart.
+func withDoubtOfRepo(a result.App, n *graph.Node) result.App {
+	if doubt := n.DoubtOfRepo(); doubt != nil {
+		a.Reason = doubt.Error()
+	}
+	if n.ChangesUnderOtherURL() {
+		a.Cause = result.CauseUnavailable
+	}
+	return a
 }
 
 // findingsWithSubjects returns the findings and the risks of the app's entry in the report, which has the masks of all apps.

@@ -49,6 +49,9 @@ type editor struct {
 }
 
 func (s *Stack) newEditor(named string) (*editor, error) {
+	if doubt := s.App.Pair.After.DoubtOfRepo(); doubt != nil && named == "" { // The edit would pass over the app's own files.
+		return nil, doubt
+	}
 	hasFile := func(l Layer) bool { return l.Place.File == named }
 	if named == "" || slices.ContainsFunc(s.Layers, hasFile) {
 		return &editor{Stack: s, named: named, changes: map[int][]Change{}}, nil

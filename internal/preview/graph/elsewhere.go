@@ -1,11 +1,15 @@
 package graph
 
 import (
+	"fmt"
 	"maps"
+	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // ChangedElsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That
@@ -17,6 +21,32 @@ func (n *Node) ChangedElsewhere() string {
 		}
 	}
 	return ""
+}
+
+// DoubtOfRepo returns an error if the node reads a file or a chart of another repo that is most likely this one: the work tree
+// has the same path, and the repo has the name of this one, or no app reads this one at all.
+func (n *Node) DoubtOfRepo() error {
+	s := n.Side
+	for _, reader := range n.Readers() {
+		for _, place := range reader.Elsewhere {
+			isFile := changeset.IsData(place.Path) && changeset.Has(s.Tree, place.Path)
+			isHere := isFile || changeset.Has(s.Tree, path.Join(place.Path, render.ChartFile))
+			if !isHere || s.IsMapped(place.URL) {
+				continue
+			}
+			if s.Resembles(place.URL) || len(s.Graph.readHere()) == 0 {
+				const format = "%s matches no remote, but this clone has its files; pass --repo-map %[1]s=. if it is this repo, or else name its clone"
+				return fmt.Errorf(format, argocd.RedactURL(place.URL))
+			}
+		}
+	}
+	return nil
+}
+
+// ChangesUnderOtherURL reports whether the files of a node with a DoubtOfRepo have changed here. It reports false if other apps
+// know this repo by its remote, since the node then more likely follows a fork.
+func (n *Node) ChangesUnderOtherURL() bool {
+	return len(n.Side.Graph.readHere()) == 0 && n.DoubtOfRepo() != nil && n.ChangedElsewhere() != ""
 }
 
 // mayChangeElsewhere reports whether a change here may be one at a place in another repo. Many repos have a folder such as

@@ -93,7 +93,14 @@ func (c *clone) close() {
 
 // is reports whether the URL names this repo.
 func (c *clone) is(url string) bool {
-	id := c.ids.Get(url, func() string { return repoID(url) })
+	id := c.ids.Get(url, func() string {
+		for _, own := range c.remotes {
+			if remoteOf(own).reachesBySSH(remoteOf(url)) || remoteOf(url).reachesBySSH(remoteOf(own)) {
+				return repoID(own)
+			}
+		}
+		return repoID(url)
+	})
 	_, ok := c.names.Load(id)
 	return ok
 }

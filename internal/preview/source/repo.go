@@ -145,6 +145,7 @@ func (r *Repo) openOthers(ctx context.Context) error {
 			return err
 		}
 		r.mapped[repoID(url)] = other
+		r.own.ids.Get(url, func() string { return repoID(url) }) // The flag wins over the likeness of an SSH address.
 	}
 	dir := r.options.Charts
 	if dir == "" {

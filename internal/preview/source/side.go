@@ -40,6 +40,9 @@ func (s *Side) Resembles(url string) bool {
 	return same(filepath.ToSlash(s.repo.Root)) || slices.ContainsFunc(s.repo.own.remotes, same)
 }
 
+// IsMapped reports whether --repo-map names another clone for a URL.
+func (s *Side) IsMapped(url string) bool { return s.repo.mapped[repoID(url)] != nil }
+
 // Files returns a repo at a revision: s.Tree, a commit of a clone on this machine, or a tree in the cache.
 func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
 	if s.Own(url, revision) {

@@ -48,7 +48,7 @@ func TestOwn(t *testing.T) {
 		ownURL: true, ownURL + ".git/": true, "https://u:p@GIT.example.invalid:443/Team/repo/": true,
 		"ssh://git@git.example.invalid:22/team/repo.git": true, "git.example.invalid:/team/repo": true,
 		"http://gitea.invalid:3000/values.git": true, "https://hub.invalid/me/fork": true,
-		ownURL + "2": false, "https://git.example.invalid:8443/team/repo": false, "": false,
+		ownURL + "2": false, "https://git.example.invalid:8443/team/repo": true, "": false,
 		"https://other.invalid/@git.example.invalid/team/repo": false,
 	} {
 		if r.Work.Own(url, "") != want {

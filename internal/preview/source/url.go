@@ -1,6 +1,7 @@
 package source
 
 import (
+	"net"
 	"path"
 	"regexp"
 	"strings"
@@ -33,6 +34,35 @@ func repoID(url string) string {
 		folder = "/" + folder
 	}
 	return host + ":" + strings.TrimSuffix(strings.TrimSuffix(path.Clean(folder), ".git"), "/")
+}
+
+// remote is the URL of a repo without what differs between its SSH and its web address.
+type remote struct {
+	host, folder string
+	isSSH        bool
+}
+
+// webFolder matches the parts of a path that Azure DevOps and Bitbucket Server have in only one of those addresses.
+var webFolder = regexp.MustCompile(`^/(v3|scm)/|/_git/`)
+
+func remoteOf(url string) remote {
+	scheme, host, folder := parseURL(noColon.ReplaceAllString(strings.TrimSpace(url), "ssh://$0"))
+	if name, _, err := net.SplitHostPort(host); err == nil {
+		host = name
+	}
+	folder = webFolder.ReplaceAllString(strings.TrimSuffix(path.Clean("/"+folder), ".git"), "/")
+	return remote{host: host, folder: folder, isSSH: host != "" && (scheme == "ssh" || scheme == "")}
+}
+
+// reachesBySSH reports whether an SSH address leads to the repo of another URL. A server has its own port for SSH, and often
+// its own name, such as ssh.dev.azure.com. An alias of ~/.ssh/config has no dot, or adds to the name, as in github.com-work.
+func (r remote) reachesBySSH(other remote) bool {
+	if !r.isSSH || other.host == "" || r.folder != other.folder {
+		return false
+	}
+	isAlias := !strings.Contains(r.host, ".") || strings.HasPrefix(r.host, other.host+"-")
+	isSameServer := r.host == other.host || strings.HasSuffix(r.host, "ssh."+other.host)
+	return isAlias || isSameServer
 }
 
 // audience returns what trust in a URL extends to: its host, or else only the URL itself. Trust in an encrypted
