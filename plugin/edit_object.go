@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
@@ -34,7 +35,7 @@ func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
 	case repo.IsApp(o.name):
 		return overrides.DraftValues(ctx, repo, o.name, o.key)
 	case isObject:
-		return overrides.DraftObject(ctx, repo, namespace, o.name)
+		return objects.DraftObject(ctx, repo, namespace, o.name)
 	}
 	return overrides.DraftValues(ctx, repo, apps[0], o.key)
 }

@@ -8,7 +8,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
@@ -45,7 +45,7 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 }
 
 // readWorkloads renders the selected apps, and returns their containers.
-func (o *getOptions) readWorkloads(ctx context.Context, names []string) (*overrides.ContainerList, error) {
+func (o *getOptions) readWorkloads(ctx context.Context, names []string) (*objects.ContainerList, error) {
 	tuneGCForSmallHeap(o.env)
 	repo, apps, err := o.open(ctx, purpose{names: names})
 	if err != nil {
@@ -56,13 +56,13 @@ func (o *getOptions) readWorkloads(ctx context.Context, names []string) (*overri
 	if err != nil {
 		return nil, err
 	}
-	return overrides.ListWorkloads(ctx, repo, refs)
+	return objects.ListWorkloads(ctx, repo, refs)
 }
 
 // printWorkloadNames returns a function that prints each workload once as KIND/NAME, the form that set takes as a target.
-func printWorkloadNames(list *overrides.ContainerList) printFunc {
+func printWorkloadNames(list *objects.ContainerList) printFunc {
 	return func(out io.Writer) error {
-		for _, containers := range group.By(list.Items, overrides.ListedContainer.WorkloadKey) {
+		for _, containers := range group.By(list.Items, objects.ListedContainer.WorkloadKey) {
 			if _, err := fmt.Fprintln(out, containers[0].Workload); err != nil {
 				return err
 			}

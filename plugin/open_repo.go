@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -222,7 +223,7 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 	repo.Cluster = opened.request.Cluster
 	repo.File = file
 	repo.Head = p.clone()
-	apps, err = overrides.AppsOf(ctx, repo, o.objectNamespace(), p.names)
+	apps, err = objects.AppsOf(ctx, repo, o.objectNamespace(), p.names)
 	return repo, apps, err
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -108,7 +108,7 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer repo.Close()
-	edits, err := overrides.Set(ctx, repo, overrides.SetRequest{
+	edits, err := objects.Set(ctx, repo, objects.SetRequest{
 		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
 	})
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
@@ -76,7 +77,7 @@ func TestWhyOnARealPlatform(t *testing.T) {
 		"daemonset/prometheus-operator-prometheus-node-exporter": {podSpec + "hostNetwork"},
 	} {
 		for _, field := range fields {
-			var found overrides.FieldOrigin
+			var found objects.FieldOrigin
 			if err := json.Unmarshal([]byte(run(plugin.ExitDone, "why", object, field, "-o", "json")), &found); err != nil || len(found.Keys) == 0 {
 				t.Errorf("%s %s has no key: %v", object, field, err)
 				continue
@@ -99,7 +100,7 @@ var digit = regexp.MustCompile(`\d+`)
 
 // withOtherValue returns a custom file in which a key has another value. It does not use the values command, which would
 // refuse some of these values.
-func withOtherValue(t *testing.T, custom string, key overrides.FieldKey) string {
+func withOtherValue(t *testing.T, custom string, key objects.FieldKey) string {
 	t.Helper()
 	var other any
 	switch value := key.Value.(type) {

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 )
@@ -66,7 +66,7 @@ func (o *repoOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []
 	if err != nil {
 		return nil, err
 	}
-	apps, err := overrides.AppsOf(ctx, repo, o.objectNamespace(), names)
+	apps, err := objects.AppsOf(ctx, repo, o.objectNamespace(), names)
 	if err != nil {
 		return nil, err
 	}
@@ -163,5 +163,5 @@ func (o *repoOptions) completeObjects(cmd *cobra.Command, word string) []string 
 	}
 	defer repo.Close()
 	tuneGCForSmallHeap(o.env)
-	return overrides.CompleteObjects(ctx, repo, o.objectNamespace(), word)
+	return objects.CompleteObjects(ctx, repo, o.objectNamespace(), word)
 }

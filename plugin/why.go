@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -55,7 +55,7 @@ func (o *whyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer repo.Close()
-	result, err := overrides.Why(ctx, repo, overrides.WhyRequest{Object: object, Namespace: o.objectNamespace(), Field: field})
+	result, err := objects.Why(ctx, repo, objects.WhyRequest{Object: object, Namespace: o.objectNamespace(), Field: field})
 	if err != nil {
 		return err
 	}

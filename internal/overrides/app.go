@@ -1,6 +1,6 @@
-// Package overrides has the work of the commands values, set, edit, undo, why, get --overrides and get --workloads. It reads
-// an App from a Repo, lists its values, and checks, previews and writes an edit of them. It is apart from package workflow,
-// so that apl-controller does not link the preview.
+// Package overrides has the work of the commands values, edit, undo and get --overrides, and of validate outside a values repo.
+// It reads an App from the Source of a Repo, lists and checks its values, and places, previews and writes an edit of them. It is
+// apart from package workflow, so that apl-controller does not link the preview.
 package overrides
 
 import (
@@ -42,12 +42,13 @@ type App struct {
 	EditFile string
 	// Cluster is what is known of the cluster that the app is rendered for.
 	Cluster facts.Cluster
+	// Argo is nil for an app of a values repo. An app of another tool than Helm has no layers, and gets its objects from here.
+	Argo *argoapps.App
 	Rules
 
 	// platform is nil unless App Platform computes the first layer.
 	platform *platformApp
-	// argo is nil for an app of a values repo. For another app, stack is nil unless it is a chart.
-	argo  *argoapps.App
+	// stack is nil unless Argo is a chart.
 	stack *argoapps.Stack
 	// parsedByHelm holds the layers that decide which numbers are integers.
 	parsedByHelm []render.Layer
@@ -88,7 +89,7 @@ func (a App) Release() blame.App {
 	}
 	release := blame.NewApp(a.split(), a.Chart, a.Cluster)
 	release.Rendering = render.WithOptions(release.Rendering, a.Source.HelmOptions())
-	release.Values = a.typedForHelm(a.Supplied())
+	release.Values = a.TypedForHelm(a.Supplied())
 	release.SkipSchema = true // Checks has better findings for the schema.
 	if a.cache != nil {
 		release.Engine.Parsed = &a.cache.parsed
@@ -110,8 +111,8 @@ func (a App) Effective() (map[string]any, error) {
 	return a.Chart.Effective(a.Supplied())
 }
 
-// typedForHelm gives user-supplied values the types that Helm parses them to: a number that a parameter sets is an integer.
-func (a App) typedForHelm(supplied map[string]any) map[string]any {
+// TypedForHelm gives user-supplied values the types that Helm parses them to: a number that a parameter sets is an integer.
+func (a App) TypedForHelm(supplied map[string]any) map[string]any {
 	return render.WithIntegers(supplied, a.parsedByHelm)
 }
 

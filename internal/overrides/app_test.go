@@ -76,12 +76,12 @@ func TestReadApp(t *testing.T) {
 				tc.prepare(&repo.Repo)
 			}
 			a, err := repo.App(t.Context(), "web")
-			if failsAs(t, err, tc.wantError) {
+			if fixture.FailsAs(t, err, tc.wantError) {
 				return
 			}
-			same(t, "the values", a.Supplied(), fixture.Values(t, "replicas: 2"))
+			fixture.Same(t, "the values", a.Supplied(), fixture.Values(t, "replicas: 2"))
 			warned := strings.Join(*repo.warnings, "\n")
-			same(t, "there is a warning", warned != "", tc.warning != "")
+			fixture.Same(t, "there is a warning", warned != "", tc.warning != "")
 			if !strings.Contains(warned, tc.warning) {
 				t.Errorf("the warnings are %q, want one with %q", warned, tc.warning)
 			}

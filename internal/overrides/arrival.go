@@ -90,11 +90,11 @@ func (a *arrival) lookAt(ctx context.Context, client *cluster.Client, edited *Ed
 		return err
 	}
 	for _, m := range result.Missing {
-		found.missing = append(found.missing, describeMissing(m, edited.hidden))
+		found.missing = append(found.missing, describeMissing(m, edited.Hidden))
 		found.next = cmp.Or(found.next, nextFor(m, edited.App))
 	}
 	for _, u := range result.Unread {
-		found.unread = append(found.unread, edited.hidden.text(u.Object.String())+" ("+u.Reason+")")
+		found.unread = append(found.unread, edited.Hidden.Text(u.Object.String())+" ("+u.Reason+")")
 	}
 	return nil
 }
@@ -113,8 +113,8 @@ func nextFor(m livefields.Missing, app string) string {
 }
 
 // describeMissing says how an object in the cluster differs from the pushed one. hidden masks the secrets in the text.
-func describeMissing(m livefields.Missing, hidden hider) string {
-	object := hidden.text(m.Object.String())
+func describeMissing(m livefields.Missing, hidden Hider) string {
+	object := hidden.Text(m.Object.String())
 	others := otherManagers(m)
 	switch {
 	case m.IsLeftOver:
@@ -122,26 +122,26 @@ func describeMissing(m livefields.Missing, hidden hider) string {
 	case m.Field == nil:
 		return object + " does not exist"
 	case len(others) > 0:
-		return fmt.Sprintf("%s has another %s, which %s manages", object, hidden.path(m.Field), strings.Join(others, " and "))
+		return fmt.Sprintf("%s has another %s, which %s manages", object, hidden.Path(m.Field), strings.Join(others, " and "))
 	case len(m.Managers) > 0:
-		return fmt.Sprintf("%s has another %s, which %s manages and has not applied", object, hidden.path(m.Field), m.Managers[0])
+		return fmt.Sprintf("%s has another %s, which %s manages and has not applied", object, hidden.Path(m.Field), m.Managers[0])
 	}
-	return fmt.Sprintf("%s lacks %s", object, hidden.path(m.Field))
+	return fmt.Sprintf("%s lacks %s", object, hidden.Path(m.Field))
 }
 
 // pushedChange returns what the push has done to the objects of an app, or nil if that is not known. remoteBefore is the
 // commit that the remote had before the push.
 func (e *EditResult) pushedChange(ctx context.Context, repo *gitrepo.Repo, remoteBefore string) *livefields.Change {
 	log := repo.FileLog()
-	if e.after.Chart == nil || e.isForUpgrade || log == nil {
+	if e.After.Chart == nil || e.isForUpgrade || log == nil {
 		return nil
 	}
 	base := commitBefore(ctx, log, remoteBefore, pathsOf(e.files.owned))
 	if base == "" {
 		return nil
 	}
-	before, errBefore := withOverridesAt(ctx, e.after, repo, base)
-	after, errAfter := withOverridesAt(ctx, e.after, repo, log.Head)
+	before, errBefore := withOverridesAt(ctx, e.After, repo, base)
+	after, errAfter := withOverridesAt(ctx, e.After, repo, log.Head)
 	if errBefore != nil || errAfter != nil {
 		return nil
 	}

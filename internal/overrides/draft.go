@@ -156,11 +156,8 @@ func parseSavedValue(major helm.Major, path merge.Path, text []byte) (any, error
 		line := bytes.Count(text[:marker[0]], []byte("\n")) + 1
 		return nil, fmt.Errorf("%s:%d: a conflict is left; keep the right lines, and remove the markers", savedName, line)
 	}
-	saved, err := valuesinput.For(major).Parse(savedName, text)
+	saved, err := ParseSaved(valuesinput.For(major).Parse, text)
 	if err != nil {
-		return nil, err
-	}
-	if err := firstWarning(saved); err != nil {
 		return nil, err
 	}
 	value, hasKey := saved.Values[itempath.String(path)]
@@ -170,14 +167,17 @@ func parseSavedValue(major helm.Major, path merge.Path, text []byte) (any, error
 	return value, nil
 }
 
-// firstWarning returns the first parser warning of a saved text as an error, or nil. A warning is a mistake that Helm
-// accepts, such as a duplicate key. It has to be an error here because the saved text is not kept, so nothing would show
-// what was lost.
-func firstWarning(saved *values.Document) error {
-	if len(saved.Warnings) == 0 {
-		return nil
+// ParseSaved parses a text that the user has saved in the editor. A mistake that Helm accepts, such as a duplicate key, is an
+// error here, because the saved text is not kept, so nothing would show what was lost.
+func ParseSaved(parse func(name string, text []byte) (*values.Document, error), text []byte) (*values.Document, error) {
+	saved, err := parse(savedName, text)
+	if err != nil {
+		return nil, err
 	}
-	return fmt.Errorf("%s:%d: %s", savedName, saved.Warnings[0].Line, saved.Warnings[0].Message)
+	if len(saved.Warnings) > 0 {
+		return nil, fmt.Errorf("%s:%d: %s", savedName, saved.Warnings[0].Line, saved.Warnings[0].Message)
+	}
+	return saved, nil
 }
 
 // encodedLike returns text, which has LF line endings, with the line endings and the byte order mark of other.

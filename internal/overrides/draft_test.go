@@ -1,4 +1,4 @@
-package overrides
+package overrides_test
 
 import (
 	"bytes"
@@ -8,14 +8,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
 func TestDraft(t *testing.T) {
 	t.Parallel()
-	const managed = "replicas: 2\nnodeSelector: {pool: a}\nseed: " + generated + "\n"
+	const managed = "replicas: 2\nnodeSelector: {pool: a}\nseed: " + overrides.Generated + "\n"
 	for name, tc := range map[string]struct {
 		custom string
 		// The editor opens an object, or else the app at a path. The user replaces old by now.
@@ -41,20 +43,20 @@ func TestDraft(t *testing.T) {
 		"a Secret is never in the file": {object: "secret/web", wantError: "does not belong in git"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := newFolder(t, platformFiles("shop/web", managed, tc.custom))
-			var edits *Edits
+			repo := overrides.NewFolder(t, overrides.PlatformFiles("shop/web", managed, tc.custom))
+			var edits *overrides.Edits
 			draft, err := openDraft(t, repo.Repo, tc.object, tc.path)
 			if err == nil {
-				conceals(t, string(draft.Text), generated)
-				edits, err = draft.Check(t.Context(), repo.Repo, replaced(t, draft.Text, tc.old, tc.now), EditRequest{})
+				fixture.Conceals(t, string(draft.Text), overrides.Generated)
+				edits, err = draft.Check(t.Context(), repo.Repo, replaced(t, draft.Text, tc.old, tc.now), overrides.EditRequest{})
 			}
 			switch {
-			case failsAs(t, err, tc.wantError):
+			case fixture.FailsAs(t, err, tc.wantError):
 			case tc.missed != "":
-				same(t, "the reason fits", strings.Contains(edits.Objects.Missed[0].Reason, tc.missed), true)
-				same(t, "the changed apps", edits.Changed(), nil)
+				fixture.Same(t, "the reason fits", strings.Contains(edits.Objects.Missed[0].Reason, tc.missed), true)
+				fixture.Same(t, "the changed apps", edits.Changed(), nil)
 			default:
-				same(t, "the custom file", string(edits.Apps[0].files.editable().after), tc.want)
+				fixture.Same(t, "the custom file", edits.EditedText(), tc.want)
 			}
 		})
 	}
@@ -63,12 +65,12 @@ func TestDraft(t *testing.T) {
 func TestOutdatedDraft(t *testing.T) {
 	t.Parallel()
 	for _, opened := range []struct{ object, path string }{{}, {path: "replicas"}, {object: "deploy/web"}} {
-		repo := newFolder(t, platformFiles("shop/web", "", "replicas: 2\n"))
+		repo := overrides.NewFolder(t, overrides.PlatformFiles("shop/web", "", "replicas: 2\n"))
 		draft, err := openDraft(t, repo.Repo, opened.object, opened.path)
 		fixture.Check(t, err)
-		fixture.Check(t, os.WriteFile(filepath.Join(repo.Tree.Dir, customFile), []byte("replicas: 3\n"), 0o600))
-		_, err = draft.Check(t.Context(), repo.Repo, replaced(t, draft.Text, "replicas: 2", "replicas: 4"), EditRequest{})
-		if !errors.Is(err, ErrOutdatedDraft) {
+		fixture.Check(t, os.WriteFile(filepath.Join(repo.Tree.Dir, overrides.CustomFile), []byte("replicas: 3\n"), 0o600))
+		_, err = draft.Check(t.Context(), repo.Repo, replaced(t, draft.Text, "replicas: 2", "replicas: 4"), overrides.EditRequest{})
+		if !errors.Is(err, overrides.ErrOutdatedDraft) {
 			t.Errorf("%+v: the error is %v", opened, err)
 		}
 	}
@@ -84,27 +86,27 @@ func TestDraftOfAFollowedList(t *testing.T) {
 		"a conflict has git's markers":   {newManaged: env("warn"), want: "<<<<<<< yours\n  value: debug\n=======\n  value: warn\n>>>>>>> the platform's\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := newClone(t, platformFiles("shop/web", env("info"), ""))
+			repo := overrides.NewClone(t, overrides.PlatformFiles("shop/web", env("info"), ""))
 			var request customedit.Request
 			request.Add(customedit.ItemEdit{Operation: customedit.Set, Path: fixture.Must(itempath.Parse("env[name=LEVEL].value")), Value: "debug"})
-			_, err := commitEdit(t, repo, request)
+			_, err := overrides.CommitEdit(t, repo, request)
 			fixture.Check(t, err)
-			repo.git.Commit(t, map[string]string{managedFile: platformFiles("shop/web", tc.newManaged, "")[managedFile]})
+			repo.Git().Commit(t, map[string]string{overrides.ManagedFile: overrides.PlatformFiles("shop/web", tc.newManaged, "")[overrides.ManagedFile]})
 			draft, err := openDraft(t, repo.Repo, "", "env")
 			fixture.Check(t, err)
 			if !strings.Contains(string(draft.Text), tc.want) {
 				t.Errorf("the text lacks %q:\n%s", tc.want, draft.Text)
 			}
-			same(t, "the findings", remarks(draft.Conflicts), []string{"warning override-conflict env"})
+			fixture.Same(t, "the findings", overrides.Remarks(draft.Conflicts), []string{"warning override-conflict env"})
 		})
 	}
 }
 
-func openDraft(t *testing.T, repo Repo, object, path string) (*Draft, error) {
+func openDraft(t *testing.T, repo overrides.Repo, object, path string) (*overrides.Draft, error) {
 	if object != "" {
-		return DraftObject(t.Context(), repo, "", object)
+		return objects.DraftObject(t.Context(), repo, "", object)
 	}
-	return DraftValues(t.Context(), repo, "web", fixture.Must(itempath.Parse(path)))
+	return overrides.DraftValues(t.Context(), repo, "web", fixture.Must(itempath.Parse(path)))
 }
 
 // replaced replaces a part that a text must have.

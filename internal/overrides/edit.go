@@ -55,22 +55,25 @@ type EditResult struct {
 	Changes bool `json:"-"`
 	Sets    bool `json:"-"`
 
-	// before and after are the app on both sides of the edit. Without a chart, they can lack the user's values.
-	before, after App
-	files         appFiles
-	hidden        hider
+	// After is the app after the edit. Without a chart, it can lack the user's values, and so can before.
+	After App `json:"-"`
+	// Previewed holds the objects of the app in the preview, or nil.
+	Previewed []manifest.Text `json:"-"`
+	// Chosen is the content of overrides.yaml after the edit.
+	Chosen state.Choices `json:"-"`
+	Hidden Hider         `json:"-"`
+
+	before App
+	files  appFiles
 	// writtenKeys holds the keys that the edit writes to the user's values.
 	writtenKeys []values.Path
 	clauses     []customedit.Clause
-	choices     state.Choices
 	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
 	isValid bool
 	// checkFindingCount counts the findings of the checks, which come first in Change. The later findings only describe the edit.
 	checkFindingCount int
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
-	// previewed holds the objects of the app in the preview, or nil.
-	previewed []manifest.Text
 }
 
 // EditedFile is a file with the lines that an edit adds and removes.
@@ -121,8 +124,8 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	}
 	edited := &EditResult{
 		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0, Notes: placed.notes,
-		NoPlace: unplaced.describe(after, hidden), before: before, after: after, files: placed.files, hidden: hidden,
-		writtenKeys: applied.Set, clauses: applied.Clauses, choices: applied.Choices,
+		NoPlace: unplaced.describe(after, hidden), before: before, After: after, files: placed.files, Hidden: hidden,
+		writtenKeys: applied.Set, clauses: applied.Clauses, Chosen: applied.Choices,
 	}
 	if err := edited.check(ctx, request.Request, applied); err != nil {
 		return nil, err
@@ -186,32 +189,32 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	}
 	var notes []finding.Finding
 	if len(keys) > 0 {
-		after := e.after.forTrials()
+		after := e.After.forTrials()
 		notes = after.locate(after.Checks.Notes(after.Source, after.Chart, after.ID, after.custom(), keys))
 	}
-	notes = append(notes, leftInConsole(e.after, slices.Concat(request.Unset, applied.Unset))...)
+	notes = append(notes, leftInConsole(e.After, slices.Concat(request.Unset, applied.Unset))...)
 	shownKeys := slices.Concat(shown, request.Unset, applied.Unset)
 	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return e.reportValues(ctx, shownKeys) })
 	if err != nil {
 		return err
 	}
 	e.Report = report
-	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.hidden)}
+	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.Hidden)}
 	for _, f := range e.files.furtherLayers() {
-		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.hidden)})
+		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.Hidden)})
 	}
 	switch {
 	case e.NoPlace != nil: // No file has the new values.
 		e.Change.Refused = true
 		e.Values = []origin.Leaf{}
 		e.Removed = nil
-	case e.after.Chart != nil:
+	case e.After.Chart != nil:
 		e.validate(ctx, applied)
 	}
 	if !e.Change.Refused {
 		e.Change.Findings = slices.Concat(e.Change.Findings, applied.Findings, notes)
 	}
-	e.hidden.findings(e.Change.Findings)
+	e.Hidden.findings(e.Change.Findings)
 	return nil
 }
 
@@ -219,13 +222,13 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 // neither defines nor reads it. Finding out what the chart reads takes a render, which is not needed if the chart defines
 // all the keys.
 func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*origin.Report, error) {
-	undefined := undefinedKeys(prunedTo(e.after.forTrials(), keys))
-	report, err := traceAt(e.after, e.hidden, keys, undefined)
+	undefined := undefinedKeys(prunedTo(e.After.forTrials(), keys))
+	report, err := traceAt(e.After, e.Hidden, keys, undefined)
 	if err != nil {
 		return nil, err
 	}
-	e.after = e.after.withoutPositions() // Free memory first, because a render copies the values twice.
-	unread := keysOf(unreadKeys(ctx, e.after.forTrials(), undefined))
+	e.After = e.After.withoutPositions() // Free memory first, because a render copies the values twice.
+	unread := keysOf(unreadKeys(ctx, e.After.forTrials(), undefined))
 	isRead := func(key origin.Key) bool {
 		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
 		return !slices.ContainsFunc(unread, hasSamePath)

@@ -36,16 +36,16 @@ func TestEditChecksValues(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request}, placeInLast)
 			fixture.Check(t, err)
-			same(t, "the findings", remarks(edited.Change.Findings), tc.want)
+			fixture.Same(t, "the findings", remarks(edited.Change.Findings), tc.want)
 			var unknown []string
 			for _, key := range edited.Unknown {
 				unknown = append(unknown, key.Path)
 			}
-			same(t, "the unknown keys", unknown, tc.unknown)
+			fixture.Same(t, "the unknown keys", unknown, tc.unknown)
 			isRefused := strings.HasPrefix(strings.Join(tc.want, ""), "error")
-			same(t, "refused", edited.Change.Refused, isRefused)
-			same(t, "changes", edited.Changes, !isRefused)
-			conceals(t, edited, "warm-kettle-19", "cedar-lantern-58")
+			fixture.Same(t, "refused", edited.Change.Refused, isRefused)
+			fixture.Same(t, "changes", edited.Changes, !isRefused)
+			fixture.Conceals(t, edited, "warm-kettle-19", "cedar-lantern-58")
 		})
 	}
 }
@@ -70,9 +70,9 @@ func TestEditHidesSecrets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request}, placeInLast)
 			fixture.Check(t, err)
-			same(t, "the new secrets", edited.NewSecrets, tc.newSecrets)
-			same(t, "changes", edited.Changes, true)
-			conceals(t, edited, generated, otherGenerated, "warm-kettle-19")
+			fixture.Same(t, "the new secrets", edited.NewSecrets, tc.newSecrets)
+			fixture.Same(t, "changes", edited.Changes, true)
+			fixture.Conceals(t, edited, generated, otherGenerated, "warm-kettle-19")
 		})
 	}
 }
@@ -93,7 +93,7 @@ func TestEditFails(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := edit(t.Context(), stack(t, tc.text).withoutPositions(), tc.request, placeInLast)
-			failsAs(t, err, tc.want)
+			fixture.FailsAs(t, err, tc.want)
 		})
 	}
 }
@@ -113,9 +113,9 @@ func TestKeepDigits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			typed := setting(tc.assignment).Set
 			kept, warnings := keepDigits(stack(t, ""), typed)
-			same(t, "a string", kept[0].String, tc.isString)
-			same(t, "a warning", len(warnings) == 1, tc.isWarning)
-			same(t, "the request, which other apps get too", typed, setting(tc.assignment).Set)
+			fixture.Same(t, "a string", kept[0].String, tc.isString)
+			fixture.Same(t, "a warning", len(warnings) == 1, tc.isWarning)
+			fixture.Same(t, "the request, which other apps get too", typed, setting(tc.assignment).Set)
 		})
 	}
 }
@@ -142,7 +142,7 @@ func TestOverrideMessage(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, tc.reason), tc.want)
+			fixture.Same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, tc.reason), tc.want)
 		})
 	}
 }

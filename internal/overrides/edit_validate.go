@@ -20,7 +20,7 @@ func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.M
 // validate checks the edited values, and stores the new warnings and errors in e.Change.Findings. A new error refuses
 // the edit.
 func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
-	e.after = e.after.unparsed()
+	e.After = e.After.unparsed()
 	isEdited := func(layer Layer) bool { return slices.Contains(pathsOf(e.files.owned), layer.File) }
 	before, oldFindings := checkValues(ctx, e.before, isEdited)
 	e.before = before.withoutPositions() // frees the line numbers, which take much memory
@@ -28,8 +28,8 @@ func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	for _, f := range oldFindings {
 		isOld[keyOf(f)] = true
 	}
-	after, found := checkValues(ctx, e.after, isEdited)
-	e.after = after
+	after, found := checkValues(ctx, e.After, isEdited)
+	e.After = after
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
 		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
 	})

@@ -76,15 +76,21 @@ func FinishEdit(ctx context.Context, repo Repo, apps []string, request EditReque
 // AppEdit is the edit of one app, for EditEach.
 type AppEdit struct {
 	// App is any of the app's names.
-	App     string
+	App string
+	// Loaded is the app, if the caller has loaded it already.
+	Loaded  *App
 	Request customedit.Request
 }
 
 // EditEach is like EditApps, but each app has its own edit. The request says how all are previewed and written. An app
-// that is named twice gets its first edit.
+// that is named twice gets its first edit. Without apps, the result is empty, and counts as refused.
 func EditEach(ctx context.Context, repo Repo, named []AppEdit, request EditRequest) (*Edits, error) {
 	var each []plannedEdit
 	for _, one := range named {
+		if one.Loaded != nil {
+			each = append(each, plannedEdit{app: *one.Loaded, request: one.Request})
+			continue
+		}
 		a, err := repo.appToEdit(ctx, one.App)
 		if err != nil {
 			return nil, err

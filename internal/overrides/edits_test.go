@@ -54,11 +54,11 @@ func TestEditAppsJudgesObjects(t *testing.T) {
 			repo := newFolder(t, platformFiles("shop/web", tc.managed, tc.custom), map[string]string{layout.ConfigFile: tc.config})
 			edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Request: tc.request, AllowImmutable: tc.allowImmutable})
 			fixture.Check(t, err)
-			same(t, "the findings", remarks(edits.Single().Change.Findings), tc.want)
-			same(t, "refused", edits.Refused(), strings.HasPrefix(strings.Join(tc.want, ""), "error"))
-			same(t, "the objects", changedObjectsOf(edits), tc.objects)
-			same(t, "loses data", edits.Effect != nil && edits.Effect.LosesData(), tc.losesData)
-			same(t, "needs new objects", edits.NeedsNewObjects, tc.needsNewObjects)
+			fixture.Same(t, "the findings", remarks(edits.Single().Change.Findings), tc.want)
+			fixture.Same(t, "refused", edits.Refused(), strings.HasPrefix(strings.Join(tc.want, ""), "error"))
+			fixture.Same(t, "the objects", changedObjectsOf(edits), tc.objects)
+			fixture.Same(t, "loses data", edits.Effect != nil && edits.Effect.LosesData(), tc.losesData)
+			fixture.Same(t, "needs new objects", edits.NeedsNewObjects, tc.needsNewObjects)
 		})
 	}
 }
@@ -83,9 +83,9 @@ func TestEditAppsOfSeveral(t *testing.T) {
 			for _, key := range edits.LeftAlone {
 				leftAlone = append(leftAlone, key.App)
 			}
-			same(t, "the changed apps", edits.Changed(), tc.changed)
-			same(t, "the apps that are left alone", leftAlone, tc.leftAlone)
-			same(t, "refused", edits.Refused(), tc.isRefused)
+			fixture.Same(t, "the changed apps", edits.Changed(), tc.changed)
+			fixture.Same(t, "the apps that are left alone", leftAlone, tc.leftAlone)
+			fixture.Same(t, "refused", edits.Refused(), tc.isRefused)
 		})
 	}
 }
@@ -97,7 +97,7 @@ func TestEffectWithoutAChart(t *testing.T) {
 	repo.Charts = nil
 	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Request: customedit.Request{Unset: keys("index")}})
 	fixture.Check(t, err)
-	same(t, "uncertain", edits.Effect.Uncertain(), true)
+	fixture.Same(t, "uncertain", edits.Effect.Uncertain(), true)
 }
 
 func TestRenameForAnUpgrade(t *testing.T) {
@@ -107,6 +107,6 @@ func TestRenameForAnUpgrade(t *testing.T) {
 	rename := customedit.Request{Rename: []customedit.Rename{{From: keys("title")[0], To: keys("banner")[0]}}}
 	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Request: rename})
 	fixture.Check(t, err)
-	same(t, "checked against the awaited chart", edits.Single().isForUpgrade, true)
-	same(t, "the message", edits.Override.Message, "Rename title to banner of shop/web")
+	fixture.Same(t, "checked against the awaited chart", edits.Single().isForUpgrade, true)
+	fixture.Same(t, "the message", edits.Override.Message, "Rename title to banner of shop/web")
 }

@@ -12,8 +12,6 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
@@ -182,36 +180,4 @@ func remarks(findings []finding.Finding) (texts []string) {
 		}
 	}
 	return texts
-}
-
-// same fails the test unless a result is as wanted.
-func same[V any](t *testing.T, what string, got, want V) {
-	t.Helper()
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("%s (-want +got):\n%s", what, diff)
-	}
-}
-
-// failsAs reports whether there is an error. It fails the test unless the error has the wanted words, or none is wanted and there is none.
-func failsAs(t *testing.T, err error, want string) bool {
-	t.Helper()
-	switch {
-	case err == nil && want != "":
-		t.Fatalf("no error, want one with %q", want)
-	case err != nil && want == "":
-		t.Fatal(err)
-	case err != nil && !strings.Contains(err.Error(), want):
-		t.Errorf("the error is %q, want one with %q", err, want)
-	}
-	return err != nil
-}
-
-// conceals fails the test if the JSON of a result has one of some secrets.
-func conceals(t *testing.T, result any, secrets ...string) {
-	t.Helper()
-	for _, secret := range secrets {
-		if text := phrase.JSON(result); strings.Contains(text, secret) {
-			t.Errorf("%s is shown in %s", secret, text)
-		}
-	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // changedLines returns the lines that an edit removes from a file and adds to it, with secrets masked.
-func changedLines(edited file, hidden hider) []origin.Line {
+func changedLines(edited file, hidden Hider) []origin.Line {
 	lines := []origin.Line{}
 	before, after := string(edited.before), string(edited.after)
 	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), 0)
@@ -47,19 +47,19 @@ func changedLines(edited file, hidden hider) []origin.Line {
 }
 
 // maskedLines returns a function that gives a line of a file by its number, with secrets masked.
-func maskedLines(path string, text []byte, hidden hider) func(number int) string {
+func maskedLines(path string, text []byte, hidden Hider) func(number int) string {
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return text, nil }, hidden.detector)
 	return func(number int) string {
 		line, canShow := excerpts.Line(finding.Finding{File: path, Line: number})
 		if !canShow {
 			return redact.Mask
 		}
-		return hidden.text(line)
+		return hidden.Text(line)
 	}
 }
 
 // maskedLinesOfDocuments is like maskedLines for a file of several YAML documents, each of which is scanned by itself.
-func maskedLinesOfDocuments(path string, text []byte, hidden hider) func(number int) string {
+func maskedLinesOfDocuments(path string, text []byte, hidden Hider) func(number int) string {
 	var firstLines []int
 	var lines []func(int) string
 	documents := stream.New(path, bytes.NewReader(text), 2*len(text)+1)

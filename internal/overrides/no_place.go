@@ -41,7 +41,7 @@ func assigned(changes []argoapps.Change) map[string]any {
 }
 
 // describe says what a person has to write, and where. It returns nil for a nil edit.
-func (u *unplacedEdit) describe(after App, hidden hider) *NoPlace {
+func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
 	if u == nil {
 		return nil
 	}
@@ -51,11 +51,11 @@ func (u *unplacedEdit) describe(after App, hidden hider) *NoPlace {
 		if decides.IsShared() {
 			why = "other apps read it"
 		}
-		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.path(itempath.Of(u.cause.Key)), why)
+		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.Path(itempath.Of(u.cause.Key)), why)
 	}
 	for _, c := range u.changes {
 		if merge.IsAbsent(c.Value) {
-			described.Remove = append(described.Remove, hidden.path(itempath.Of(c.Key)))
+			described.Remove = append(described.Remove, hidden.Path(itempath.Of(c.Key)))
 		}
 	}
 	if added := assigned(u.changes); len(added) > 0 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
@@ -18,34 +19,34 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// hider masks the secrets in what a report says about an app.
-type hider struct {
+// Hider masks the secrets in what a report says about an app.
+type Hider struct {
 	detector *secret.Detector
 	// texts holds the secrets that no scan of the parsed files finds, such as a value that only a render shows to reach a Secret.
 	texts secret.Texts
 }
 
 // with returns a hider that also masks some texts.
-func (h hider) with(texts ...secret.Texts) hider {
+func (h Hider) with(texts ...secret.Texts) Hider {
 	h.texts = slices.Concat(h.texts, slices.Concat(texts...))
 	return h
 }
 
-// text returns a text with a mask in place of each secret.
-func (h hider) text(text string) string { return h.texts.Hide(text) }
+// Text returns a text with a mask in place of each secret.
+func (h Hider) Text(text string) string { return h.texts.Hide(text) }
 
-// path returns a path as a report shows it.
-func (h hider) path(path merge.Path) string {
-	return h.text(itempath.String(itempath.Mask(path, h.detector.MaskPath)))
+// Path returns a path as a report shows it.
+func (h Hider) Path(path merge.Path) string {
+	return h.Text(itempath.String(itempath.Mask(path, h.detector.MaskPath)))
 }
 
 // findings masks the secrets of findings in place.
-func (h hider) findings(found []finding.Finding) {
+func (h Hider) findings(found []finding.Finding) {
 	for i := range found {
 		f := &found[i]
-		f.Path = h.text(f.Path)
-		f.Message = h.text(f.Message)
-		f.Next = h.text(f.Next)
+		f.Path = h.Text(f.Path)
+		f.Message = h.Text(f.Message)
+		f.Next = h.Text(f.Next)
 	}
 }
 
@@ -77,15 +78,15 @@ func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
 }
 
 // hiderForAll returns the hider for a report that can show any value of an app.
-func hiderForAll(ctx context.Context, a App) hider {
+func hiderForAll(ctx context.Context, a App) Hider {
 	generated, _ := generatedSecrets(ctx, a, everyKey())
-	return hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()), a.overriddenSecrets())
+	return Hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()), a.overriddenSecrets())
 }
 
 // hiderBeforeEdit returns a hider for the secrets that an edit is about to replace.
-func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) hider {
+func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) Hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
-	hidden := hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
+	hidden := Hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
 	if parsed := a.custom(); parsed != nil {
 		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
 		return hidden.with(a.Detector.Texts(parsed.Values))
@@ -97,7 +98,7 @@ func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) hid
 // The hider also masks the edited values that end up in a Secret.
 // newSecrets has the keys of the secrets that are not in git yet and that the detector misses. The caller must warn about
 // them, because nothing else keeps their values out of git.
-func hiderAfterEdit(ctx context.Context, hidden hider, after App, edited []values.Path, inGit map[string]bool) (_ hider, newSecrets []string) {
+func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []values.Path, inGit map[string]bool) (_ Hider, newSecrets []string) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)
 	hidden = hidden.with(words, secretvalues.Texts(generated), after.overriddenSecrets())
@@ -107,7 +108,7 @@ func hiderAfterEdit(ctx context.Context, hidden hider, after App, edited []value
 	scanned := after.Detector.Texts(after.custom().Values)
 	for _, value := range generated {
 		if !inGit[value.Text()] && !scanned.In(value.Text()) {
-			newSecrets = append(newSecrets, hidden.text(after.Detector.MaskPath(value.Path).String()))
+			newSecrets = append(newSecrets, hidden.Text(after.Detector.MaskPath(value.Path).String()))
 		}
 	}
 	return hidden, newSecrets
@@ -144,4 +145,27 @@ func (a App) overriddenSecrets() (texts secret.Texts) {
 		texts = slices.Concat(texts, a.Detector.Texts(layer.Values), secretvalues.Texts(overridden))
 	}
 	return texts
+}
+
+// Hider returns the hider for the names and messages that an app's templates print. It also masks a generated
+// secret in lower case, because a template has to convert it for a name.
+func (a App) Hider(ctx context.Context) Hider {
+	hidden := hiderForAll(ctx, a).with(a.Detector.Texts(a.Supplied()))
+	if a.Layers == nil {
+		for _, chart := range a.KustomizedCharts() {
+			hidden = hidden.with(chart.Hider(ctx).texts)
+		}
+	}
+	for _, text := range secretvalues.Texts(secretvalues.Generated(a.Supplied())) {
+		if slices.Contains(hidden.texts, text) {
+			hidden.texts = append(hidden.texts, strings.ToLower(text))
+		}
+	}
+	return hidden
+}
+
+// GeneratedSecrets returns all values of the app that look generated, and that may end up in a Secret.
+func (a App) GeneratedSecrets(ctx context.Context) []marker.Value {
+	generated, _ := generatedSecrets(ctx, a, everyKey())
+	return generated
 }

@@ -1,4 +1,4 @@
-package overrides
+package overrides_test
 
 import (
 	"context"
@@ -7,21 +7,22 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // setRequest returns the request of kubectl apl set with some words.
-func setRequest(t *testing.T, words string, flags workload.Flags) SetRequest {
+func setRequest(t *testing.T, words string, flags workload.Flags) objects.SetRequest {
 	t.Helper()
 	name, arguments, _ := strings.Cut(words, " ")
 	subcommands := workload.Subcommands()
 	subcommand := subcommands[slices.IndexFunc(subcommands, func(s workload.Subcommand) bool { return s.Name == name })]
 	targets, change, err := subcommand.Parse(strings.Fields(arguments), flags)
 	fixture.Check(t, err)
-	return SetRequest{Subcommand: subcommand, Change: change, Targets: targets}
+	return objects.SetRequest{Subcommand: subcommand, Change: change, Targets: targets}
 }
 
 func TestSet(t *testing.T) {
@@ -54,7 +55,7 @@ func TestSet(t *testing.T) {
 		"nor are a workload and an app":  {web: withAgent, words: "node-selector agent pages a=b", commands: []string{"shop/web --set agent.nodeSelector.a=b", "blog/pages --set nodeSelector.a=b"}},
 		"a typo after a kind":            {words: "replicas deploy wbe 3", wantError: "no app renders deploy/wbe; did you mean deployment/web?"},
 		"a kind without a name":          {words: "replicas deploy 3", wantError: "as in deploy/NAME"},
-		"a secret in --env":              {words: "env web", flags: workload.Flags{Arguments: []string{"DB_PASSWORD=" + generated}}, missed: []string{"use --from-secret"}},
+		"a secret in --env":              {words: "env web", flags: workload.Flags{Arguments: []string{"DB_PASSWORD=" + overrides.Generated}}, missed: []string{"use --from-secret"}},
 
 		"an app passes over its DaemonSet": {web: withAgent, words: "node-selector web pool=a", commands: []string{"shop/web --set nodeSelector.pool=a"}, passedOver: []string{"daemonset/agent"}},
 		"a named DaemonSet is changed":     {web: withAgent, words: "node-selector ds/agent pool=a", commands: []string{"shop/web --set agent.nodeSelector.pool=a"}},
@@ -66,8 +67,8 @@ func TestSet(t *testing.T) {
 		"no key is found":                {words: "pod-annotation web a=b", missed: []string{"no key was found; see the template web/templates/deployment.yaml:12"}},
 		"the keys of the line are named": {words: "image deploy/web web=other:1", missed: []string{"web/templates/deployment.yaml:18 reads image.tag there"}},
 		"the schema refuses the key":     {web: "env: [{name: A}, {name: B}, {name: C}]\n", words: "env web D=d", missed: []string{"the chart's schema refuses env"}},
-		"a secret stays out of git":      {words: "env web DB_PASSWORD=" + generated, missed: []string{"use --from-secret DB_PASSWORD=SECRET/KEY"}},
-		"a secret is not replaced":       {web: "env: [{name: DB_PASSWORD, value: " + generated + "}]\n", words: "env web DB_PASSWORD=", missed: []string{"its value is a secret"}},
+		"a secret stays out of git":      {words: "env web DB_PASSWORD=" + overrides.Generated, missed: []string{"use --from-secret DB_PASSWORD=SECRET/KEY"}},
+		"a secret is not replaced":       {web: "env: [{name: DB_PASSWORD, value: " + overrides.Generated + "}]\n", words: "env web DB_PASSWORD=", missed: []string{"its value is a secret"}},
 		"a refused app is left out": {
 			web: "resources: {limits: {memory: 1Gi}}\n", words: "resources", flags: workload.Flags{Requests: []string{"memory=2Gi"}}, keepGoing: true,
 			commands: []string{"blog/pages --set resources.requests.memory=2Gi"}, missed: []string{"the app's edit is refused"},
@@ -80,32 +81,32 @@ func TestSet(t *testing.T) {
 		"a missing container":      {words: "env deploy/web A=b", flags: workload.Flags{Container: "side"}, wantError: "it has no container side"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repo := newFolder(t, platformFiles("shop/web", tc.web, ""), platformFiles("blog/pages", tc.pages, ""))
+			repo := overrides.NewFolder(t, overrides.PlatformFiles("shop/web", tc.web, ""), overrides.PlatformFiles("blog/pages", tc.pages, ""))
 			request := setRequest(t, tc.words, tc.flags)
 			request.Namespace = tc.namespace
 			request.KeepGoing = tc.keepGoing
-			edits, err := Set(t.Context(), repo.Repo, request)
-			if failsAs(t, err, tc.wantError) {
+			edits, err := objects.Set(t.Context(), repo.Repo, request)
+			if fixture.FailsAs(t, err, tc.wantError) {
 				return
 			}
 			var commands []string
 			for _, command := range edits.Objects.Commands {
 				commands = append(commands, strings.TrimPrefix(command, "kubectl apl values "))
 			}
-			same(t, "the commands", commands, tc.commands)
-			same(t, "the number of changed apps", len(edits.Changed()), len(tc.commands))
-			same(t, "unchanged", objectsNamed(edits.Objects.Unchanged), tc.unchanged)
-			same(t, "passed over", objectsNamed(edits.Objects.PassedOver), tc.passedOver)
-			hasReason := func(missed MissedField, words string) bool { return strings.Contains(missed.Reason, words) }
+			fixture.Same(t, "the commands", commands, tc.commands)
+			fixture.Same(t, "the number of changed apps", len(edits.Changed()), len(tc.commands))
+			fixture.Same(t, "unchanged", objectsNamed(edits.Objects.Unchanged), tc.unchanged)
+			fixture.Same(t, "passed over", objectsNamed(edits.Objects.PassedOver), tc.passedOver)
+			hasReason := func(missed overrides.MissedField, words string) bool { return strings.Contains(missed.Reason, words) }
 			if !slices.EqualFunc(edits.Objects.Missed, tc.missed, hasReason) {
 				t.Errorf("the misses are %+v, want reasons with %q", edits.Objects.Missed, tc.missed)
 			}
-			conceals(t, edits, generated)
+			fixture.Conceals(t, edits, overrides.Generated)
 		})
 	}
 }
 
-func objectsNamed(objects []ObjectName) (names []string) {
+func objectsNamed(objects []overrides.ObjectName) (names []string) {
 	for _, o := range objects {
 		names = append(names, o.Object)
 	}
@@ -114,20 +115,20 @@ func objectsNamed(objects []ObjectName) (names []string) {
 
 func TestNames(t *testing.T) {
 	t.Parallel()
-	repo := newFolder(t, platformFiles("shop/web", "agent: {enabled: true}\n", ""), platformFiles("blog/pages", "", ""))
-	apps, err := AppsOf(t.Context(), repo.Repo, "", []string{"web", "deployment/pages", "agent-x2x4q", "wbe"})
+	repo := overrides.NewFolder(t, overrides.PlatformFiles("shop/web", "agent: {enabled: true}\n", ""), overrides.PlatformFiles("blog/pages", "", ""))
+	apps, err := objects.AppsOf(t.Context(), repo.Repo, "", []string{"web", "deployment/pages", "agent-x2x4q", "wbe"})
 	fixture.Check(t, err)
-	same(t, "the apps", apps, []string{"web", "blog/pages", "shop/web", "wbe"})
-	_, err = AppsOf(t.Context(), repo.Repo, "", []string{"deployment/gone"})
-	failsAs(t, err, "no app renders deployment/gone")
-	same(t, "the completion of a kind", CompleteObjects(t.Context(), repo.Repo, "", "deploy/"), []string{"deploy/pages", "deploy/web"})
-	same(t, "the completion of a name", CompleteObjects(t.Context(), repo.Repo, "", "deploy/w"), []string{"deploy/web"})
+	fixture.Same(t, "the apps", apps, []string{"web", "blog/pages", "shop/web", "wbe"})
+	_, err = objects.AppsOf(t.Context(), repo.Repo, "", []string{"deployment/gone"})
+	fixture.FailsAs(t, err, "no app renders deployment/gone")
+	fixture.Same(t, "the completion of a kind", objects.CompleteObjects(t.Context(), repo.Repo, "", "deploy/"), []string{"deploy/pages", "deploy/web"})
+	fixture.Same(t, "the completion of a name", objects.CompleteObjects(t.Context(), repo.Repo, "", "deploy/w"), []string{"deploy/web"})
 
 	// The time runs out when the second app is read.
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	repo.Charts = &cancelingCharts{left: 2, cancel: cancel}
-	same(t, "the completion that ends early", CompleteObjects(ctx, repo.Repo, "", "deploy/"), nil)
+	fixture.Same(t, "the completion that ends early", objects.CompleteObjects(ctx, repo.Repo, "", "deploy/"), nil)
 }
 
 // cancelingCharts cancels a context when it has loaded a number of charts.
@@ -141,20 +142,5 @@ func (c *cancelingCharts) Chart(context.Context, chart.Source) (*chart.Chart, er
 	if c.left == 0 {
 		c.cancel()
 	}
-	return webChart(), nil
-}
-
-func TestPlainKind(t *testing.T) {
-	t.Parallel()
-	for document, want := range map[string]manifest.ID{
-		"apiVersion: apps/v1\nkind: Deployment\n":               {Group: "apps", Kind: "Deployment"},
-		"kind: \"Service\" # A comment.\r\napiVersion: v1\r\n":  {Kind: "Service"},
-		"apiVersion: v1\nkind: List\n":                          {},
-		"{apiVersion: v1, kind: Service}":                       {},
-		"apiVersion: v1\nkind: Service\n---\nkind: ConfigMap\n": {},
-	} {
-		got, isPlain := plainKind(document)
-		same(t, document, got, want)
-		same(t, document, isPlain, want.Kind != "")
-	}
+	return overrides.WebChart(), nil
 }

@@ -103,7 +103,7 @@ func (argoSource) Likeliest(_, _ string) [][]Ref { return nil }
 
 // Export implements Source.
 func (argoSource) Export(ctx context.Context, _ Repo, a App, id manifest.ID) ([]export.App, error) {
-	return a.argo.Export(ctx, id)
+	return a.Argo.Export(ctx, id)
 }
 
 // searchKeys takes the merged values of an app's layers for its custom ones.
@@ -136,17 +136,17 @@ func (s argoSource) preview(ctx context.Context, _ Repo, edits []*EditResult, _ 
 	request.LongNames = true
 	request.Inspect = func(pairs []*graph.Pair) {
 		for _, edited := range edits {
-			if texts, isRendered := edited.before.argo.ObjectsAmong(ctx, pairs); isRendered && edited.previewed == nil {
-				edited.previewed = texts
+			if texts, isRendered := edited.before.Argo.ObjectsAmong(ctx, pairs); isRendered && edited.Previewed == nil {
+				edited.Previewed = texts
 			}
 		}
 	}
 	return s.index.Options, request
 }
 
-func (argoSource) isListedAs(a App, entry result.App) bool { return entry.Name == a.argo.Pair.Name() }
+func (argoSource) isListedAs(a App, entry result.App) bool { return entry.Name == a.Argo.Pair.Name() }
 
-func (argoSource) uncommitted(a App) []string { return a.argo.Uncommitted() }
+func (argoSource) uncommitted(a App) []string { return a.Argo.Uncommitted() }
 
 func (s argoSource) uncommittedOfAll(context.Context, workflow.WorkTree) (files []string, _ error) {
 	for _, a := range s.index.Apps {

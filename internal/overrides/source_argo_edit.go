@@ -132,7 +132,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request customedit.R
 func withoutPlace(a App, applied *customedit.Edit, unplaced *unplacedEdit) placedEdit {
 	added := &values.Document{Values: assigned(unplaced.changes)}
 	a.Layers = append(slices.Clip(a.Layers), Layer{Layer: render.Layer{Document: added}, Position: added.Position})
-	return placedEdit{after: a, applied: applied, files: appFiles{inputs: a.argo.Inputs()}, unplaced: unplaced}
+	return placedEdit{after: a, applied: applied, files: appFiles{inputs: a.Argo.Inputs()}, unplaced: unplaced}
 }
 
 // defaultsSetBy returns what an edit has set in the chart's values.yaml, or nil.

@@ -87,7 +87,7 @@ spec:
 // diffOf returns the lines that an edit removes and adds, each after its file.
 func diffOf(edits *Edits) (lines []string) {
 	for _, f := range edits.Apps[0].files.written() {
-		for _, line := range changedLines(f, hider{detector: secret.New()}) {
+		for _, line := range changedLines(f, Hider{detector: secret.New()}) {
 			sign := map[bool]string{true: " -", false: " +"}[line.Gone]
 			lines = append(lines, f.path+sign+strings.TrimSpace(line.Text))
 		}
@@ -250,12 +250,12 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 				files{appsFile: shopAndBlog(cmp.Or(tc.chart, "web"), tc.helm), sharedFile: "", ownFile: "", "values/last.yaml": ""}, tc.files))
 			defer repo.Close()
 			edits, err := EditApps(t.Context(), repo, []string{"shop"}, EditRequest{Request: *cmp.Or(tc.request, new(setting("size=new")))})
-			if failsAs(t, err, tc.wantError) {
+			if fixture.FailsAs(t, err, tc.wantError) {
 				return
 			}
 			edited := edits.Apps[0]
-			same(t, "the changed lines", diffOf(edits), tc.want)
-			same(t, "whether it is refused", edits.Refused(), tc.wantNoPlace != "")
+			fixture.Same(t, "the changed lines", diffOf(edits), tc.want)
+			fixture.Same(t, "whether it is refused", edits.Refused(), tc.wantNoPlace != "")
 			said := strings.Join(edited.Notes, " ") + cmp.Or(edited.NoPlace, &NoPlace{}).Reason
 			if want := tc.wantNote + tc.wantNoPlace; !strings.Contains(said, want) || (want == "" && said != "") {
 				t.Errorf("the report says %q, want %q", said, want)
@@ -272,7 +272,7 @@ func TestInlineValuesKeepTheirOtherBytes(t *testing.T) {
 	edits, err := EditApps(t.Context(), repo, []string{"shop"}, EditRequest{Request: setting("size=new")})
 	fixture.Check(t, err)
 	edited := strings.Replace(string(edits.Apps[0].files.editable().after), "new\r", "new", 1) // The edited line may end either way.
-	same(t, "the file", edited, strings.Replace(apps, "size: a", "size: new", 1))
+	fixture.Same(t, "the file", edited, strings.Replace(apps, "size: a", "size: new", 1))
 }
 
 // drawLayer returns the text of a layer that sets some of a few keys, with comments.

@@ -34,7 +34,7 @@ func (r Repo) loadArgoApp(source *argoapps.App) (App, error) {
 
 // loadedFrom returns the app of a source, with the rules and the cluster of this one.
 func (a App) loadedFrom(source *argoapps.App) (App, error) {
-	a = App{Name: source.Name, Cluster: a.Cluster, Rules: a.Rules, argo: source}
+	a = App{Name: source.Name, Cluster: a.Cluster, Rules: a.Rules, Argo: source}
 	if err := source.Err(); err != nil || !source.IsChart() {
 		return a, err
 	}
@@ -50,9 +50,9 @@ func (a App) loadedFrom(source *argoapps.App) (App, error) {
 	return a.withStack(stack), err
 }
 
-// kustomizedCharts returns the entries of helmCharts that load, for an app without a chart of its own.
-func (a App) kustomizedCharts() (charts []App) {
-	for _, entry := range a.argo.Kustomized {
+// KustomizedCharts returns the entries of helmCharts that load, for an app without a chart of its own.
+func (a App) KustomizedCharts() (charts []App) {
+	for _, entry := range a.Argo.Kustomized {
 		if loaded, err := a.loadedFrom(entry); err == nil {
 			charts = append(charts, loaded)
 		}
@@ -78,7 +78,7 @@ func (a App) withStack(stack *argoapps.Stack) App {
 			a.Layers = append(a.Layers, layer)
 		}
 	}
-	place, _ := a.argo.PlaceForNewKey()
+	place, _ := a.Argo.PlaceForNewKey()
 	a.EditFile = cmp.Or(place.File, a.last().File)
 	return a
 }

@@ -29,14 +29,14 @@ func (argoSource) Past(ctx context.Context, r Repo, a App, hide func(string) str
 // work tree has, and reports whether the line is not committed.
 func (r Repo) blameLine(ctx context.Context, a App, at origin.Origin, hide func(string) string) (_ *history.Commit, isUncommitted bool) {
 	inputs := changeset.Paths{}
-	inputs.Add(a.argo.Inputs()...)
+	inputs.Add(a.Argo.Inputs()...)
 	if at.Line == 0 || !inputs.Covers(at.File) {
 		return nil, false
 	}
 	git := gitcmd.FindReader(r.Tree.Dir)
 	output, err := git.Output(ctx, "blame", "--porcelain", "--no-textconv", fmt.Sprintf("-L%d,%[1]d", at.Line), "--", at.File)
 	if err != nil { // git does not know the file, or it is a default of a dependency that lies in an archive.
-		return nil, slices.Contains(a.argo.Uncommitted(), at.File)
+		return nil, slices.Contains(a.Argo.Uncommitted(), at.File)
 	}
 	id, _, _ := strings.Cut(output, " ")
 	if strings.Trim(id, "0") == "" {

@@ -3,8 +3,8 @@ package overrides
 import (
 	"context"
 	"fmt"
-	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -116,7 +116,7 @@ func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart
 	if err != nil {
 		return source, nil, fmt.Errorf("%s: %w; %s", a.Name, err, without)
 	}
-	for _, field := range inlineValues(source) {
+	for _, field := range render.InlineValues(source) {
 		r.Deps.Warn("helm.%s in the Application wins over these values; run kubectl apl validate", field)
 	}
 	loaded, err := r.Charts.Chart(ctx, live.ChartSource(source))
@@ -127,10 +127,4 @@ func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart
 		r.Deps.Warn("the defaults of subcharts are not shown: %v", err)
 	}
 	return source, loaded, nil
-}
-
-// inlineValues returns the fields of a source's helm section that hold values.
-func inlineValues(source argocd.Source) []string {
-	holdValues := []string{"values", "valuesObject", "parameters", "fileParameters"}
-	return slices.DeleteFunc(source.Inline(), func(field string) bool { return !slices.Contains(holdValues, field) })
 }

@@ -15,14 +15,16 @@ import (
 // maxTraced is the largest custom file, in bytes, for which an edit traces the origin of every value.
 const maxTraced = 128 << 10
 
-// traceAll reports all values of an app.
-func traceAll(ctx context.Context, a App, hidden hider) (*origin.Report, error) {
-	return trace(a, hidden, unreadKeys(ctx, a, undefinedKeys(a)))
+// Origins reports all values of an app with their files and lines, and returns the hider that has masked them.
+func (a App) Origins(ctx context.Context) (*origin.Report, Hider, error) {
+	hidden := hiderForAll(ctx, a)
+	report, err := trace(a, hidden, unreadKeys(ctx, a, undefinedKeys(a)))
+	return report, hidden, err
 }
 
 // trace returns a report of an app's values, each with its file and line. unknown holds the findings about keys that the
 // chart does not know, which the report lists too.
-func trace(a App, hidden hider, unknown []finding.Finding) (*origin.Report, error) {
+func trace(a App, hidden Hider, unknown []finding.Finding) (*origin.Report, error) {
 	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: keysOf(a.locate(unknown)), Stack: a.originLayers()}
 	if a.Chart != nil {
 		in.Folder = cmp.Or(a.Source.Path, a.Chart.Name())
@@ -65,7 +67,7 @@ func dropRepeatedOrigins(leaves []origin.Leaf) {
 }
 
 // traceAt is like trace, but reports only the values at or below some keys.
-func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
+func traceAt(a App, hidden Hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	if len(a.last().Text) > maxTraced && a.holdsPositions() {
 		return traceLarge(a, hidden, keys, unknown)
 	}
@@ -79,7 +81,7 @@ func traceAt(a App, hidden hider, keys []values.Path, unknown []finding.Finding)
 
 // traceLarge reports the values at or below some keys, for an app with a large file of overrides. To save memory, it
 // traces a copy of the file that has only the values that can affect those keys.
-func traceLarge(a App, hidden hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
+func traceLarge(a App, hidden Hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	prunedApp := prunedTo(a, withSubchartSwitches(a, keys))
 	// The report keeps the pruned document alive. Emptying the document frees its large table of line numbers.
 	defer func() { *prunedApp.custom() = values.Document{} }()

@@ -67,7 +67,7 @@ var templatePlace = regexp.MustCompile(`([^\s(]+/templates/[^\s:]+):(\d+)`)
 func (a App) templateFile(template string) string {
 	_, inChart, _ := strings.Cut(template, "/")
 	file := path.Join(a.Source.Path, inChart)
-	if a.Defaults.File == "" || !changeset.Has(a.argo.Pair.After.Side.Tree, file) {
+	if a.Defaults.File == "" || !changeset.Has(a.Argo.Pair.After.Side.Tree, file) {
 		return ""
 	}
 	return file

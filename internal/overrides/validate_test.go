@@ -40,7 +40,7 @@ func validateChange(t *testing.T, committed, changed previewtest.Files, isHook b
 		Selection: preview.Selection{OnlyChanged: isHook, MayLackCharts: true}, Config: fixture.Must(files.Config()), RefusesNewSecrets: isHook,
 	})
 	fixture.Check(t, err)
-	conceals(t, validated, "warm-kettle-19")
+	fixture.Conceals(t, validated, "warm-kettle-19")
 	for _, f := range validated.Findings {
 		if !strings.HasSuffix(f.Rule, "-unknown") {
 			found = append(found, fmt.Sprintf("%s %s %s:%d", f.Severity, f.Rule, f.File, f.Line))
@@ -137,7 +137,7 @@ data:
 			t.Parallel()
 			start := previewtest.Join(previewtest.Chart("own", defaults, template), previewtest.Chart("web", defaults, template+"  extra: x{{ .Values.extra }}\n"),
 				files{appsFile: shopAndBlog("own", both), sharedFile: "{}\n", ownFile: "{}\n"}, tc.committed)
-			same(t, "the findings", validateChange(t, start, tc.changed, tc.isHook), tc.want)
+			fixture.Same(t, "the findings", validateChange(t, start, tc.changed, tc.isHook), tc.want)
 		})
 	}
 }

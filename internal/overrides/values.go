@@ -63,7 +63,7 @@ func BlameValues(ctx context.Context, repo Repo, request ValuesRequest, dir stri
 type selection struct {
 	app    App
 	report *origin.Report
-	hidden hider
+	hidden Hider
 	// path is the request's, with an index for each item.
 	path values.Path
 	// unread holds all keys of the app that its chart does not read, also outside the path.
@@ -84,10 +84,10 @@ func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (select
 	if err != nil {
 		return selection{}, noValueError{fmt.Errorf("--path: %w", err)}
 	}
-	var hidden hider
-	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) {
-		hidden = hiderForAll(ctx, a)
-		return traceAll(ctx, a, hidden)
+	var hidden Hider
+	report, err := limit.Cancellable(ctx, func() (traced *origin.Report, err error) {
+		traced, hidden, err = a.Origins(ctx)
+		return traced, err
 	})
 	if err != nil {
 		return selection{}, err
@@ -128,10 +128,10 @@ func ValuePaths(ctx context.Context, repo Repo, name string) ([]merge.Path, erro
 	if err != nil {
 		return nil, err
 	}
-	hidden := hider{detector: a.Detector}
+	hidden := Hider{detector: a.Detector}
 	var paths []merge.Path
 	for _, leaf := range itempath.Leaves(effective, nil) {
-		needsNoMask := hidden.path(leaf.Path) == itempath.String(leaf.Path)
+		needsNoMask := hidden.Path(leaf.Path) == itempath.String(leaf.Path)
 		if needsNoMask {
 			paths = append(paths, leaf.Path)
 		}

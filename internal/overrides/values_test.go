@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 func TestListValues(t *testing.T) {
@@ -32,7 +31,7 @@ func TestListValues(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			list, err := ListValues(t.Context(), repo.Repo, ValuesRequest{App: "web", Path: fixture.Must(itempath.Parse(tc.path)), Origin: tc.origin})
-			if failsAs(t, err, tc.wantError) {
+			if fixture.FailsAs(t, err, tc.wantError) {
 				return
 			}
 			var listed, rules []string
@@ -42,8 +41,8 @@ func TestListValues(t *testing.T) {
 			for _, f := range list.Findings {
 				rules = append(rules, f.Rule)
 			}
-			same(t, "the values", listed, tc.want)
-			same(t, "the findings", rules, tc.findings)
+			fixture.Same(t, "the values", listed, tc.want)
+			fixture.Same(t, "the findings", rules, tc.findings)
 		})
 	}
 }
@@ -54,10 +53,10 @@ func TestRemovedSecretIsMasked(t *testing.T) {
 	repo := newFolder(t, platformFiles("shop/web", "banner: "+generated+"\n", ""))
 	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Request: customedit.Request{Remove: keys("banner")}})
 	fixture.Check(t, err)
-	list, err := traceAll(t.Context(), edits.Apps[0].after, hider{detector: secret.New()})
+	list, _, err := edits.Apps[0].After.Origins(t.Context())
 	fixture.Check(t, err)
-	same(t, "the file that removes the key", list.Removed[len(list.Removed)-1].Origin.File, choicesPath)
-	conceals(t, list, generated)
+	fixture.Same(t, "the file that removes the key", list.Removed[len(list.Removed)-1].Origin.File, choicesPath)
+	fixture.Conceals(t, list, generated)
 }
 
 func TestListOverrides(t *testing.T) {
@@ -87,7 +86,7 @@ func TestListOverrides(t *testing.T) {
 			for _, o := range list.Items {
 				listed = append(listed, fmt.Sprintf("%s=%s %s", o.Path, phrase.JSON(o.Value), o.State))
 			}
-			same(t, "the overrides", listed, []string{tc.want})
+			fixture.Same(t, "the overrides", listed, []string{tc.want})
 		})
 	}
 }

@@ -82,7 +82,7 @@ func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmut
 // changesObjects says whether the edit as a whole is known to change an object.
 func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	var keys []values.Path
-	after := e.after.forTrials()
+	after := e.After.forTrials()
 	knownKeys := slices.DeleteFunc(slices.Clone(e.writtenKeys), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
 	for _, leaf := range leavesAt(after, knownKeys) {
 		keys = append(keys, leaf.Path)
@@ -92,8 +92,8 @@ func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 		return
 	}
 	for _, idle := range after.Release().Idle(ctx, keys) {
-		why, next := idle.Explain(e.after.Detector)
-		e.add([]finding.Finding{findingAt(e.after, idle.Key, state.RuleIdle, finding.Warning, why, next)})
+		why, next := idle.Explain(e.After.Detector)
+		e.add([]finding.Finding{findingAt(e.After, idle.Key, state.RuleIdle, finding.Warning, why, next)})
 	}
 }
 
@@ -122,8 +122,8 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 	if allowImmutable {
 		server = recreatingServer{server}
 	}
-	checker := gate.Gate(newChecker(e.after, server))
-	after := e.after.forTrials()
+	checker := gate.Gate(newChecker(e.After, server))
+	after := e.After.forTrials()
 	found, objects := after.Checks.Edit(ctx, checker, after.Chart, after.split(), e.before.custom())
 	e.Change.Objects = objects.Report()
 	e.add(after.locate(withoutNotes(found)))
@@ -131,7 +131,7 @@ func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
 
 // add records findings about the app's objects. An error among them refuses the edit.
 func (e *EditResult) add(found []finding.Finding) {
-	e.hidden.findings(found) // masks the secrets in them
+	e.Hidden.findings(found) // masks the secrets in them
 	// The findings of the checks come first. The rest only describes the edit.
 	e.Change.Findings = slices.Insert(e.Change.Findings, e.checkFindingCount, found...)
 	e.checkFindingCount += len(found)
@@ -163,7 +163,7 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 				blamed = edited
 			}
 		}
-		blamed.add(slices.Concat(failedRender(blamed.after, entry), refusals(blamed.after, entry, allowImmutable)))
+		blamed.add(slices.Concat(failedRender(blamed.After, entry), refusals(blamed.After, entry, allowImmutable)))
 	}
 }
 

@@ -43,15 +43,15 @@ func TestOverride(t *testing.T) {
 				repo.git.Write(t, customFile, tc.inWorkTree)
 			}
 			_, err := commitEdit(t, repo, tc.request)
-			if failsAs(t, err, tc.wantError) {
-				same(t, "the work tree", repo.git.Read(t, customFile), tc.inWorkTree)
+			if fixture.FailsAs(t, err, tc.wantError) {
+				fixture.Same(t, "the work tree", repo.git.Read(t, customFile), tc.inWorkTree)
 				return
 			}
-			same(t, "the files of the commit", strings.Fields(repo.git.Git(t, "show", "--name-only", "--format=")), tc.files)
+			fixture.Same(t, "the files of the commit", strings.Fields(repo.git.Git(t, "show", "--name-only", "--format=")), tc.files)
 			again, err := commitEdit(t, repo, tc.request)
 			fixture.Check(t, err)
-			same(t, "the commit of a second run", again.Commit, "")
-			same(t, "the status", repo.git.Git(t, "status", "--porcelain"), "")
+			fixture.Same(t, "the commit of a second run", again.Commit, "")
+			fixture.Same(t, "the status", repo.git.Git(t, "status", "--porcelain"), "")
 		})
 	}
 }
@@ -63,8 +63,8 @@ func TestOverrideOfAFileThatHasJustChanged(t *testing.T) {
 	fixture.Check(t, err)
 	repo.git.Commit(t, map[string]string{customFile: "limit: 4\n"})
 	_, err = Override(t.Context(), repo.Deps, edits.Override)
-	failsAs(t, err, "has just changed")
-	same(t, "the file", repo.git.Read(t, customFile), "limit: 4\n")
+	fixture.FailsAs(t, err, "has just changed")
+	fixture.Same(t, "the file", repo.git.Read(t, customFile), "limit: 4\n")
 }
 
 // The removal of a list's first item would remove another item if it ran twice.
@@ -87,16 +87,16 @@ func TestRepeatedEditAfterAFailedPush(t *testing.T) {
 	if _, err := run(); err == nil {
 		t.Fatal("the push has not failed")
 	}
-	same(t, "unpushed", HasUnpushed(t.Context(), repo.atHead().Head, []string{customFile}), true)
-	same(t, "the unfinished apps of another command", Unfinished(repo.atHead().Head, "another"), nil)
+	fixture.Same(t, "unpushed", HasUnpushed(t.Context(), repo.atHead().Head, []string{customFile}), true)
+	fixture.Same(t, "the unfinished apps of another command", Unfinished(repo.atHead().Head, "another"), nil)
 
 	repo.git.Git(t, "remote", "set-url", "origin", remote.Dir)
 	edits, err := run()
 	fixture.Check(t, err)
-	same(t, "finishes the earlier run", edits.FinishesEarlier, true)
-	same(t, "the effect of the earlier commit", changedObjectsOf(edits), []string{"Deployment/web"})
-	same(t, "the remote's values", fixture.Values(t, remote.Git(t, "show", "main:"+customFile)), fixture.Values(t, "env: [{name: B}]"))
-	same(t, "still unfinished", HasFailed(repo.atHead().Head, request.Command), false)
+	fixture.Same(t, "finishes the earlier run", edits.FinishesEarlier, true)
+	fixture.Same(t, "the effect of the earlier commit", changedObjectsOf(edits), []string{"Deployment/web"})
+	fixture.Same(t, "the remote's values", fixture.Values(t, remote.Git(t, "show", "main:"+customFile)), fixture.Values(t, "env: [{name: B}]"))
+	fixture.Same(t, "still unfinished", HasFailed(repo.atHead().Head, request.Command), false)
 }
 
 // A note of a7f91939 names no app.
@@ -105,7 +105,7 @@ func TestUnfinishedEditOfAnOlderRelease(t *testing.T) {
 	repo := newClone(t, platformFiles("shop/web", "", "limit: 3\n"))
 	const format = `{"command":%q,"files":{%q:%q,%q:%q}}`
 	repo.git.Write(t, ".git/"+unfinishedName, fmt.Sprintf(format, digest([]byte("remove")), customFile, digest([]byte("limit: 3\n")), choicesPath, digest(nil)))
-	same(t, "the apps", Unfinished(repo.atHead().Head, "remove"), []string{"shop/web"})
+	fixture.Same(t, "the apps", Unfinished(repo.atHead().Head, "remove"), []string{"shop/web"})
 }
 
 func TestPushedChange(t *testing.T) {
@@ -129,7 +129,7 @@ func TestPushedChange(t *testing.T) {
 				kinds = append(kinds, id.Kind)
 			}
 			slices.Sort(kinds)
-			same(t, "the changed kinds", kinds, tc.want)
+			fixture.Same(t, "the changed kinds", kinds, tc.want)
 		})
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -188,4 +189,10 @@ func FieldName(field string) string {
 		return field
 	}
 	return "helm." + field
+}
+
+// InlineValues returns the fields of a source's helm section that hold values.
+func InlineValues(source argocd.Source) []string {
+	holdValues := []string{"values", "valuesObject", "parameters", "fileParameters"}
+	return slices.DeleteFunc(source.Inline(), func(field string) bool { return !slices.Contains(holdValues, field) })
 }

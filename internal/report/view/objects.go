@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -83,12 +84,12 @@ func (v View) furtherObjects(edits *overrides.Edits) (g report.Group) {
 const maxFieldValue = 120
 
 // FieldOrigin reports the keys that set a field.
-func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
+func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 	subject := o.Field + " of " + o.Object
-	set := group.Where(o.Keys, func(k overrides.FieldKey) bool { return k.Set })
-	unset := group.Where(o.Keys, func(k overrides.FieldKey) bool { return !k.Set })
-	names := func(keys []overrides.FieldKey) string {
-		return v.list(report.Distinct(keys, func(k overrides.FieldKey) string { return k.Key }))
+	set := group.Where(o.Keys, func(k objects.FieldKey) bool { return k.Set })
+	unset := group.Where(o.Keys, func(k objects.FieldKey) bool { return !k.Set })
+	names := func(keys []objects.FieldKey) string {
+		return v.list(report.Distinct(keys, func(k objects.FieldKey) string { return k.Key }))
 	}
 	value := phrase.JSON(o.Value)
 	summary := "It is " + v.pick(phrase.Cut(value, maxFieldValue), value) + ", in the app " + o.App + "."
@@ -131,7 +132,7 @@ func (v View) FieldOrigin(o *overrides.FieldOrigin) *report.Report {
 
 // fieldKey describes one values key that sets the given field of an object, or could set it: the key's value, its
 // origin and its last commit.
-func (v View) fieldKey(key overrides.FieldKey, field string) report.Group {
+func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Commands: []string{key.Command}}
 	if !key.Set {
 		g.Title = key.Key + " is empty, and would set it"

@@ -9,18 +9,18 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Containers lists the containers of each workload. It only counts the apps that are left out: the caller names them.
-func (v View) Containers(list *overrides.ContainerList) *report.Report {
-	workloads := report.Distinct(list.Items, overrides.ListedContainer.WorkloadKey)
-	apps := report.Distinct(list.Items, func(c overrides.ListedContainer) string { return c.App })
+func (v View) Containers(list *objects.ContainerList) *report.Report {
+	workloads := report.Distinct(list.Items, objects.ListedContainer.WorkloadKey)
+	apps := report.Distinct(list.Items, func(c objects.ListedContainer) string { return c.App })
 	verdict := fmt.Sprintf("%s in %s of %s",
 		finding.Count(len(list.Items), "container"), finding.Count(len(workloads), "workload"), finding.Count(len(apps), "app"))
-	unlimited := group.Where(list.Items, func(c overrides.ListedContainer) bool { return c.MemoryLimit == "" })
+	unlimited := group.Where(list.Items, func(c objects.ListedContainer) bool { return c.MemoryLimit == "" })
 	if len(unlimited) > 0 {
 		verdict += fmt.Sprintf(", %d without a memory limit", len(unlimited))
 	}
@@ -34,7 +34,7 @@ func (v View) Containers(list *overrides.ContainerList) *report.Report {
 
 // ContainerTable returns a row for each container. No cell is empty or has a space, and the memory limit is always the last
 // one, so that grep and awk can select rows.
-func (v View) ContainerTable(list *overrides.ContainerList) report.Group {
+func (v View) ContainerTable(list *objects.ContainerList) report.Group {
 	header := []string{"APP", "WORKLOAD", "CONTAINER", "REPLICAS"}
 	if v.Wide {
 		header = append(header, "NAMESPACE", "OTHER-RESOURCES")

@@ -1,8 +1,9 @@
-package overrides
+package objects
 
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -22,15 +23,15 @@ type keyDescriber struct {
 	// effectiveValues holds the values that the templates see, and valuesReport lists them with their files.
 	effectiveValues map[string]any
 	valuesReport    *origin.Report
-	hidden          hider
-	past            func(*origin.Report) ValuePast
+	hidden          overrides.Hider
+	past            func(*origin.Report) overrides.ValuePast
 }
 
 // describeAll returns each key once, with all the fields that it reaches.
 func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 	keys := []FieldKey{}
 	for _, source := range sources {
-		name := d.hidden.path(source.Key)
+		name := d.hidden.Path(source.Key)
 		i := slices.IndexFunc(keys, func(k FieldKey) bool { return k.Key == name })
 		if i < 0 {
 			i = len(keys)
@@ -44,7 +45,7 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 				keys[i].Hides[j].Value = redact.Mask
 			}
 		}
-		keys[i].Fields = append(keys[i].Fields, d.hidden.path(source.Field))
+		keys[i].Fields = append(keys[i].Fields, d.hidden.Path(source.Field))
 	}
 	return keys
 }
@@ -52,7 +53,7 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 // describe returns the source's key with the command that changes it. If a values file has the key, the result also has
 // the value, the file and, if the history is known, the last commit.
 func (d keyDescriber) describe(source keysearch.Source) FieldKey {
-	key := FieldKey{Key: d.hidden.path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
+	key := FieldKey{Key: d.hidden.Path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
 	listed := *d.valuesReport // Copy the report of all values, and narrow the copy to this key.
 	listed.Removable, listed.Unknown, listed.Removed = nil, nil, nil
 	listed.Below(d.effectivePath(source.Key))
@@ -135,7 +136,7 @@ func (d keyDescriber) commandFor(source keysearch.Source) string {
 	var flag string
 	switch source.Takes.(type) { // Takes is an example of a value that the key accepts.
 	case nil: // The key takes a string of several lines, which is best changed in an editor.
-		return d.app.command("edit", "--path "+phrase.ShellQuote(d.hidden.path(source.Key)))
+		return d.app.command("edit", "--path "+phrase.ShellQuote(d.hidden.Path(source.Key)))
 	case map[string]any:
 		flag = "--set-string " + phrase.ShellQuote(name+".NAME=VALUE")
 	case []any:
@@ -145,5 +146,5 @@ func (d keyDescriber) commandFor(source keysearch.Source) string {
 	default:
 		flag = "--set " + phrase.ShellQuote(name+"=VALUE")
 	}
-	return d.hidden.text(d.app.command("values", flag))
+	return d.hidden.Text(d.app.command("values", flag))
 }

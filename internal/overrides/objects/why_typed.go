@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -60,10 +60,10 @@ func (t Target) whyInPatch(ctx context.Context, inPatch []any) (*FieldOrigin, er
 
 // ambiguousField returns the error for last names that several fields have.
 func (t Target) ambiguousField(ctx context.Context, typed merge.Path, fields []merge.Path) error {
-	hidden := hiderForAll(ctx, t.app.App)
+	hidden := t.app.Hider(ctx)
 	var choices []string
 	for _, field := range fields {
-		choices = append(choices, phrase.ShellQuote(hidden.path(field)))
+		choices = append(choices, phrase.ShellQuote(hidden.Path(field)))
 	}
-	return fmt.Errorf("%s names %d fields of %s; use one of %s", hidden.path(typed), len(fields), t.Name(), phrase.List(choices, maxChoices))
+	return fmt.Errorf("%s names %d fields of %s; use one of %s", hidden.Path(typed), len(fields), t.Name(), phrase.List(choices, maxChoices))
 }

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"errors"
@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -18,15 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// MovedImage is an image of an app that moves to a mirror.
-type MovedImage struct {
-	App  string `json:"app"`
-	From string `json:"from"`
-	To   string `json:"to"`
-	// PinnedBy is the key that now holds the image with its tag, or "" if the tag still follows the chart and the platform.
-	PinnedBy string `json:"pinnedBy,omitempty"`
-}
 
 // mayNameImages reports whether set registry looks into objects of a kind. A CRD only has examples, and no Secret is changed.
 func mayNameImages(id manifest.ID) bool {
@@ -144,14 +136,14 @@ func (w wantedObject) imagesToMove(field merge.Path) (shown []string) {
 }
 
 // movedImages returns the images that the app's edits move, each once.
-func (a *appChange) movedImages(edited *EditResult) (moved []MovedImage) {
-	hidden := edited.hidden
+func (a *appChange) movedImages(edited *overrides.EditResult) (moved []overrides.MovedImage) {
+	hidden := edited.Hidden
 	for _, w := range a.reached {
 		for _, image := range w.imagesIn(nil) {
 			to := w.mirrors.Move(image)
-			entry := MovedImage{App: a.Name, From: hidden.text(a.hide(image)), To: hidden.text(a.hide(to))}
-			if key := a.keyThatPins(to); key != nil && !edited.choices.HasMirrors(itempath.Key(key)) {
-				entry.PinnedBy = hidden.path(key)
+			entry := overrides.MovedImage{App: a.Name, From: hidden.Text(a.hide(image)), To: hidden.Text(a.hide(to))}
+			if key := a.keyThatPins(to); key != nil && !edited.Chosen.HasMirrors(itempath.Key(key)) {
+				entry.PinnedBy = hidden.Path(key)
 			}
 			if !slices.Contains(moved, entry) {
 				moved = append(moved, entry)
@@ -162,13 +154,14 @@ func (a *appChange) movedImages(edited *EditResult) (moved []MovedImage) {
 }
 
 // getsNewTag reports whether an object that is at its mirror changes all the same, because its override begins to follow.
-func (a *appChange) getsNewTag(edits *Edits, name ObjectName) bool {
-	edited := edits.resultOf(a.App)
-	if a.atMirrors == nil || edited == nil || edits.Effect == nil {
+func (a *appChange) getsNewTag(edits *overrides.Edits, name overrides.ObjectName) bool {
+	if a.atMirrors == nil || resultOf(edits, a.App) == nil || edits.Effect == nil {
 		return false
 	}
-	entry := edits.effectOn(edited)
-	return entry != nil && slices.ContainsFunc(entry.Objects, func(o result.Object) bool { return a.objectName(o.ID) == name.Object })
+	isNamed := func(o result.Object) bool { return a.objectName(o.ID) == name.Object }
+	return slices.ContainsFunc(edits.Effect.Apps, func(entry result.App) bool {
+		return entry.Name == a.Name && slices.ContainsFunc(entry.Objects, isNamed)
+	})
 }
 
 // keyThatPins returns the key of an edit that writes an image's tag or digest along with its name, or nil.

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"slices"
@@ -79,14 +79,14 @@ func TestFindField(t *testing.T) {
 			typed := workload.ParseName(tc.object)
 			o := slices.MaxFunc(all, func(a, b manifest.Object) int { return typed.Match(a) - typed.Match(b) })
 			fields, err := newFieldFinder(o, typed.Part(o), typed.Name != o.ID.Name).find(fixture.Must(itempath.Parse(tc.typed)))
-			if failsAs(t, err, tc.wantError) {
+			if fixture.FailsAs(t, err, tc.wantError) {
 				return
 			}
 			var paths []string
 			for _, field := range fields {
 				paths = append(paths, itempath.String(field))
 			}
-			same(t, "the fields", strings.Join(paths, " "), tc.want)
+			fixture.Same(t, "the fields", strings.Join(paths, " "), tc.want)
 		})
 	}
 }

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
@@ -19,7 +20,7 @@ type appChange struct {
 	// reached holds the objects that get their wanted fields from the edits.
 	reached []wantedObject
 	edits   []customedit.ItemEdit
-	outcome ObjectChange
+	outcome overrides.ObjectChange
 	// atMirrors holds the objects of a platform's app that have an image at its mirror already. Its override may not follow yet.
 	atMirrors []wantedObject
 }
@@ -90,7 +91,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
 		if a.Chart == nil {
-			w.refusal = a.argo.WithoutValues()
+			w.refusal = a.Argo.WithoutValues()
 		}
 		if w.refusal != "" {
 			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, w.refusal))
@@ -129,7 +130,7 @@ func (a *appChange) record(result keysearch.Result, searched []wantedObject) {
 		}
 	}
 	for _, id := range result.Others {
-		a.outcome.Others = append(a.outcome.Others, ObjectName{App: a.Name, Object: a.objectName(id)})
+		a.outcome.Others = append(a.outcome.Others, overrides.ObjectName{App: a.Name, Object: a.objectName(id)})
 	}
 }
 

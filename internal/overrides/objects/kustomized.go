@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -55,8 +55,8 @@ func (r *renderedApp) renderKustomized(ctx context.Context) []*renderedApp {
 		return r.kustomized
 	}
 	r.kustomized = []*renderedApp{}
-	for _, chart := range r.kustomizedCharts() {
-		if rendered, err := r.repo.render(ctx, chart); err == nil { // The kustomization has rendered it before.
+	for _, chart := range r.KustomizedCharts() {
+		if rendered, err := renderApp(ctx, r.repo, chart); err == nil { // The kustomization has rendered it before.
 			r.kustomized = append(r.kustomized, rendered)
 		}
 	}
@@ -81,7 +81,7 @@ func (w wantedObject) ofChart(ctx context.Context) wantedObject {
 	for _, field := range w.want.Fields() {
 		if !w.agreesAt(inChart, field.Path) {
 			const format = "Kustomize changes %s after the chart has rendered it; edit that in %s"
-			return wantedObject{Target: inChart, refusal: fmt.Sprintf(format, inChart.app.shownPath(field.Path), w.app.argo.Source())}
+			return wantedObject{Target: inChart, refusal: fmt.Sprintf(format, inChart.app.shownPath(field.Path), w.app.Argo.Source())}
 		}
 	}
 	moved := inChart.changedLike(w)

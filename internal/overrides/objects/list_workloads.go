@@ -1,14 +1,13 @@
-package overrides
+package objects
 
 import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -45,7 +44,7 @@ func (item ListedContainer) WorkloadKey() string {
 }
 
 // ListWorkloads renders apps, and lists the containers of their workloads. An app that does not render is named in LeftOut.
-func ListWorkloads(ctx context.Context, repo Repo, refs []Ref) (*ContainerList, error) {
+func ListWorkloads(ctx context.Context, repo overrides.Repo, refs []overrides.Ref) (*ContainerList, error) {
 	f := newFinder(repo, "")
 	refs = withApplications(f, refs)
 	if err := f.render(ctx, refs); err != nil {
@@ -53,7 +52,7 @@ func ListWorkloads(ctx context.Context, repo Repo, refs []Ref) (*ContainerList, 
 	}
 	items := make([][]ListedContainer, len(refs))
 	leftOut := make([]*LeftOutApp, len(refs))
-	err := concurrent.Each(ctx, refs, func(i int, ref Ref) {
+	err := concurrent.Each(ctx, refs, func(i int, ref overrides.Ref) {
 		leftOut[i] = whyLeftOut(ctx, ref, f.apps[ref])
 		if leftOut[i] == nil {
 			items[i] = listContainers(ctx, f.apps[ref].rendered)
@@ -75,7 +74,7 @@ func ListWorkloads(ctx context.Context, repo Repo, refs []Ref) (*ContainerList, 
 }
 
 // withApplications returns the apps in refs that have an Application, and warns about each other one.
-func withApplications(f *finder, refs []Ref) (kept []Ref) {
+func withApplications(f *finder, refs []overrides.Ref) (kept []overrides.Ref) {
 	deployed := f.repo.Deployed()
 	for _, ref := range refs {
 		if !slices.Contains(deployed, ref) {
@@ -97,11 +96,11 @@ func listContainers(ctx context.Context, r *renderedApp) (items []ListedContaine
 	for _, t := range r.objects(workload.IsAutoscaler) {
 		autoscalers[t.namespace()] = append(autoscalers[t.namespace()], t.Object)
 	}
-	hidden := hiderForNames(ctx, r.App)
+	hidden := r.Hider(ctx)
 	for _, t := range workloads {
 		shared := ListedContainer{
 			APIVersion: "kubectl-apl/v1", Kind: "Container", App: r.Name,
-			Namespace: hidden.text(t.namespace()), Workload: hidden.text(workload.NameOf(t.Object.ID)),
+			Namespace: hidden.Text(t.namespace()), Workload: hidden.Text(workload.NameOf(t.Object.ID)),
 			Scale: workload.ScaleOf(t.Object, autoscalers[t.namespace()]),
 		}
 		pod, _ := workload.PodOf(t.Object)
@@ -116,12 +115,12 @@ func listContainers(ctx context.Context, r *renderedApp) (items []ListedContaine
 }
 
 // with returns a copy of the item that has the name and the resources of a container.
-func (item ListedContainer) with(container workload.Container, hidden hider) ListedContainer {
-	item.Container = hidden.text(container.Name)
+func (item ListedContainer) with(container workload.Container, hidden overrides.Hider) ListedContainer {
+	item.Container = hidden.Text(container.Name)
 	item.Init = container.IsInit
 	item.OtherResources = map[string]string{}
 	for name, amount := range container.Amounts {
-		shown := hidden.text(amount)
+		shown := hidden.Text(amount)
 		switch name {
 		case "requests.cpu":
 			item.CPURequest = shown
@@ -132,25 +131,8 @@ func (item ListedContainer) with(container workload.Container, hidden hider) Lis
 		case "limits.memory":
 			item.MemoryLimit = shown
 		default:
-			item.OtherResources[hidden.text(name)] = shown
+			item.OtherResources[hidden.Text(name)] = shown
 		}
 	}
 	return item
-}
-
-// hiderForNames returns the hider for the names and messages that an app's templates print. It also masks a generated
-// secret in lower case, because a template has to convert it for a name.
-func hiderForNames(ctx context.Context, a App) hider {
-	hidden := hiderForAll(ctx, a).with(a.Detector.Texts(a.Supplied()))
-	if a.Layers == nil {
-		for _, chart := range a.kustomizedCharts() {
-			hidden = hidden.with(hiderForNames(ctx, chart).texts)
-		}
-	}
-	for _, text := range secretvalues.Texts(secretvalues.Generated(a.Supplied())) {
-		if slices.Contains(hidden.texts, text) {
-			hidden.texts = append(hidden.texts, strings.ToLower(text))
-		}
-	}
-	return hidden
 }

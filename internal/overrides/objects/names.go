@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -7,12 +7,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 )
 
 // AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". Any
 // other name is returned unchanged: it is an app's, a pattern, or a typo that the caller reports.
-func AppsOf(ctx context.Context, repo Repo, namespace string, names []string) ([]string, error) {
+func AppsOf(ctx context.Context, repo overrides.Repo, namespace string, names []string) ([]string, error) {
 	f := newFinder(repo, namespace)
 	var apps []string
 	for _, name := range names {
@@ -52,10 +53,10 @@ func (f *finder) appOf(ctx context.Context, name string) (string, error) {
 // CompleteObjects returns the names of the objects that begin with a typed KIND/. It returns none if the context ends
 // before it has all, because a shell would take a part of them for all that there is. It leaves out an app that does not
 // render, whose objects no command takes.
-func CompleteObjects(ctx context.Context, repo Repo, namespace, typed string) (names []string) {
+func CompleteObjects(ctx context.Context, repo overrides.Repo, namespace, typed string) (names []string) {
 	f := newFinder(repo, namespace)
 	name := workload.ParseName(typed)
-	var refs []Ref
+	var refs []overrides.Ref
 	for _, ref := range f.repo.Deployed() {
 		if ctx.Err() != nil {
 			return nil

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -20,7 +21,7 @@ import (
 
 // SetRequest is the input of Set. Its EditRequest has no edits.
 type SetRequest struct {
-	EditRequest
+	overrides.EditRequest
 	Subcommand workload.Subcommand
 	Change     workload.Change
 	// Targets names objects, pods and apps. If it is empty, the workloads of all apps are changed.
@@ -34,7 +35,7 @@ type SetRequest struct {
 // Set finds the edits of Helm values that make request.Change in the target workloads. It checks and previews the edits as
 // EditApps does. Unless the result is refused, a render of the edited files has confirmed every field of the changed
 // objects.
-func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
+func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrides.Edits, error) {
 	if count := request.Change.Len(); count > keysearch.MaxFields {
 		return nil, fmt.Errorf("the command changes %d fields; change at most %d at once", count, keysearch.MaxFields)
 	}
@@ -50,12 +51,12 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 		return nil, err
 	}
 	request.Mirrors = request.Change.Mirrors()
-	edits, err := repo.changeObjects(ctx, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
+	edits, err := changeObjects(ctx, repo, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
 	if err != nil {
 		return nil, err
 	}
 	if _, isPlatform := repo.PlatformFiles(); isPlatform {
-		edits.Objects.Settings = repo.platformSettings(request.Subcommand, wanted)
+		edits.Objects.Settings = platformSettings(repo, request.Subcommand, wanted)
 		edits.Objects.OnlyMoved = len(request.Targets) == 0 && !repo.IsNarrowed
 	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
@@ -65,7 +66,7 @@ func Set(ctx context.Context, repo Repo, request SetRequest) (*Edits, error) {
 
 // findTargets returns the objects that request names. If it names no target, findTargets returns the workloads of all apps,
 // and a MissedField for each app that does not render.
-func findTargets(ctx context.Context, repo Repo, request SetRequest) ([]Target, []MissedField, error) {
+func findTargets(ctx context.Context, repo overrides.Repo, request SetRequest) ([]Target, []overrides.MissedField, error) {
 	f := newFinder(repo, request.Namespace)
 	if request.Change.Mirrors() != nil {
 		f.isImplied = mayNameImages
@@ -126,7 +127,7 @@ func (t Target) isSparedBy(change workload.Change) bool {
 
 // sparedTargets returns the names of the targets that the change deliberately skips, such as a DaemonSet that belongs on
 // every node. It leaves out those that still change, because they share a values key with another workload.
-func sparedTargets(change workload.Change, targets []Target, changedAsSideEffect []ObjectName) (spared []ObjectName) {
+func sparedTargets(change workload.Change, targets []Target, changedAsSideEffect []overrides.ObjectName) (spared []overrides.ObjectName) {
 	for _, target := range targets {
 		if !target.isSparedBy(change) {
 			continue
@@ -141,12 +142,12 @@ func sparedTargets(change workload.Change, targets []Target, changedAsSideEffect
 
 // platformSettings lists the platform settings that could make the same change as the subcommand. The setting for all apps
 // comes first, then those of the changed apps.
-func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedObject) (settings []string) {
+func platformSettings(repo overrides.Repo, subcommand workload.Subcommand, wanted []wantedObject) (settings []string) {
 	if subcommand.Setting != "" {
 		settings = append(settings, subcommand.Setting+" in "+layout.SettingsFile+", for all apps")
 	}
 	for _, w := range wanted {
-		for _, setting := range r.appSettings(w.app.ID, subcommand.AppSettings) {
+		for _, setting := range appSettings(repo, w.app.ID, subcommand.AppSettings) {
 			if !slices.Contains(settings, setting) {
 				settings = append(settings, setting)
 			}
@@ -156,9 +157,9 @@ func (r Repo) platformSettings(subcommand workload.Subcommand, wanted []wantedOb
 }
 
 // appSettings looks for the given keys under spec in the app's settings files. It returns "KEY in FILE" for each one that is set.
-func (r Repo) appSettings(id app.ID, keys []string) (settings []string) {
+func appSettings(repo overrides.Repo, id app.ID, keys []string) (settings []string) {
 	for _, file := range rawvalues.Files(id) {
-		text, _ := r.Tree.Read(file) // Most of these files do not exist.
+		text, _ := repo.Tree.Read(file) // Most of these files do not exist.
 		object, _ := values.DecodeObject(file, text)
 		for _, key := range keys {
 			if kube.NestedMap(object, "spec")[key] != nil {

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -19,7 +20,7 @@ import (
 type FieldOrigin struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	ObjectName
+	overrides.ObjectName
 	Field string `json:"field"`
 	// Value is nil if the object lacks the field. Hint may then suggest another one.
 	Value any    `json:"value"`
@@ -47,7 +48,7 @@ type FieldKey struct {
 	Value any  `json:"value"`
 	// Origin is nil if no file has the key.
 	Origin *origin.Origin `json:"origin,omitempty"`
-	ValuePast
+	overrides.ValuePast
 	// Command changes the key, once its placeholder in capitals is replaced.
 	Command string `json:"command"`
 }
@@ -61,7 +62,7 @@ type WhyRequest struct {
 }
 
 // Why finds the keys that set a field of a rendered object.
-func Why(ctx context.Context, repo Repo, request WhyRequest) (*FieldOrigin, error) {
+func Why(ctx context.Context, repo overrides.Repo, request WhyRequest) (*FieldOrigin, error) {
 	targets, err := findObjects(ctx, repo, request.Namespace, request.Object)
 	if err != nil {
 		return nil, err
@@ -90,7 +91,7 @@ func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error)
 		result.Template = t.template
 	}
 	if t.app.Chart == nil {
-		result.Source = t.app.argo.Source()
+		result.Source = t.app.Argo.Source()
 		return result, nil
 	}
 	searcher, err := t.app.searcher()
@@ -101,14 +102,13 @@ func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error)
 	if err != nil {
 		return nil, err
 	}
-	hidden := hiderForAll(ctx, t.app.App)
-	report, err := traceAll(ctx, t.app.App, hidden)
+	report, hidden, err := t.app.Origins(ctx)
 	if err != nil {
 		return nil, err
 	}
-	past := t.app.repo.Past(ctx, t.app.repo, t.app.App, hidden.text)
+	past := t.app.repo.Past(ctx, t.app.repo, t.app.App, hidden.Text)
 	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
-	result.Field = hidden.path(field)
+	result.Field = hidden.Path(field)
 	result.Keys = d.describeAll(traced.Sources)
 	result.Incomplete = !traced.IsComplete
 	result.Place = t.app.describePlace(traced.Place)

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -28,7 +28,7 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	if err != nil {
 		return nil, err
 	}
-	generated, _ := generatedSecrets(ctx, r.App, everyKey())
+	generated := r.GeneratedSecrets(ctx)
 	// First mask by position: the fields that get a secret or a random value.
 	fields := release.Fields(ctx, generated)
 	fields[o.ID] = append(fields[o.ID], manifest.SecretFields(o.Tree)...)
@@ -55,7 +55,7 @@ func (r *renderedApp) maskedAsExported(ctx context.Context, o manifest.Object) (
 	exported, isExported := r.export(ctx, o.ID)
 	masked, isMap := withMasksOf(o.Tree, exported.Plain.Tree, exported.Masked).(map[string]any)
 	if !isExported || !isMap {
-		return nil, fmt.Errorf("a %s of %s may have secrets that cannot be found; see why with kubectl apl render %s", o.ID.Kind, r.Name, r.argo.Pair.Name())
+		return nil, fmt.Errorf("a %s of %s may have secrets that cannot be found; see why with kubectl apl render %s", o.ID.Kind, r.Name, r.Argo.Pair.Name())
 	}
 	return masked, nil
 }

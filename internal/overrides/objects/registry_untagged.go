@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"slices"
@@ -6,19 +6,14 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// UntaggedName is a name in an argument, a variable or a ConfigMap that begins like an image, but has no tag.
-type UntaggedName struct {
-	ObjectName
-	Name string `json:"name"`
-}
-
 // untaggedNames returns the names below the old registries that the targets still have after the edit, and that are not known
 // to be images. Such a name can be a repository that a program pulls from, but also a rule of a policy. So it is only listed.
-func untaggedNames(mirrors workload.Mirrors, targets []Target) (names []UntaggedName) {
+func untaggedNames(mirrors workload.Mirrors, targets []Target) (names []overrides.UntaggedName) {
 	if mirrors == nil {
 		return nil
 	}
@@ -31,7 +26,7 @@ func untaggedNames(mirrors workload.Mirrors, targets []Target) (names []Untagged
 				return text.Source == t.template && strings.Contains(text.Content, name)
 			}
 			if t.app.edited == nil || slices.ContainsFunc(t.app.edited, hasName) {
-				names = append(names, UntaggedName{ObjectName: t.objectName(), Name: t.app.hide(name)})
+				names = append(names, overrides.UntaggedName{ObjectName: t.objectName(), Name: t.app.hide(name)})
 			}
 		}
 	}

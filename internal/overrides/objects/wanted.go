@@ -1,10 +1,11 @@
-package overrides
+package objects
 
 import (
 	"context"
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -77,6 +78,6 @@ func (w wantedObject) without(fields []merge.Path) (rest wantedObject, isWanted 
 }
 
 // missed returns the record of a field that is not set. If the field is nil, the reason holds for the whole object.
-func (w wantedObject) missed(field merge.Path, reason string) MissedField {
-	return MissedField{ObjectName: w.objectName(), Field: w.app.shownPath(field), Reason: reason, Images: w.imagesToMove(field)}
+func (w wantedObject) missed(field merge.Path, reason string) overrides.MissedField {
+	return overrides.MissedField{ObjectName: w.objectName(), Field: w.app.shownPath(field), Reason: reason, Images: w.imagesToMove(field)}
 }

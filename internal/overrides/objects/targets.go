@@ -1,4 +1,6 @@
-package overrides
+// Package objects has the work of the commands that start from a rendered object: set, why, edit KIND/NAME and get --workloads.
+// It finds the object and the keys that reach its fields. Package overrides makes the edits.
+package objects
 
 import (
 	"cmp"
@@ -10,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -40,35 +43,37 @@ func (t Target) part() string {
 	return t.parts[0]
 }
 
-func (t Target) objectName() ObjectName { return ObjectName{App: t.app.Name, Object: t.Name()} }
+func (t Target) objectName() overrides.ObjectName {
+	return overrides.ObjectName{App: t.app.Name, Object: t.Name()}
+}
 
 func (t Target) namespace() string { return cmp.Or(t.Object.ID.Namespace, t.app.input.Namespace) }
 
 // finder finds the objects that a user names among the objects of a repo's apps. It is not safe for concurrent use.
 type finder struct {
-	repo Repo
+	repo overrides.Repo
 	// namespace limits the objects to one namespace, unless it is "".
 	namespace string
 	// isImplied reports whether an app's name stands for its objects of a kind. By default, it stands for its workloads.
 	isImplied func(manifest.ID) bool
-	apps      map[Ref]*candidate
+	apps      map[overrides.Ref]*candidate
 }
 
 // candidate is an app that may have a named object. Its warnings are only printed if it does.
 type candidate struct {
-	app      App
+	app      overrides.App
 	rendered *renderedApp
 	err      error
 	warnings []string
 }
 
-func newFinder(repo Repo, namespace string) *finder {
+func newFinder(repo overrides.Repo, namespace string) *finder {
 	repo.ChartOptional = false
-	return &finder{repo: repo, namespace: namespace, isImplied: workload.Is, apps: map[Ref]*candidate{}}
+	return &finder{repo: repo, namespace: namespace, isImplied: workload.Is, apps: map[overrides.Ref]*candidate{}}
 }
 
 // findObjects returns the object of a KIND/NAME, or the workload of a pod, in each app that the user means. The namespace can be "".
-func findObjects(ctx context.Context, repo Repo, namespace, name string) ([]Target, error) {
+func findObjects(ctx context.Context, repo overrides.Repo, namespace, name string) ([]Target, error) {
 	f := newFinder(repo, namespace)
 	return f.inEachApp(ctx, name)
 }
@@ -80,7 +85,7 @@ func (f *finder) isInNamespace(namespace string) bool {
 
 // read loads an app on the first call, and caches the result. The app's warnings are collected in the candidate, not
 // printed.
-func (f *finder) read(ctx context.Context, ref Ref) *candidate {
+func (f *finder) read(ctx context.Context, ref overrides.Ref) *candidate {
 	if f.apps[ref] != nil {
 		return f.apps[ref]
 	}
@@ -94,7 +99,7 @@ func (f *finder) read(ctx context.Context, ref Ref) *candidate {
 
 // render renders, in parallel, each app in refs that is not rendered yet. An app's error is stored in its candidate. When it
 // renders more than a few apps, it frees their parsed templates to save memory.
-func (f *finder) render(ctx context.Context, refs []Ref) error {
+func (f *finder) render(ctx context.Context, refs []overrides.Ref) error {
 	const few = 3
 	var unrendered []*candidate
 	for _, ref := range refs {
@@ -103,7 +108,7 @@ func (f *finder) render(ctx context.Context, refs []Ref) error {
 		}
 	}
 	return concurrent.Each(ctx, unrendered, func(_ int, c *candidate) {
-		rendered, err := f.repo.render(ctx, c.app)
+		rendered, err := renderApp(ctx, f.repo, c.app)
 		if err != nil {
 			c.err = fmt.Errorf("%s: %w", c.app.Name, err)
 			return
@@ -116,7 +121,7 @@ func (f *finder) render(ctx context.Context, refs []Ref) error {
 }
 
 // objects returns the objects of some rendered apps that are in the namespace, and whose kind passes a test.
-func (f *finder) objects(refs []Ref, isWanted func(manifest.ID) bool) (targets []Target) {
+func (f *finder) objects(refs []overrides.Ref, isWanted func(manifest.ID) bool) (targets []Target) {
 	for _, ref := range refs {
 		if c := f.apps[ref]; c != nil && c.rendered != nil {
 			targets = append(targets, c.rendered.objects(isWanted)...)
@@ -127,7 +132,7 @@ func (f *finder) objects(refs []Ref, isWanted func(manifest.ID) bool) (targets [
 
 // printWarnings prints the warnings that were collected while the app was read, and clears them so that they are printed
 // once.
-func (f *finder) printWarnings(ref Ref) {
+func (f *finder) printWarnings(ref overrides.Ref) {
 	for _, text := range f.apps[ref].warnings {
 		f.repo.Deps.Warn("%s", text)
 	}
@@ -156,9 +161,9 @@ func (f *finder) inEachApp(ctx context.Context, text string) (targets []Target, 
 	if err := f.render(ctx, f.repo.Deployed()); err != nil {
 		return nil, err
 	}
-	for _, refs := range group.By(f.repo.Deployed(), func(ref Ref) string { return ref.Application }) {
+	for _, refs := range group.By(f.repo.Deployed(), func(ref overrides.Ref) string { return ref.Application }) {
 		target, err := f.among(ctx, refs, text)
-		failed := slices.IndexFunc(refs, func(ref Ref) bool { return f.apps[ref].err != nil })
+		failed := slices.IndexFunc(refs, func(ref overrides.Ref) bool { return f.apps[ref].err != nil })
 		switch {
 		case err == nil:
 			targets = append(targets, target)
@@ -186,7 +191,7 @@ func (f *finder) object(ctx context.Context, text string) (Target, error) {
 
 // among renders the apps in refs, and returns their object that best matches the name in text. It returns an error if no
 // object matches, or if several match equally well.
-func (f *finder) among(ctx context.Context, refs []Ref, text string) (Target, error) {
+func (f *finder) among(ctx context.Context, refs []overrides.Ref, text string) (Target, error) {
 	if err := f.render(ctx, refs); err != nil {
 		return Target{}, err
 	}
@@ -217,7 +222,7 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 	if err != nil {
 		return nil, err
 	}
-	var apps []Ref
+	var apps []overrides.Ref
 	for _, name := range names {
 		if !areObjects && f.repo.IsApp(name) {
 			refs, err := f.repo.Named(name, f.namespace)
@@ -247,7 +252,7 @@ func (f *finder) targets(ctx context.Context, names []string) (targets []Target,
 
 // allWorkloads returns the workloads of all deployed apps, and a MissedField for each app in the namespace that does not
 // render.
-func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []MissedField, err error) {
+func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []overrides.MissedField, err error) {
 	apps := f.repo.Deployed()
 	if err := f.render(ctx, apps); err != nil {
 		return nil, nil, err
@@ -258,14 +263,14 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []M
 		case failure == nil:
 			f.printWarnings(ref)
 		case f.isInNamespace(ref.Namespace):
-			missed = append(missed, MissedField{ObjectName: ObjectName{App: ref.Name}, Reason: failure.Error()})
+			missed = append(missed, overrides.MissedField{ObjectName: overrides.ObjectName{App: ref.Name}, Reason: failure.Error()})
 		}
 	}
 	return f.workloadsOf(apps), missed, nil
 }
 
 // workloadsOf returns the workloads of some rendered apps, as targets that the user has not named one by one.
-func (f *finder) workloadsOf(apps []Ref) []Target {
+func (f *finder) workloadsOf(apps []overrides.Ref) []Target {
 	targets := f.objects(apps, f.isImplied)
 	for i := range targets {
 		targets[i].isImplied = true

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -8,9 +8,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -27,7 +29,7 @@ type LeftOutApp struct {
 }
 
 // whyLeftOut returns why the workloads of an app cannot be listed, or nil if they can. A finder must have tried to render it.
-func whyLeftOut(ctx context.Context, ref Ref, c *candidate) *LeftOutApp {
+func whyLeftOut(ctx context.Context, ref overrides.Ref, c *candidate) *LeftOutApp {
 	if c.app.Layers == nil { // It is unreadable, or no chart.
 		return leftOutFor(ref, c.err)
 	}
@@ -55,11 +57,11 @@ func whyLeftOut(ctx context.Context, ref Ref, c *candidate) *LeftOutApp {
 	if cause == nil {
 		return nil
 	}
-	return &LeftOutApp{App: ref.Name, Reason: hiderForNames(ctx, c.app).text(cause.Error()), Broken: isBroken}
+	return &LeftOutApp{App: ref.Name, Reason: c.app.Hider(ctx).Text(cause.Error()), Broken: isBroken}
 }
 
 // leftOutFor describes an app by an error that has no secret. It returns nil without an error.
-func leftOutFor(ref Ref, err error) *LeftOutApp {
+func leftOutFor(ref overrides.Ref, err error) *LeftOutApp {
 	if err == nil {
 		return nil
 	}
@@ -71,9 +73,9 @@ func leftOutFor(ref Ref, err error) *LeftOutApp {
 }
 
 // withoutChart returns the reason for an app whose chart was not loaded. All charts that are not fetched yet share one.
-func withoutChart(a App, err error) string {
+func withoutChart(a overrides.App, err error) string {
 	if a.Application == nil {
-		return a.applicationFile() + " has no Application" + runValidate
+		return layout.ApplicationFile(a.ID) + " has no Application" + runValidate
 	}
 	if _, errSource := a.Application.ChartSource(); errSource != nil {
 		return errSource.Error() + runValidate

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -6,11 +6,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
@@ -22,8 +25,8 @@ import (
 // renderedApp is an app with the documents that Argo CD applies. It caches what searches need again, so it is not safe for
 // concurrent use.
 type renderedApp struct {
-	App
-	repo   Repo
+	overrides.App
+	repo   overrides.Repo
 	input  helmtemplate.Input
 	output random.Side
 
@@ -38,13 +41,13 @@ type renderedApp struct {
 	kustomized []*renderedApp
 }
 
-// render renders an app for a search. It returns an error if an Application of the platform has inline values, because
+// renderApp renders an app for a search. It returns an error if an Application of the platform has inline values, because
 // those values win over the value files.
-func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
+func renderApp(ctx context.Context, repo overrides.Repo, a overrides.App) (*renderedApp, error) {
 	if a.Layers == nil {
-		return r.renderWithoutChart(ctx, a)
+		return renderWithoutChart(ctx, repo, a)
 	}
-	if fields := inlineValues(a.Source); len(fields) > 0 {
+	if fields := render.InlineValues(a.Source); len(fields) > 0 {
 		return nil, fmt.Errorf("helm.%s in its Application wins over the value files; run kubectl apl validate", fields[0])
 	}
 	release := a.Release()
@@ -53,16 +56,16 @@ func (r Repo) render(ctx context.Context, a App) (*renderedApp, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &renderedApp{App: a, repo: r, input: input, output: output, maskedObjects: map[manifest.ID]map[string]any{}}, nil
+	return &renderedApp{App: a, repo: repo, input: input, output: output, maskedObjects: map[manifest.ID]map[string]any{}}, nil
 }
 
 // renderWithoutChart returns the objects of an app that Kustomize, Jsonnet or plain manifests yield.
-func (r Repo) renderWithoutChart(ctx context.Context, a App) (*renderedApp, error) {
-	rendered := &renderedApp{App: a, repo: r}
-	rendered.input.Namespace = a.argo.Namespace()
+func renderWithoutChart(ctx context.Context, repo overrides.Repo, a overrides.App) (*renderedApp, error) {
+	rendered := &renderedApp{App: a, repo: repo}
+	rendered.input.Namespace = a.Argo.Namespace()
 	rendered.input.Engine.Parsed = &engine.Parsed{}
 	var err error
-	rendered.output.Texts, err = a.argo.Objects(ctx)
+	rendered.output.Texts, err = a.Argo.Objects(ctx)
 	return rendered, err
 }
 
@@ -71,7 +74,7 @@ func (r *renderedApp) renderWith(ctx context.Context, supplied map[string]any) (
 	// Reuse the last render if the values are the same.
 	if r.lastOutput == nil || !values.Equal(supplied, r.lastValues) {
 		r.lastValues = supplied
-		r.lastOutput, err = r.input.Render(ctx, r.typedForHelm(supplied))
+		r.lastOutput, err = r.input.Render(ctx, r.TypedForHelm(supplied))
 	}
 	return r.lastOutput, err
 }
@@ -84,7 +87,7 @@ func (r *renderedApp) hide(text string) string { return r.Detector.Texts(r.input
 
 // shownPath returns the path of a key or a field, with a mask in place of each name that the scan takes for a secret.
 func (r *renderedApp) shownPath(path merge.Path) string {
-	return hider{detector: r.Detector}.path(path)
+	return itempath.String(itempath.Mask(path, r.Detector.MaskPath))
 }
 
 // command returns a command of the plugin for the app, such as "kubectl apl values docs/wiki --set a=b".
@@ -171,7 +174,7 @@ func (r *renderedApp) trial(ctx context.Context, edits []customedit.ItemEdit) (k
 }
 
 // rendererOf returns renderWith for an edited app, which has another chart if the edit has changed its values.yaml.
-func (r *renderedApp) rendererOf(edited App) func(context.Context, map[string]any) ([]manifest.Text, error) {
+func (r *renderedApp) rendererOf(edited overrides.App) func(context.Context, map[string]any) ([]manifest.Text, error) {
 	if edited.Chart == r.Chart {
 		return r.renderWith
 	}

@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -16,7 +17,7 @@ import (
 )
 
 // describeMiss explains to the user why the search found no edit for a field.
-func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) MissedField {
+func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) overrides.MissedField {
 	missed := w.missed(miss.Field, "")
 	switch {
 	case miss.Switch != nil:
@@ -85,7 +86,11 @@ func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string)
 	if miss.Instead == nil { // No other keys can be set instead, so suggest flipping the boolean.
 		return reason, a.command("values", customedit.SetFlag(key.Name(), !miss.IsOn))
 	}
-	reason += "; set " + strings.Join(keyNames(a.Detector, miss.Instead), " or ") + " instead"
+	var others []string
+	for _, other := range miss.Instead {
+		others = append(others, a.Detector.MaskPath(other).String())
+	}
+	reason += "; set " + strings.Join(others, " or ") + " instead"
 	parent := key[:len(key)-1]
 	return reason, a.command("values", "--path "+phrase.ShellQuote(parent.String()))
 }

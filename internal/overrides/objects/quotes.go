@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"cmp"
@@ -82,5 +82,5 @@ func typedText(saved *values.Document, at values.Path, value any) (string, error
 			return typed[1], nil
 		}
 	}
-	return "", fmt.Errorf("%s:%d:%d: expected a string; %s", savedName, line, column, apitypes.Quote)
+	return "", fmt.Errorf("%s:%d:%d: expected a string; %s", saved.Name, line, column, apitypes.Quote)
 }

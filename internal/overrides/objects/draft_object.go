@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -16,7 +17,7 @@ import (
 // DraftObject returns the draft of a rendered object, with masks for secrets and random fields. The name is a KIND/NAME or
 // a pod's, and the namespace can be "". If --app has selected several apps, the draft has the object of the first, and the
 // others get the same changes.
-func DraftObject(ctx context.Context, repo Repo, namespace, name string) (*Draft, error) {
+func DraftObject(ctx context.Context, repo overrides.Repo, namespace, name string) (*overrides.Draft, error) {
 	opened, err := findObjectsToEdit(ctx, repo, namespace, name)
 	if err != nil {
 		return nil, err
@@ -25,13 +26,13 @@ func DraftObject(ctx context.Context, repo Repo, namespace, name string) (*Draft
 	if err != nil {
 		return nil, err
 	}
-	check := func(ctx context.Context, repo Repo, saved []byte, request EditRequest) (*Edits, error) {
+	check := func(ctx context.Context, repo overrides.Repo, saved []byte, request overrides.EditRequest) (*overrides.Edits, error) {
 		current, err := findObjectsToEdit(ctx, repo, namespace, name)
 		if err != nil {
 			return nil, err
 		}
 		if len(current) != len(opened) || !values.Equal(current[0].Object.Tree, opened[0].Object.Tree) {
-			return nil, ErrOutdatedDraft
+			return nil, overrides.ErrOutdatedDraft
 		}
 		first, err := current[0].wantedAs(text, saved)
 		if err != nil {
@@ -41,9 +42,9 @@ func DraftObject(ctx context.Context, repo Repo, namespace, name string) (*Draft
 		for _, other := range current[1:] {
 			wanted = append(wanted, other.changedLike(first))
 		}
-		return repo.changeObjects(ctx, changeRequest{EditRequest: request, wanted: wanted})
+		return changeObjects(ctx, repo, changeRequest{EditRequest: request, wanted: wanted})
 	}
-	draft := &Draft{Files: opened[0].app.UserFiles(), Object: opened[0].Name(), Text: text, Check: check}
+	draft := &overrides.Draft{Files: opened[0].app.UserFiles(), Object: opened[0].Name(), Text: text, Check: check}
 	for _, t := range opened {
 		draft.Names = append(draft.Names, t.app.Name)
 	}
@@ -51,14 +52,14 @@ func DraftObject(ctx context.Context, repo Repo, namespace, name string) (*Draft
 }
 
 // findObjectsToEdit is like findObjects, but returns an error for an object that no Helm values reach.
-func findObjectsToEdit(ctx context.Context, repo Repo, namespace, name string) ([]Target, error) {
+func findObjectsToEdit(ctx context.Context, repo overrides.Repo, namespace, name string) ([]Target, error) {
 	targets, err := findObjects(ctx, repo, namespace, name)
 	if err != nil {
 		return nil, err
 	}
 	for _, t := range targets {
 		if inChart, _ := t.inKustomizedChart(ctx); inChart.app.Chart == nil {
-			return nil, fmt.Errorf("%s: %s", t.Name(), t.app.argo.WithoutValues())
+			return nil, fmt.Errorf("%s: %s", t.Name(), t.app.Argo.WithoutValues())
 		}
 	}
 	return targets, nil
@@ -155,11 +156,8 @@ func (t Target) wantedAs(shownText, savedText []byte) (wantedObject, error) {
 
 // parseSavedObject parses a saved text, which must have the object that the editor has shown, and no other.
 func parseSavedObject(text []byte, shown map[string]any) (map[string]any, error) {
-	saved, err := values.Parse(savedName, text)
+	saved, err := overrides.ParseSaved(values.Parse, text)
 	if err != nil {
-		return nil, err
-	}
-	if err := firstWarning(saved); err != nil {
 		return nil, err
 	}
 	if saved.MoreDocuments {

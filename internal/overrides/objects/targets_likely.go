@@ -1,4 +1,4 @@
-package overrides
+package objects
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
@@ -18,7 +19,7 @@ func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) 
 			return target, err
 		}
 	}
-	var withWords []Ref // The apps that mention each word of the name.
+	var withWords []overrides.Ref // The apps that mention each word of the name.
 	for _, ref := range f.repo.Deployed() {
 		if f.hasWords(ctx, ref, stem) {
 			withWords = append(withWords, ref)
@@ -29,7 +30,7 @@ func (f *finder) inLikelyApps(ctx context.Context, text string) (Target, error) 
 
 // hasWords reports whether each dash-separated word of name, an object's name, occurs in the app's name, values or chart
 // files.
-func (f *finder) hasWords(ctx context.Context, ref Ref, name string) bool {
+func (f *finder) hasWords(ctx context.Context, ref overrides.Ref, name string) bool {
 	c := f.read(ctx, ref)
 	if c.err != nil || c.app.Chart == nil { // Only its objects tell what an app without a chart has.
 		return c.err == nil
