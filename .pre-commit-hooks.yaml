@@ -1,6 +1,6 @@
 - id: kubectl-apl-validate
   name: kubectl apl validate
-  description: Refuses a commit that adds a plaintext secret or an error to a values repo, or that breaks an app of another Argo CD repository.
+  description: Refuses a commit that adds a plaintext secret or an error to a values repo or to another Argo CD repository.
   entry: ci/pre-commit.sh
   language: script
   # These need nothing outside the repo, whatever the inputs of .apl.yaml name. A user's args replace them.
