@@ -65,7 +65,10 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	defer p.repo.Close()
-	p.request.Apps = o.appsOfObjects(ctx, names)
+	p.request.Apps, err = o.appsOfObjects(ctx, names)
+	if err != nil {
+		return err
+	}
 	p.request.Manifests = o.view().ShowsWholeChanges()
 	p.request.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	result, err := o.runPreview(ctx, p.repo, p.request)
@@ -80,7 +83,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 }
 
 // appsOfObjects is repoOptions.appsOfObjects with the flags of a preview.
-func (o *diffOptions) appsOfObjects(ctx context.Context, names []string) []string {
+func (o *diffOptions) appsOfObjects(ctx context.Context, names []string) ([]string, error) {
 	flags := argoFlags{filenames: o.filenames, repos: o.base.repos, target: o.base.target}
 	finder := &repoOptions{command: o.command, charts: o.charts, schemaDir: o.base.schemaDir, argo: flags}
 	finder.connection = nil // The search must not clear -n.

@@ -43,7 +43,8 @@ func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
 // mayNameObject reports whether the argument can be an object such as deployment/wiki, and not an app such as docs/wiki.
 func (o *editOptions) mayNameObject(ctx context.Context) (bool, error) {
 	editsValue := len(o.key) > 0 // With --path, the command edits a value of the object's app.
-	if o.isArgoRepo(ctx) {       // Only in a values repo does the name of an app look like KIND/NAME.
+	// Only in a values repo does the name of an app look like KIND/NAME.
+	if o.isArgoRepo(ctx) {
 		return !editsValue, nil
 	}
 	tree, err := openTree(o.repo.dir)

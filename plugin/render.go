@@ -103,7 +103,10 @@ func (o *diffOptions) export(ctx context.Context, names []string, options export
 		return nil, err
 	}
 	defer p.repo.Close()
-	p.request.Apps = o.appsOfObjects(ctx, names)
+	p.request.Apps, err = o.appsOfObjects(ctx, names)
+	if err != nil {
+		return nil, err
+	}
 	return preview.Render(ctx, p.repo, p.request, options)
 }
 

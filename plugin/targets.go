@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -78,20 +79,23 @@ func (o *repoOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []
 }
 
 // appsOfObjects replaces each KIND/NAME of a built-in kind with the name of its app, for a command that selects apps by itself.
-// A name stays unless exactly one app has such an object, since it can also be a path, or NAMESPACE/RELEASE.
-func (o *repoOptions) appsOfObjects(ctx context.Context, names []string) []string {
+// A name stays if no app has such an object, since it can also be a path, or NAMESPACE/RELEASE.
+func (o *repoOptions) appsOfObjects(ctx context.Context, names []string) ([]string, error) {
 	names = slices.Clone(names)
 	for i, name := range names {
 		if !workload.ParseName(name).HasBuiltInKind() {
 			continue
 		}
 		repo, apps, err := o.withoutWarnings().open(ctx, purpose{names: []string{name}, onlyLists: true})
+		if errors.As(err, new(objects.SeveralAppsError)) {
+			return nil, err
+		}
 		if err == nil {
 			repo.Close()
 			names[i] = apps[0]
 		}
 	}
-	return names
+	return names, nil
 }
 
 // completeTargets returns the shell completion for an app or a KIND/NAME. Matching apps come first. Without one, it

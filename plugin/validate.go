@@ -272,8 +272,11 @@ func (o *validateOptions) pathsOf(ctx context.Context, t *repotree.Tree, name st
 	if err != nil {
 		return nil, err
 	}
-	name = o.previewOptions(o.charts, argoFlags{}).appsOfObjects(ctx, []string{name})[0]
-	ids, err := applist.Select(repo, []string{name}, "")
+	apps, err := o.previewOptions(o.charts, argoFlags{}).appsOfObjects(ctx, []string{name})
+	if err != nil {
+		return nil, err
+	}
+	ids, err := applist.Select(repo, apps, "")
 	if errors.Is(err, inventory.ErrNoApp) {
 		return nil, fmt.Errorf("%w%s", errPath, appname.Similar(name, repo.Apps()))
 	}

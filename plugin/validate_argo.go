@@ -80,7 +80,10 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 			return nil, err
 		}
 	}
-	p.request.Apps = options.appsOfObjects(ctx, p.request.Apps)
+	p.request.Apps, err = options.appsOfObjects(ctx, p.request.Apps)
+	if err != nil {
+		return nil, err
+	}
 	found, err := overrides.Validate(ctx, p.repo, overrides.ValidateRequest{Request: p.request, Selection: selection, Config: settings, RefusesNewSecrets: o.staged})
 	if err != nil {
 		return nil, err

@@ -109,6 +109,13 @@ type plannedEdit struct {
 	request customedit.Request
 }
 
+// batch holds the apps of one command, and the texts that the earlier ones have edited. Outside a values repo, several apps can
+// edit one file.
+type batch struct {
+	apps  []string
+	texts map[string][]byte
+}
+
 func newEdits(request EditRequest) *Edits {
 	override := OverrideRequest{Write: request.Write, Command: request.Command}
 	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override}
@@ -120,14 +127,17 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 	edits := newEdits(request)
 	edits.source = r.Source
 	hasSeveralApps := len(plans) > 1
-	editedTexts := map[string][]byte{} // Outside a values repo, several apps can edit one file.
+	all := batch{texts: map[string][]byte{}}
+	for i := range plans {
+		all.apps = append(all.apps, plans[i].app.Name)
+	}
 	for i := range plans {
 		planned := plans[i]
 		plans[i] = plannedEdit{} // The edit frees the parsed file, unless something else holds it.
 		name := planned.app.Name
 		ownRequest := request
 		ownRequest.Request = planned.request
-		edited, err := r.editOne(ctx, planned.app, ownRequest, editedTexts)
+		edited, err := r.editOne(ctx, planned.app, ownRequest, all)
 		switch {
 		case err != nil && hasSeveralApps:
 			return nil, fmt.Errorf("%s: %w", name, err)
@@ -137,7 +147,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 			edits.LeftAlone = append(edits.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: edited.Unknown[0].Reason})
 		default:
 			edits.Apps = append(edits.Apps, edited)
-			maps.Copy(editedTexts, edited.acceptedTexts())
+			maps.Copy(all.texts, edited.acceptedTexts())
 		}
 	}
 	joinFiles(edits.Apps)
@@ -160,7 +170,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 
 // editOne makes and checks the edit of one app. If the app waits for an upgrade to a new chart version, an edit with a
 // rename is checked against the new chart.
-func (r Repo) editOne(ctx context.Context, a App, request EditRequest, editedTexts map[string][]byte) (_ *EditResult, err error) {
+func (r Repo) editOne(ctx context.Context, a App, request EditRequest, all batch) (_ *EditResult, err error) {
 	awaited := r.awaitedVersion(a)
 	isForUpgrade := awaited != "" && len(request.Rename) > 0
 	if isForUpgrade {
@@ -174,7 +184,7 @@ func (r Repo) editOne(ctx context.Context, a App, request EditRequest, editedTex
 	for _, warning := range warnings {
 		r.Deps.Warn("%s", warning)
 	}
-	edited, err := r.edit(ctx, r, a, request, editedTexts)
+	edited, err := r.edit(ctx, r, a, request, all)
 	if err != nil {
 		return nil, err
 	}

@@ -25,13 +25,45 @@ import (
 // This file places an edit in the layers of an app outside a values repo. The merged values only tell which keys change.
 // Package argoapps writes each of them to a layer, and the app is loaded again from those texts.
 
-func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, earlier map[string][]byte) (*EditResult, error) {
+func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, all batch) (*EditResult, error) {
 	request.Mirrors = nil // No layer follows another.
-	start, err := a.stack.WithFiles(ctx, maps.Clone(earlier))
+	stack, err := a.stack.WithFiles(ctx, maps.Clone(all.texts))
 	if err != nil {
 		return nil, err
 	}
-	return edit(ctx, a.withStack(start), request, r.placeInStack)
+	start := a.withStack(stack)
+	request.Request = r.withoutMade(ctx, a, start, request.Request)
+	edited, err := edit(ctx, start, request, r.placeInStack)
+	if err != nil || edited.NoPlace == nil || r.File != "" {
+		return edited, err
+	}
+	r.File = argoapps.FileOfOnly(edited.NoPlace.Places, all.apps)
+	if r.File == "" {
+		return edited, nil
+	}
+	return edit(ctx, start, request, r.placeInStack)
+}
+
+// withoutMade returns a request without the edits that an earlier app has made in a shared file. The removal of a list's first
+// item, or of a key, would otherwise be made once for each app.
+func (r Repo) withoutMade(ctx context.Context, original, now App, request customedit.Request) customedit.Request {
+	if original.stack == now.stack {
+		return request
+	}
+	isChanged := func(key values.Path) bool { return changesKey(original.stack, now.stack, key) }
+	request.Unset = slices.DeleteFunc(slices.Clone(request.Unset), isChanged)
+	wanted, _, err := r.wantedValues(ctx, original, request)
+	if err != nil { // The edit reports it.
+		return request
+	}
+	want, _ := wanted.Effective()
+	has, _ := now.Effective()
+	isMade := func(key values.Path) bool {
+		return isChanged(key) && !tree.Differs(values.Plain(want), values.Plain(has), key)
+	}
+	request.Remove = slices.DeleteFunc(slices.Clone(request.Remove), isMade)
+	request.Items = slices.DeleteFunc(slices.Clone(request.Items), func(item customedit.ItemEdit) bool { return isMade(itempath.Key(item.Path)) })
+	return request
 }
 
 func (argoSource) try(ctx context.Context, r Repo, a App, request customedit.Request) (App, error) {

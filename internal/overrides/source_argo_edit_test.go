@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -260,6 +261,34 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			if want := tc.wantNote + tc.wantNoPlace; !strings.Contains(said, want) || (want == "" && said != "") {
 				t.Errorf("the report says %q, want %q", said, want)
 			}
+		})
+	}
+}
+
+func TestEditOfAFileThatSeveralChartsRead(t *testing.T) {
+	t.Parallel()
+	const entry = "- name: web\n  releaseName: %s\n  additionalValuesFiles: [all.yaml]\n"
+	files := previewtest.Join(allValuesChart("built/charts/web", "size: small\nlist: []\n"), previewtest.Files{
+		appsFile: previewtest.App("shop", "path: built"), "built/all.yaml": "list:\n- a\n- b\n- c\n",
+		"built/kustomization.yaml": "helmCharts:\n" + fmt.Sprintf(entry, "one") + fmt.Sprintf(entry, "two"),
+	})
+	removeFirst := customedit.Request{Items: []customedit.ItemEdit{{Operation: customedit.Delete, Path: fixture.Must(itempath.Parse("list[0]"))}}}
+	for name, tc := range map[string]struct {
+		apps    []string
+		request customedit.Request
+		want    []string
+	}{
+		"one chart gets a place of its own": {[]string{"shop:two"}, setting("size=new"), []string{"built/kustomization.yaml +valuesInline:", "built/kustomization.yaml +size: new"}},
+		"or none":                           {[]string{"shop:two"}, removeFirst, nil},
+		"all its readers edit it, once":     {[]string{"shop:one", "shop:two"}, removeFirst, []string{"built/all.yaml -- a"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			repo := openArgoFolder(t, t.TempDir(), "", files)
+			defer repo.Close()
+			edits, err := EditApps(t.Context(), repo, tc.apps, EditRequest{Request: tc.request})
+			fixture.Check(t, err)
+			fixture.Same(t, "the changed lines", diffOf(edits), tc.want)
+			fixture.Same(t, "whether it is refused", edits.Refused(), tc.want == nil)
 		})
 	}
 }

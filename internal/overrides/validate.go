@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -57,6 +58,7 @@ type checkedApp struct {
 	App
 	// undefined returns the keys that the chart does not define, and dead those of them that no render needs.
 	undefined, dead func() []finding.Finding
+	objects         func() []manifest.Object
 }
 
 // Validate checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
@@ -106,8 +108,11 @@ func (v *validator) load(ctx context.Context, from *argoapps.App) *checkedApp {
 				a = a.withStack(stack)
 			}
 		}
-		undefined := sync.OnceValue(func() []finding.Finding { return suspectKeys(a) })
-		return &checkedApp{App: a, undefined: undefined, dead: sync.OnceValue(func() []finding.Finding { return deadKeys(ctx, a, undefined()) })}
+		checked := &checkedApp{App: a}
+		checked.undefined = sync.OnceValue(func() []finding.Finding { return suspectKeys(a) })
+		checked.dead = sync.OnceValue(func() []finding.Finding { return deadKeys(ctx, a, checked.undefined()) })
+		checked.objects = sync.OnceValue(func() []manifest.Object { return objectsOf(ctx, a) })
+		return checked
 	})
 }
 
@@ -122,13 +127,17 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 		isViolation := func(f finding.Finding) bool { return f.Rule == check.RuleSchema }
 		switch {
 		case failure >= 0:
-			causes = append(causes, causesOfFailure(ctx, a.App, entry.Findings[failure].Finding, group.Where(own, isViolation))...)
+			for _, f := range causesOfFailure(ctx, a.App, entry.Findings[failure].Finding, group.Where(own, isViolation)) {
+				causes = append(causes, v.inParent(ctx, a.App, f))
+			}
 		case entry.IsChecked && a.Chart != nil:
 			v.placeAtKeys(ctx, a.App, entry)
 			own = append(own, v.keysWithoutEffect(ctx, a)...)
 		}
-		if entry.IsSelected {
-			inLayers = append(inLayers, slices.DeleteFunc(own, isViolation)...)
+		for _, f := range own {
+			if entry.IsSelected && !isViolation(f) {
+				inLayers = append(inLayers, v.inParent(ctx, a.App, f))
+			}
 		}
 	}
 	for i, f := range entry.Findings {
@@ -183,7 +192,12 @@ func masked(found []finding.Finding, hide func(string) string) []finding.Finding
 
 // oncePerPlace keeps the first finding about each line of a file that several apps read.
 func oncePerPlace(byApp [][]finding.Finding) (kept []finding.Finding) {
-	place := func(f finding.Finding) string { return fmt.Sprintln(f.Rule, f.Place(), f.Path, f.Message) }
+	place := func(f finding.Finding) string {
+		if f.Column > 0 { // A parent chart has the same value under another key.
+			f.Path = ""
+		}
+		return fmt.Sprintln(f.Rule, f.Place(), f.Path, f.Message)
+	}
 	for _, same := range group.By(slices.Concat(byApp...), place) {
 		kept = append(kept, same[0])
 	}

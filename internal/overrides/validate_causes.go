@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -20,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -102,9 +104,11 @@ func (a App) atKey(f finding.Finding, key values.Path) finding.Finding {
 
 // placeAtKeys moves the findings about a chart's objects to the keys that cause them, or else to their templates.
 func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry) {
+	isOwn := v.ownerTest(ctx, a, entry)
 	var open []*preview.Finding
 	for i, f := range entry.Findings {
-		if f.Object != nil && !f.IsWritten && f.Severity != finding.Info {
+		lacksPlace := f.Object != nil && !f.IsWritten && f.Severity != finding.Info
+		if lacksPlace && isOwn(f.Subject) {
 			open = append(open, &entry.Findings[i])
 		}
 	}
@@ -112,7 +116,7 @@ func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry)
 		return
 	}
 	moveTo := func(f *preview.Finding, key values.Path) {
-		f.Finding = a.atKey(f.Finding, key)
+		f.Finding = v.inParent(ctx, a, a.atKey(f.Finding, key))
 		f.Path = entry.Hide(f.Path)
 		f.IsWritten = true
 	}
@@ -142,6 +146,34 @@ func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry)
 			return
 		}
 	}
+}
+
+// ownerTest returns a function that reports whether an object comes from the given one of an Application's charts: no other has
+// an object whose name fits better.
+func (v *validator) ownerTest(ctx context.Context, a App, entry preview.Entry) func(preview.Subject) bool {
+	charts := v.index.ChartsOf(entry.Pair)
+	return func(subject preview.Subject) bool {
+		fit := func(from *argoapps.App) (longest int) {
+			for _, o := range v.load(ctx, from).objects() {
+				if subject.Is(o.Tree) {
+					longest = max(longest, len(o.ID.Name))
+				}
+			}
+			return longest
+		}
+		own := fit(a.Argo)
+		return own > 0 && !slices.ContainsFunc(charts, func(other *argoapps.App) bool { return fit(other) > own })
+	}
+}
+
+// objectsOf returns the objects of a chart by itself, or none if it does not render.
+func objectsOf(ctx context.Context, a App) []manifest.Object {
+	if a.Chart == nil {
+		return nil
+	}
+	_, output, _ := a.Release().TryApplied(ctx)
+	rendered, _ := manifest.Objects(output.Texts)
+	return rendered
 }
 
 // problemOf returns the problem of the same object and field as a finding, and reports whether there is one.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"fmt"
 	"iter"
 	"path"
 	"regexp"
@@ -19,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -162,18 +164,37 @@ func (v *validator) secretsOutsideLayers(ctx context.Context, entries []preview.
 	isDeployable := changeset.New(v.change.sides).Deployable()
 	for _, name := range v.change.paths {
 		isIgnored := v.Ignored != nil && v.Ignored(name)
-		isPlainData := changeset.IsData(name) && changeset.TemplatesOf(work, name) == "" && isDeployable[name]
-		if isIgnored || !isPlainData || scanned[documentAtLine{file: name}] {
+		isEnvFile := envFile.MatchString(name) && changeset.IsInKustomization(work, name)
+		isScannable := isEnvFile || (changeset.IsData(name) && isDeployable[name])
+		if isIgnored || !isScannable || scanned[documentAtLine{file: name}] {
 			continue
 		}
 		text, _ := work.ReadFile(name) // A deleted file has no documents.
-		for doc, object := range documentsIn(name, render.AsUTF8(text)) {
+		text = render.AsUTF8(text)
+		if isEnvFile {
+			text = envAsYAML(text)
+		}
+		for doc, object := range documentsIn(name, text) {
 			if !scanned[documentAtLine{name, doc.First()}] {
 				found = append(found, v.secretsOfDocument(name, doc, object)...)
 			}
 		}
 	}
 	return group.Where(found, v.change.adds)
+}
+
+// envFile matches the usual names of the files that a generator of Kustomize lists under envs.
+var envFile = regexp.MustCompile(`(^|[./])(env|properties)$|(^|/)\.env\.`)
+
+// envAsYAML returns the lines NAME=VALUE as a map, on the same lines.
+func envAsYAML(text []byte) (converted []byte) {
+	for line := range strings.Lines(string(text)) {
+		if name, value, isSet := strings.Cut(strings.TrimSpace(line), "="); isSet && !strings.HasPrefix(name, "#") {
+			converted = fmt.Appendf(converted, "%s: %s", phrase.JSON(name), phrase.JSON(value))
+		}
+		converted = append(converted, '\n')
+	}
+	return converted
 }
 
 // documentAtLine names the document of a file that starts at a line. Without a line, it stands for the whole file.

@@ -75,6 +75,12 @@ data:
 		return fmt.Sprintf("rules: [{rule: %s, severity: %q, reason: ours}]\n", id, severity)
 	}
 	plain := files{"plain.yaml": previewtest.App("plain", "path: plain"), "plain/a.yaml": service}
+	parent := func(value string) files {
+		return previewtest.Join(previewtest.Chart("parent", "other: {frozen: never}\nkid: {frozen: never}\n", ""), files{
+			"parent.yaml": previewtest.App("parent", "path: parent"), ".apl.yaml": rule("values-type", "off"),
+			"parent/templates/kid.yaml": previewtest.App("kid", "path: own, helm: {valuesObject: {frozen: "+value+" } }"),
+		})
+	}
 	for name, tc := range map[string]struct {
 		committed, changed files
 		isHook             bool
@@ -125,6 +131,30 @@ data:
 		"a wrong template":                         {committed: files{"own/templates/a.yaml": service + "  type: Open\n"}, want: []string{"error object-refused own/templates/a.yaml:0"}},
 		"a template that fails":                    {committed: files{"own/templates/a.yaml": "\n{{ fail `no` }}\n"}, want: []string{"error preview-failed own/templates/a.yaml:2"}},
 		"a wrong manifest":                         {committed: plain, changed: files{"plain/a.yaml": service + "  type: Open\n"}, want: []string{"error object-refused plain/a.yaml:8"}},
+		"a wrong JSON patch": {
+			committed: plain, want: []string{"error object-refused plain/kustomization.yaml:5"},
+			changed: files{"plain/kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {name: a}\n  patch: |\n    - {op: add, path: /spec/type, value: Open}\n"},
+		},
+		"a secret in an env file": {
+			committed: plain, isHook: true, want: []string{"error values-secret plain/db.env:2"},
+			changed: files{"plain/kustomization.yaml": "secretGenerator: [{name: a, envs: [db.env]}]\n", "plain/db.env": "HOST=db\nPASSWORD=warm-kettle-19\n"},
+		},
+		"the same mistake in two charts of one app": {
+			committed: previewtest.Join(plain, previewtest.Chart("plain/charts/web", defaults, template), files{
+				"plain/kustomization.yaml": "helmCharts:\n- {name: web, releaseName: a, valuesFile: a.yaml}\n- {name: web, releaseName: ab, valuesFile: b.yaml}\n",
+				"plain/a.yaml":             "frozen: never\n", "plain/b.yaml": "frozen: never\n", ".apl.yaml": rule("values-type", "off"),
+			}),
+			want: []string{"error object-refused plain/a.yaml:1", "error object-refused plain/b.yaml:1"},
+		},
+		"a value that a parent passes on":  {committed: parent("{{ .Values.kid.frozen }}"), want: []string{"error object-refused parent/values.yaml:2"}},
+		"one that its template spells out": {committed: parent("seldom"), want: []string{"error object-refused parent/templates/kid.yaml:7"}},
+		"a wrapper's values for a dependency that has an alias": {
+			committed: previewtest.Join(previewtest.Chart("own/charts/sub", "size: 1\n", ""), files{
+				"own/charts/sub/Chart.yaml": "{apiVersion: v2, name: sub, version: 1.0.0}\n", "own/values.yaml": defaults + "sub: {size: 2}\n",
+				"own/Chart.yaml": "{apiVersion: v2, name: own, version: 1.0.0, dependencies: [{name: sub, alias: front, version: 1.0.0}]}\n",
+			}),
+			want: []string{"warning custom-without-effect own/values.yaml:4"},
+		},
 		"a wrong patch": {
 			committed: plain, want: []string{"error object-refused plain/patch.yaml:5"},
 			changed: files{

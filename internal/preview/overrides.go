@@ -38,6 +38,10 @@ func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, bef
 	}
 	for _, f := range found {
 		at, _ := values.ParsePath(f.Path) // A finding has a valid path.
+		isMoved := rendered.Origin(before.Defaults, at) >= 0 && rendered.Origin(before.Layers, at) < 0
+		if isMoved { // The change has taken the key from a wrapper chart, and gives it this override instead.
+			continue
+		}
 		if c.mask.Covers(at) || c.mask.Contents.HasWord(f.Message) {
 			f.Message = "the override hides a change of a value that is secret"
 		}

@@ -3,6 +3,8 @@ package preview
 import (
 	"bytes"
 	"cmp"
+	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -11,7 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
@@ -81,7 +85,7 @@ func addObjects(byKind map[string][]writtenObject, file render.File) {
 	}
 }
 
-// place points a warning or an error at the manifest or the patch that has its field with the same value. If none has, it takes
+// place points a warning or an error at the manifest or the patch that has its field with the same value. For a missing field, it takes
 // the first manifest of the object.
 func (m manifestFinder) place(f Finding) Finding {
 	if f.Object == nil || f.File != "" || f.Severity == finding.Info {
@@ -110,12 +114,43 @@ func (m manifestFinder) place(f Finding) Finding {
 			f.IsWritten = true
 		}
 	}
+	if file, line := m.inKustomization(f.Field, value); isSet && !f.IsWritten && file != "" {
+		f.File, f.Line = file, line
+		return f
+	}
 	f.File, f.Line = best.file, best.item.Line
 	if _, parsed, _ := best.doc.Parse(); parsed != nil && len(at) > 0 {
 		line, column := parsed.Position(slices.Concat(best.item.At, at))
 		f.Line, f.Column = max(best.doc.Line+line-1, f.Line), column
 	}
 	return f
+}
+
+// inKustomization returns the place of a scalar that no manifest has: the line of an inline patch or of a JSON patch, or else the
+// app's kustomization. The file is "" for another value, and for an app without Kustomize.
+func (m manifestFinder) inKustomization(field values.Path, value any) (file string, line int) {
+	switch value.(type) {
+	case nil, object, []any:
+		return "", 0
+	}
+	for _, in := range group.Where(m.node.Inputs, func(in *graph.Input) bool { return in.Tool == render.ToolKustomize }) {
+		for _, name := range group.Where(in.Reads.Paths, changeset.IsData) {
+			text, _ := m.node.Side.Tree.ReadFile(name) // The app has been built from it.
+			isKustomization := render.IsKustomization(path.Base(name))
+			if !isKustomization && changeset.IsManifest(text) {
+				continue
+			}
+			for _, key := range []string{"value", field[len(field)-1].Key} {
+				if lines := yamlblock.LinesWith(string(text), key, fmt.Sprint(value)); len(lines) == 1 {
+					return name, lines[0]
+				}
+			}
+			if isKustomization {
+				file = cmp.Or(file, name)
+			}
+		}
+	}
+	return file, 0
 }
 
 // manifestsOf returns the manifests and patches whose name fits an object best, and of those the ones in its namespace if it has any.

@@ -19,7 +19,7 @@ type ChartInput struct {
 	Slots []Slot
 	// Layers parses the values without the chart. It returns a layer for each slot that is not missing, and then the parameters.
 	Layers func() ([]Layer, error)
-	// Release loads the chart, once.
+	// Release loads the chart, once. It also does so for values that Loader.Prepare refuses, so that a check can say which.
 	Release func() (*Release, error)
 }
 
@@ -40,7 +40,7 @@ type skippedFile struct {
 // chartInput describes the chart of a Helm source whose value files have been read.
 func (s *loading) chartInput() *ChartInput {
 	rendering := s.rendering(nil)
-	in := &ChartInput{ReleaseName: rendering.Release, Namespace: rendering.Namespace, Release: s.Release}
+	in := &ChartInput{ReleaseName: rendering.Release, Namespace: rendering.Namespace, Release: s.loadRelease}
 	if s.Chart == "" {
 		in.Folder = path.Clean(s.Path)
 	}

@@ -136,7 +136,7 @@ func (s *loading) doubtStandIns(ctx context.Context, files Chart, failure error)
 	})
 	plain := *s
 	plain.Source = &source
-	release, err := plain.newRelease(files)
+	release, err := prepared(plain.newRelease(files))
 	if err == nil {
 		_, err = release.Chart.Render(ctx, release.Rendering)
 	}

@@ -37,6 +37,9 @@ type Release struct {
 	// AssumesAPIs is true if APIVersions is a guess, so that the cluster may have more.
 	AssumesAPIs bool
 	Warnings    []string
+
+	// refusal is the error of Loader.Prepare.
+	refusal error
 }
 
 // Render renders the chart with the given user-supplied values. It first converts the numbers that Helm parameters set to
@@ -46,7 +49,17 @@ func (r *Release) Render(ctx context.Context, user map[string]any) ([]manifest.T
 }
 
 // Release parses the values and loads the chart, once. It returns nil for a source of another tool.
-func (s *Source) Release() (*Release, error) {
+func (s *Source) Release() (*Release, error) { return prepared(s.loadRelease()) }
+
+// prepared returns the results of loading a release, or the error with which Loader.Prepare has refused it.
+func prepared(release *Release, err error) (*Release, error) {
+	if release != nil && release.refusal != nil {
+		return nil, release.refusal
+	}
+	return release, err
+}
+
+func (s *Source) loadRelease() (*Release, error) {
 	h, isHelm := s.renderer.(*helmSource)
 	if s.Err != nil || !isHelm {
 		return nil, s.Err
@@ -71,7 +84,7 @@ func (h *helmSource) render(ctx context.Context, options Options) ([]chart.Docum
 }
 
 func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Document, error) {
-	release, err := h.release()
+	release, err := prepared(h.release())
 	if err != nil {
 		return nil, err
 	}
@@ -165,10 +178,7 @@ func (s *loading) newRelease(files Chart) (*Release, error) {
 	if s.loader.Prepare == nil {
 		return release, nil
 	}
-	release.Rendering, warning, err = s.loader.Prepare(loaded, release.Rendering)
-	if err != nil {
-		return nil, err
-	}
+	release.Rendering, warning, release.refusal = s.loader.Prepare(loaded, release.Rendering)
 	release.Warnings = append(release.Warnings, warning)
 	return release, nil
 }

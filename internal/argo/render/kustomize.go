@@ -72,6 +72,9 @@ func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.
 		if err != nil {
 			return nil, err
 		}
+		if options.Rewrite != nil {
+			text = options.Rewrite(text)
+		}
 		snapshot.Files[name] = text
 	}
 	objects, err := k.builder.Build(ctx, snapshot, k.dir)

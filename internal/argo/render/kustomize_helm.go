@@ -213,18 +213,16 @@ func (c *inflatedChart) release() (*Release, error) {
 	if err != nil {
 		return nil, err
 	}
+	var refusal error
 	if c.loader.Prepare != nil {
-		rendering, _, err = c.loader.Prepare(loaded, rendering)
-		if err != nil {
-			return nil, err
-		}
+		rendering, _, refusal = c.loader.Prepare(loaded, rendering)
 	}
-	return &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values}, nil
+	return &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values, refusal: refusal}, nil
 }
 
 // render returns the output of helm template.
 func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]byte, error) {
-	release, err := c.release()
+	release, err := prepared(c.release())
 	if err != nil {
 		return nil, err
 	}

@@ -141,6 +141,8 @@ type Options struct {
 	Known []chart.Document
 	// Engine applies to each chart of the source.
 	Engine engine.Options
+	// Rewrite changes each file that is generated for Kustomize, such as the output of a chart. It may be nil.
+	Rewrite func([]byte) []byte
 }
 
 // Render returns the documents of the source. An error that wraps neither ErrUnsupported nor ErrUnavailable means that

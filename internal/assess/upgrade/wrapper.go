@@ -71,7 +71,9 @@ func unknownInWrapper(c *chart.Chart, before, own object, hasTemplates bool) ([]
 		}
 		// The wrapper's own templates may read the key under a condition that holds for another app.
 		isNamedByWrapper := hasTemplates && len(c.FilesWith(".Values."+key.String())) > 0
-		return !slices.ContainsFunc(wrapper.Parts, isMeantFor) || isNamedByWrapper
+		lacksAlias := slices.ContainsFunc(c.Interface().Subcharts, func(sub chart.Interface) bool { return sub.Name == key[0].Key })
+		isForDependency := lacksAlias || slices.ContainsFunc(wrapper.Parts, isMeantFor)
+		return !isForDependency || isNamedByWrapper
 	})
 	return unknownKeys(defaults, own, added), defaults
 }

@@ -41,7 +41,7 @@ func (x *Index) committedPlaces(in Input) map[string][]byte {
 			continue
 		}
 		for _, place := range a.places(a.inWorkTree()) {
-			if !place.takesEdit(in.File) || !slices.Contains(x.uncommitted, place.File) {
+			if place.Obstacle != "" || !slices.Contains(x.uncommitted, place.File) {
 				continue
 			}
 			inHead, isCommitted, errHead := in.Committed(place.File)

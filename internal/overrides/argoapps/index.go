@@ -10,7 +10,6 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -48,6 +47,8 @@ type Index struct {
 	users map[*graph.Declaration][]*App
 	// byPair holds the sources of each Application, also of one that is only assumed to exist.
 	byPair map[*graph.Pair][]*App
+	// charts holds the charts of each listed app by its name, and each entry of helmCharts by its own.
+	charts map[string][]*App
 	// generatorFiles holds the files that the generators of sets read.
 	generatorFiles changeset.Paths
 	// broken holds the Applications and sets that yield no source, so that it is unknown what they read.
@@ -130,6 +131,15 @@ func (x *Index) addAll(pairs []*graph.Pair) {
 			x.add(a)
 		}
 	}
+	x.charts = map[string][]*App{}
+	for _, a := range slices.Concat(x.Apps, ChartsAmong(x.Apps...)) {
+		if charts := ChartsAmong(a); charts != nil {
+			x.charts[a.Name] = charts
+		}
+	}
+	for file, readers := range x.readers {
+		x.readers[file] = x.byEntry(readers, file)
+	}
 	slices.SortStableFunc(x.Apps, func(a, b *App) int { return strings.Compare(a.Name, b.Name) })
 }
 
@@ -185,20 +195,12 @@ func (x *Index) add(a *App) {
 }
 
 func (a *App) addCharts() {
-	charts := a.Input.Charts
-	for i, chart := range charts {
-		switch a.Input.Tool {
+	for i, name := range a.Input.ChartNames(a.Name) {
+		switch chart := a.Input.Charts[i]; a.Input.Tool {
 		case render.ToolHelm:
 			a.chart = chart
 		case render.ToolKustomize:
-			entry := &App{Name: a.Name, Pair: a.Pair, Input: a.Input, index: a.index, reads: a.reads, chart: chart}
-			if len(charts) > 1 {
-				entry.Name += ":" + chart.ReleaseName
-			}
-			if slices.Contains(Names(a.Kustomized), entry.Name) {
-				entry.Name += "-" + strconv.Itoa(i+1)
-			}
-			a.Kustomized = append(a.Kustomized, entry)
+			a.Kustomized = append(a.Kustomized, &App{Name: name, Pair: a.Pair, Input: a.Input, index: a.index, reads: a.reads, chart: chart})
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -194,6 +195,22 @@ func (x *Index) readersOf(file string, kind placeKind) []string {
 	return readers
 }
 
+// byEntry replaces each kustomization among the readers of a file by those of its helmCharts that take values from it.
+func (x *Index) byEntry(readers []string, file string) (names []string) {
+	takesValues := func(entry *App) bool {
+		isSlot := slices.ContainsFunc(entry.chart.Slots, func(s render.Slot) bool { return s.Name == file })
+		return isSlot || file == path.Join(entry.chart.Folder, defaultsFile)
+	}
+	for _, name := range readers {
+		if charts := x.charts[name]; len(charts) > 1 && slices.ContainsFunc(charts, takesValues) {
+			names = append(names, Names(group.Where(charts, takesValues))...)
+		} else {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // mayRead reports whether the manifest of a broken app names a value file, or the chart of a values.yaml.
 func (a *App) mayRead(file string, kind placeKind) bool {
 	n := a.Pair.After
@@ -278,6 +295,19 @@ func placeForNewKey(places []Place, named string) int {
 		}
 	}
 	return best
+}
+
+// FileOfOnly returns the best of some shared places that no apps read but the given ones, or "". A chart's defaults never count.
+func FileOfOnly(places []Place, apps []string) (file string) {
+	for _, p := range places {
+		hasOtherReader := p.UnknownAppsOf != "" || slices.ContainsFunc(p.Apps, func(name string) bool { return !slices.Contains(apps, name) })
+		ranksFirst := file == "" || p.kind == valueFile
+		mayTake := p.IsShared() && p.kind != chartDefaults
+		if mayTake && !hasOtherReader && ranksFirst {
+			file = p.File
+		}
+	}
+	return file
 }
 
 // PlaceForNewKey returns the place that takes a key which no layer sets yet, and reports whether the app has one.

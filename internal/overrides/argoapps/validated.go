@@ -1,9 +1,6 @@
 package argoapps
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 )
@@ -23,12 +20,8 @@ func (s *Stack) Readers(layer Layer) (charts []*App, areAll bool) {
 	x := s.App.index
 	areAll = !x.generatorFiles[layer.File] || layer.Field != ""
 	for _, name := range layer.Place.Apps {
-		i, isListed := slices.BinarySearchFunc(x.Apps, name, func(a *App, name string) int { return strings.Compare(a.Name, name) })
-		if !isListed || len(ChartsAmong(x.Apps[i])) == 0 {
-			areAll = false
-			continue
-		}
-		charts = append(charts, ChartsAmong(x.Apps[i])...)
+		areAll = areAll && x.charts[name] != nil
+		charts = append(charts, x.charts[name]...)
 	}
 	return charts, areAll
 }

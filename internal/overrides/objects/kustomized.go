@@ -2,11 +2,15 @@ package objects
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -66,6 +70,51 @@ func (r *renderedApp) renderKustomized(ctx context.Context) []*renderedApp {
 // agreesAt reports whether two objects have the same value in a field, or both lack it.
 func (t Target) agreesAt(other Target, field merge.Path) bool {
 	return phrase.JSON(merge.At(t.Object.Tree, field)) == phrase.JSON(merge.At(other.Object.Tree, field))
+}
+
+// followsChart reports whether a field of a built object comes from its chart. Kustomize can set it to the value that the chart
+// has too, so the kustomization is built again with another value in the chart's output.
+func (t Target) followsChart(ctx context.Context, inChart Target, field merge.Path) bool {
+	if !t.agreesAt(inChart, field) {
+		return false
+	}
+	other := customedit.ItemEdit{Operation: customedit.Set, Path: field}
+	switch value := merge.At(t.Object.Tree, field).(type) {
+	case nil, merge.Absent, map[string]any, []any:
+		return true
+	case string:
+		other.Value = value + "1"
+	case bool:
+		other.Value = !value
+	default:
+		other.Value = json.Number("1" + strings.TrimPrefix(fmt.Sprint(value), "-"))
+	}
+	rewrite := func(text []byte) []byte { return withEditedObject(text, inChart.Object.ID, other) }
+	documents, _ := t.app.Argo.Input.Render(ctx, render.Options{Rewrite: rewrite}) // An error shows that the value matters.
+	rebuilt := &renderedApp{}
+	rebuilt.output.Texts, _ = helmtemplate.Applied(documents, t.app.input.Namespace)
+	sameKind := rebuilt.objects(func(id manifest.ID) bool { return id.Kind == t.Object.ID.Kind })
+	isPinned := slices.ContainsFunc(sameKind, func(built Target) bool { return built.Object.ID == t.Object.ID && built.agreesAt(t, field) })
+	return !isPinned
+}
+
+// withEditedObject returns the documents of a text with an edit of one object, or the text itself if it lacks that object.
+func withEditedObject(text []byte, id manifest.ID, edit customedit.ItemEdit) []byte {
+	all, _ := manifest.Objects([]manifest.Text{{Content: string(text)}}) // The kustomization has been built from this text.
+	i := slices.IndexFunc(all, func(o manifest.Object) bool { return o.ID.Kind == id.Kind && o.ID.Name == id.Name })
+	if i < 0 {
+		return text
+	}
+	edited, err := edit.Apply(all[i].Tree)
+	if err != nil {
+		return text
+	}
+	all[i].Tree = edited
+	var documents []byte
+	for _, o := range all {
+		documents = fmt.Appendf(documents, "---\n%s\n", phrase.JSON(o.Tree))
+	}
+	return documents
 }
 
 // ofChart returns the same changes of the object as its kustomization's chart renders it. It returns any other object as it is.

@@ -47,6 +47,10 @@ func (f *finder) appOf(ctx context.Context, name string) (string, error) {
 	if errors.Is(err, errNoObject) && !meansObject {
 		return name, nil
 	}
+	if several, isAmbiguous := errors.AsType[SeveralAppsError](err); isAmbiguous {
+		several.advice = "in its place, name" // Not every command has --app.
+		return "", several
+	}
 	return "", err
 }
 

@@ -20,6 +20,16 @@ const maxChoices = 8
 // errNoObject is wrapped if no app renders an object of a name.
 var errNoObject = errors.New("no app renders")
 
+// SeveralAppsError means that several apps render an object of a name.
+type SeveralAppsError struct {
+	object, advice string
+	apps           []string
+}
+
+func (e SeveralAppsError) Error() string {
+	return fmt.Sprintf("%d apps render %s; %s one of %s", len(e.apps), e.object, e.advice, phrase.List(e.apps, maxChoices))
+}
+
 // ambiguous returns the error for a name that fits several objects.
 func ambiguous(text string, found []Target) error {
 	var choices []string
@@ -28,7 +38,7 @@ func ambiguous(text string, found []Target) error {
 		for _, same := range apps {
 			choices = append(choices, phrase.ShellQuote(same[0].app.Name))
 		}
-		return fmt.Errorf("%d apps render %s; add --app with one of %s", len(apps), text, phrase.List(choices, maxChoices))
+		return SeveralAppsError{object: text, apps: choices, advice: "add --app with"}
 	}
 	for _, t := range found {
 		name := t.Name()

@@ -86,7 +86,7 @@ func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error)
 	if value := merge.At(masked, field); !merge.IsAbsent(value) {
 		result.Value = value
 	}
-	if inChart, isOfChart := t.inKustomizedChart(ctx); isOfChart && t.agreesAt(inChart, field) {
+	if inChart, isOfChart := t.inKustomizedChart(ctx); isOfChart && t.followsChart(ctx, inChart, field) {
 		t = inChart
 		result.Template = t.template
 	}

@@ -26,7 +26,8 @@ func (g *Graph) Deployed(pairs []*Pair) []*Pair {
 		case p.Owner != nil: // What a deployed app applies is deployed, and an app in a file of its own counts as a root.
 			isLeftOut[p] = isLeftOut[p.Owner] && (isIgnored || n.File == p.Owner.After.File)
 		case !g.isOutsideGit(p) && changeset.IsData(n.File) && !n.Guessed:
-			isLeftOut[p] = isIgnored || uses().isFragment(n)
+			_, isInOverlay := changeset.Nearest(n.File, func(dir string) bool { return changeset.HasKustomization(g.Work.Tree, dir) })
+			isLeftOut[p] = isIgnored || (isInOverlay && uses().isFragment(n))
 		}
 	}
 	return group.Where(pairs, func(p *Pair) bool { return !isLeftOut[p] })
@@ -89,8 +90,8 @@ func entriesOf(kustomization object, dir string, fields ...string) (paths []stri
 	return paths
 }
 
-// isFragment reports whether a root is a patch, or a base that only works with its overlay. The app or set that builds that
-// overlay is reported as not checked in its place.
+// isFragment reports whether a root below a kustomization is a patch, or a base that only works with its overlay. The app or
+// set that builds that overlay is reported as not checked in its place.
 func (u kustomizeUses) isFragment(n *Node) bool {
 	switch {
 	case n.Tree == nil:
@@ -101,9 +102,7 @@ func (u kustomizeUses) isFragment(n *Node) bool {
 	case u.patches[n.File]:
 		return true
 	}
-	// A patch that is no longer listed often stays in its overlay.
-	_, isInOverlay := changeset.Nearest(n.File, func(dir string) bool { return changeset.HasKustomization(n.Side.Tree, dir) })
-	return isInOverlay && n.isIncomplete()
+	return n.isIncomplete() // A patch that is no longer listed often stays in its overlay.
 }
 
 // isIncomplete reports whether an Application or a set lacks a part without which it deploys nothing.

@@ -94,3 +94,21 @@ func (n *Node) WrittenLine(field values.Path) int {
 	}
 	return 0
 }
+
+// PatchWith returns the Kustomize patch that gives the node the whole of a field, or nil.
+func (n *Node) PatchWith(field values.Path) *Declaration {
+	value, isSet := values.Lookup(n.Tree, field)
+	if !isSet || n.Locate != nil {
+		return nil
+	}
+	for _, in := range n.finder.AllInputs() {
+		for _, part := range slices.Backward(in.Parts) {
+			for _, d := range n.Side.ParseFile(part.Name).Declared {
+				if written, _ := values.Lookup(d.Tree, field); n.Name == d.Name && values.Equal(written, value) {
+					return d
+				}
+			}
+		}
+	}
+	return nil
+}

@@ -156,16 +156,41 @@ func (p *Pair) ListedNames() []string {
 func (p *Pair) SourceNames() (names []string) {
 	inputs := p.Node().Inputs
 	charts := group.Where(inputs, func(in *Input) bool { return in.Tool == render.ToolHelm })
-	for i, in := range inputs {
+	for _, in := range inputs {
 		name := p.Name()
 		isOnlyChart := len(charts) == 1 && charts[0] == in
 		if !isOnlyChart && len(inputs) > 1 {
 			name += ":" + path.Base(cmp.Or(in.Chart, in.Path))
 		}
-		if slices.Contains(names, name) {
-			name += "-" + strconv.Itoa(i+1)
-		}
-		names = append(names, name)
+		names = appendDistinct(names, name)
 	}
 	return names
+}
+
+// ChartNames returns a name for each of the source's Charts. The only chart has the name of the source, and one of several
+// entries of helmCharts adds its release.
+func (in *Input) ChartNames(source string) (names []string) {
+	for _, entry := range in.Charts {
+		name := source
+		if len(in.Charts) > 1 {
+			name += ":" + entry.ReleaseName
+		}
+		names = appendDistinct(names, name)
+	}
+	return names
+}
+
+func (p *Pair) chartNames() (names []string) {
+	for i, name := range p.SourceNames() {
+		names = append(names, p.Node().Inputs[i].ChartNames(name)...)
+	}
+	return names
+}
+
+// appendDistinct appends a name, with its number if the list has that name already.
+func appendDistinct(names []string, name string) []string {
+	if slices.Contains(names, name) {
+		name += "-" + strconv.Itoa(len(names)+1)
+	}
+	return append(names, name)
 }

@@ -62,7 +62,7 @@ func Named(pairs []*Pair, name string) []*Pair {
 	return group.Where(pairs, func(p *Pair) bool {
 		names := slices.Concat(p.ListedNames(), p.SourceNames())
 		if !appname.IsPattern(name) {
-			names = slices.Concat(names, p.Before.Names(), p.After.Names())
+			names = slices.Concat(names, p.Before.Names(), p.After.Names(), p.chartNames())
 		}
 		return fits(names...)
 	})
@@ -90,7 +90,7 @@ func hint(name string, pairs []*Pair) string {
 		if id, isMoved := p.Node().movedID(); isMoved {
 			ofPlatform = append(ofPlatform, id)
 		}
-		if p.Node().App != nil {
+		if p.Node().App != nil && !p.Node().Guessed {
 			listed = append(listed, p.Name())
 		}
 	}

@@ -114,9 +114,13 @@ func (c Chart) fieldOf(name string) inlineField {
 	}
 	at := slices.Concat(graph.PathOf(c.In.Source.Source), inSource)
 	value, _ := values.Lookup(c.Of.Tree, at)
+	file, lineOf := c.Of.File, c.Of.WrittenLine
+	if patch := c.Of.PatchWith(at); patch != nil {
+		file, lineOf = patch.File, patch.Locate
+	}
 	return inlineField{
-		file: c.Of.File, value: value, text: func() []byte { return read(c.Of.File) },
-		lineOf: func(below values.Path) int { return c.Of.WrittenLine(slices.Concat(at, below)) },
+		file: file, value: value, text: func() []byte { return read(file) },
+		lineOf: func(below values.Path) int { return lineOf(slices.Concat(at, below)) },
 	}
 }
 

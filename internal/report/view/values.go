@@ -100,7 +100,7 @@ func (v View) Origin(o origin.Origin) string {
 		case o.Layer == fileLayer:
 			return place
 		case o.Line == 0:
-			return render.FieldName(string(o.Layer)) + ", which " + o.File + " generates"
+			return render.FieldName(string(o.Layer)) + " of an Application that is generated from " + o.File
 		}
 		return render.FieldName(string(o.Layer)) + " in " + place
 	}

@@ -58,7 +58,8 @@ func stepsWithoutPlace(edits *overrides.Edits) []string {
 		lacksPlace := func(a *overrides.EditResult) bool {
 			return a.NoPlace == nil || !slices.ContainsFunc(a.NoPlace.Places, func(p argoapps.Place) bool { return p.File == place.File })
 		}
-		changesFewest := best == nil || len(place.Apps) <= len(best.Apps)
+		isLaterFile := best != nil && len(place.Apps) == len(best.Apps) && place.Field == ""
+		changesFewest := best == nil || len(place.Apps) < len(best.Apps) || isLaterFile
 		if changesFewest && !slices.ContainsFunc(edits.Apps, lacksPlace) {
 			best = &place
 		}

@@ -1,7 +1,8 @@
-// Package yamlblock cuts the lines of one key out of a YAML text, by their indentation.
+// Package yamlblock finds the lines of a key in a YAML text, without parsing it.
 package yamlblock
 
 import (
+	"regexp"
 	"strings"
 )
 
@@ -27,4 +28,18 @@ func At(text string, number int) (line, below string) {
 		}
 	}
 	return line, text[:end]
+}
+
+// LinesWith returns the numbers of the lines on which a key has a scalar, with or without quotes. The text need not be valid YAML.
+func LinesWith(text, key, scalar string) (numbers []int) {
+	pair, err := regexp.Compile(`(^|[\s{,"])` + regexp.QuoteMeta(key) + `"?: +["']?` + regexp.QuoteMeta(scalar) + `["']?\s*($|[,}#])`)
+	if err != nil { // The key or the scalar is not UTF-8.
+		return nil
+	}
+	for i, line := range strings.Split(text, "\n") {
+		if pair.MatchString(line) {
+			numbers = append(numbers, i+1)
+		}
+	}
+	return numbers
 }
