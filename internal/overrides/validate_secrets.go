@@ -77,11 +77,14 @@ var (
 	amongReferences = regexp.MustCompile(`(?i)(ref|keys?)\.[^.]+$`)
 )
 
+// genericLeak is the rule of gitleaks that also matches public IDs.
+const genericLeak = "secret-gitleaks-generic-api-key"
+
 // isLikely reports whether a secret that git has already deserves a warning in every run. Value files are often copies of a
 // chart's, with examples in their comments, and the name of a key alone says little.
 func (c *secretChange) isLikely(f finding.Finding) bool {
 	switch {
-	case strings.Contains(f.Message, ": in a comment: "):
+	case strings.Contains(f.Message, ": in a comment: "), strings.HasPrefix(f.Message, genericLeak):
 		return false
 	case !strings.HasPrefix(f.Message, secret.RuleNamedKey):
 		return true

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
@@ -52,8 +53,8 @@ type description struct {
 	mask *secrets.Masker
 	// unreadKeys holds a finding for each new key that the app's charts do not read.
 	unreadKeys []finding.Finding
-	// triedLayers holds the layers of all charts whose keys were tried.
-	triedLayers []rendered.Layer
+	// kustomizedLayers holds the layers of helmCharts, whose changes are not among the Values.
+	kustomizedLayers []rendered.Layer
 	// synced is what a sync does to the app, and subjects holds what its findings are about, by their index. Neither is masked.
 	synced   assess.Assessment
 	subjects map[int]Subject
@@ -70,7 +71,9 @@ func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *descript
 // charts do not read.
 func (c *description) tryKeys(ctx context.Context) {
 	c.PairAllCharts(func(before, after *rendered.Release) {
-		c.triedLayers = append(c.triedLayers, after.Layers...)
+		if after.In.Tool == render.ToolKustomize {
+			c.kustomizedLayers = append(c.kustomizedLayers, after.Layers...)
+		}
 		c.checkUpgrade(ctx, before, after)
 		if c.checksKeys {
 			c.checkNewKeys(ctx, before, after)

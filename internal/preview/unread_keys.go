@@ -48,7 +48,7 @@ func reportUnreadKeys(descriptions []*description) {
 			isSame := func(f finding.Finding) bool { return f.File == key.File && f.Path == key.Path }
 			mayRead := func(other *description) bool {
 				hasKey := slices.ContainsFunc(other.Values, func(f result.Field) bool { return isAtOrAround(f, key) })
-				hasKey = hasKey || slices.ContainsFunc(other.triedLayers, func(l rendered.Layer) bool { return l.Field == "" && l.File == key.File })
+				hasKey = hasKey || slices.ContainsFunc(other.kustomizedLayers, func(l rendered.Layer) bool { return l.Field == "" && l.File == key.File })
 				return hasKey && other.Result != result.Same && other.File+other.Name != c.File+c.Name && !slices.ContainsFunc(other.unreadKeys, isSame)
 			}
 			if !slices.ContainsFunc(c.Findings, isSame) && !slices.ContainsFunc(descriptions, mayRead) {
