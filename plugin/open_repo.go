@@ -29,7 +29,7 @@ type repoOptions struct {
 	schemaDir  string
 	argo       argoFlags
 	loaded     *offeredCharts // It is shared by the apps of a run.
-	known      *facts.Cluster // It is nil until the first open has read the facts.
+	live       *facts.Cluster // It is nil until the first open, which may ask the cluster.
 }
 
 // purpose says what a command opens a repository for. The zero value is for rendering its apps.
@@ -38,6 +38,8 @@ type purpose struct {
 	names []string
 	// onlyLists is true if the command goes on without the facts of the cluster.
 	onlyLists bool
+	// skipsFacts is true if the command does not read those facts at all.
+	skipsFacts bool
 	// chartOptional, writes and head are as in overrides.Repo.
 	chartOptional, writes bool
 	head                  func() *gitrepo.Repo
@@ -93,8 +95,7 @@ func (o *repoOptions) openForCompletion(ctx context.Context) (overrides.Repo, er
 	quiet := o.withoutWarnings()
 	quiet.charts.offline = true
 	quiet.charts.fetch = false
-	quiet.known = &facts.Cluster{}
-	repo, _, err := quiet.open(ctx, purpose{})
+	repo, _, err := quiet.open(ctx, purpose{skipsFacts: true})
 	return repo, err
 }
 
@@ -123,7 +124,11 @@ func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree,
 	if err != nil {
 		return repo, nil, err
 	}
-	if err := o.loadFacts(ctx, tree); err != nil {
+	var known facts.Cluster
+	if !p.skipsFacts {
+		known, err = o.loadFacts(ctx, tree)
+	}
+	if err != nil {
 		if !p.onlyLists {
 			return repo, nil, err
 		}
@@ -133,27 +138,24 @@ func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree,
 	if err != nil {
 		return repo, nil, err
 	}
-	repo.Cluster = *o.known
+	repo.Cluster = known
 	repo.ChartOptional = p.chartOptional
 	repo.Writes = p.writes
 	repo.Head = p.clone()
 	return repo, apps, nil
 }
 
-// loadFacts sets o.known to the facts about the cluster, such as its Kubernetes version. It reads them from the
-// recording that the repo names. It asks the live cluster only with --wait, because only then is the current context
-// known to be the app's cluster. Call it before the first use of o.helm.
-func (o *repoOptions) loadFacts(ctx context.Context, tree *repotree.Tree) error {
-	if o.known != nil {
-		return nil
+// loadFacts returns the facts about the cluster, such as its Kubernetes version, from the recording that the repo names. They
+// are valid only while the tree is open, since a CRD is read when it is first needed. It asks the live cluster only with --wait,
+// because only then is the current context known to be the app's cluster. Call it before the first use of o.helm.
+func (o *repoOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (facts.Cluster, error) {
+	if o.live == nil {
+		o.live = &facts.Cluster{}
+		if o.has("wait") {
+			*o.live = o.deps().ClusterFacts(ctx, facts.Flags{})
+		}
 	}
-	var live facts.Cluster
-	if o.has("wait") {
-		live = o.deps().ClusterFacts(ctx, facts.Flags{})
-	}
-	known, err := o.readRepoFacts(ctx, live, nil, tree)
-	o.known = &known
-	return err
+	return o.readRepoFacts(ctx, *o.live, nil, tree)
 }
 
 // valuesRepo returns the apps of a values repo with their charts, and without the facts of their cluster.
