@@ -64,7 +64,7 @@ func (o *diffOptions) recordingInBase(repo *source.Repo) namedRecording {
 	return namedRecording{}
 }
 
-// readConfigOf parses a .apl.yaml of the base. A missing file equals an empty one.
+// readConfigOf parses a .apl.yaml of one side. A missing file equals an empty one.
 func readConfigOf(side *source.Side, name string) (*config.Config, error) {
 	text, err := side.Tree.ReadFile(name)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"iter"
 	"path"
 	"regexp"
 	"slices"
@@ -118,22 +117,10 @@ func (c *secretChange) read(name string) fileVersions {
 func (c *secretChange) scan(side *source.Side, name string) (text string, secrets secret.Texts) {
 	data, _ := side.Tree.ReadFile(name) // What cannot be read has no secrets.
 	data = render.AsUTF8(data)
-	for _, object := range documentsIn(name, data) {
+	for _, object := range changeset.DocumentsIn(name, data) {
 		secrets = append(secrets, c.detector.Texts(object)...)
 	}
 	return string(data), secrets
-}
-
-// documentsIn yields the documents of a file that are maps, with their values.
-func documentsIn(name string, text []byte) iter.Seq2[stream.Document, map[string]any] {
-	return func(yield func(stream.Document, map[string]any) bool) {
-		documents := stream.New(name, bytes.NewReader(text), 2*len(text)+1)
-		for doc, err := documents.Next(); err == nil; doc, err = documents.Next() {
-			if object, _ := doc.Decode(); object != nil && !yield(doc, object) {
-				return
-			}
-		}
-	}
 }
 
 // isAcceptedForReader reports whether .apl.yaml accepts a secret of a shared file for one of the file's apps.
@@ -177,7 +164,7 @@ func (v *validator) secretsOutsideLayers(ctx context.Context, entries []preview.
 		if isEnvFile {
 			text = envAsYAML(text)
 		}
-		for doc, object := range documentsIn(name, text) {
+		for doc, object := range changeset.DocumentsIn(name, text) {
 			if !scanned[documentAtLine{name, doc.First()}] {
 				found = append(found, v.secretsOfDocument(name, doc, object)...)
 			}

@@ -68,12 +68,7 @@ func newManifestFinder(c *description) manifestFinder {
 
 // addObjects passes over each document that is no object, such as a JSON patch.
 func addObjects(byKind map[string][]writtenObject, file render.File) {
-	documents := stream.New(file.Name, bytes.NewReader(file.Text), 2*len(file.Text)+1)
-	for doc, err := documents.Next(); err == nil; doc, err = documents.Next() {
-		decoded, _ := doc.Decode()
-		if decoded == nil {
-			continue
-		}
+	for doc, decoded := range changeset.DocumentsIn(file.Name, file.Text) {
 		doc.Text = bytes.Clone(doc.Text)
 		add := func(item stream.Item) error {
 			kind := kube.NestedString(item.Object, "kind")

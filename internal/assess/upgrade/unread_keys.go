@@ -105,7 +105,7 @@ func undefinedKeys(defaults object, value any, at values.Path) (undefined []valu
 	return undefined
 }
 
-// MayGoUnread reports whether it is no mistake if a chart does not read a key. That holds for empty values, the globals, and
+// MayGoUnread reports whether the check for unread keys skips a key. It skips empty values, the globals, and
 // names such as _common or x-base, which usually only hold an anchor.
 func MayGoUnread(key values.Path, value any) bool {
 	name := key[len(key)-1].Key

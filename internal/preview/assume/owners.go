@@ -1,7 +1,6 @@
 package assume
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"path"
@@ -20,7 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 )
 
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
@@ -202,9 +200,7 @@ func (r guesser) isLooseManifest(s *graph.Side, name string, l graph.Ledger) boo
 // settings of Talos, kind and kubeadm have an apiVersion and a kind too.
 func isOfOtherTool(s *graph.Side, name string) bool {
 	text, _ := s.Tree.ReadFile(name) // A file that cannot be read has no documents.
-	documents := stream.New(name, bytes.NewReader(text), 2*len(text)+1)
-	for doc, err := documents.Next(); err == nil; doc, err = documents.Next() {
-		fields, _ := doc.Decode()
+	for _, fields := range changeset.DocumentsIn(name, text) {
 		if len(fields) == 0 || fields["items"] != nil || kube.NestedString(fields, "metadata", "name") != "" {
 			continue
 		}
