@@ -5,7 +5,9 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
@@ -23,13 +25,20 @@ import (
 
 // platformSource is the Source of a values repo. Each app has a managed and a custom file, and the custom file takes every edit.
 type platformSource struct {
-	files inventory.Repo
-	apps  []app.ID
+	files  inventory.Repo
+	apps   []app.ID
+	byName map[string]app.ID
+	// regular holds the result of regularFiles, so that the work tree is listed once for all apps.
+	regular *concurrent.Cache[helm.Major, inventory.Repo]
 }
 
 // NewPlatformSource returns the Source of a values repo that has the given files.
 func NewPlatformSource(files inventory.Repo) Source {
-	return platformSource{files: files, apps: files.Apps()}
+	s := platformSource{files: files, apps: files.Apps(), byName: map[string]app.ID{}, regular: &concurrent.Cache[helm.Major, inventory.Repo]{}}
+	for _, id := range s.apps {
+		s.byName[id.String()] = id
+	}
+	return s
 }
 
 // PlatformFiles returns the files of a values repo, and reports whether this is one. It is for advice about the platform itself.

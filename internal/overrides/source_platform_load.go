@@ -3,20 +3,23 @@ package overrides
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
 // Load implements Source.
-func (platformSource) Load(ctx context.Context, r Repo, ref Ref) (App, error) {
-	files, err := r.regularFiles(ctx)
+func (s platformSource) Load(ctx context.Context, r Repo, ref Ref) (App, error) {
+	files, err := s.regular.Try(r.Helm, func() (inventory.Repo, error) { return r.regularFiles(ctx) })
 	if err != nil {
 		return App{}, err
 	}
@@ -25,12 +28,12 @@ func (platformSource) Load(ctx context.Context, r Repo, ref Ref) (App, error) {
 		return App{}, err
 	}
 	settings.Helm = r.Helm
-	ids, err := files.Select([]string{ref.Name})
+	id, err := s.idOf(ref, files)
 	if err != nil {
 		return App{}, err
 	}
-	files.Read = r.reader(ids[0])
-	parsed, err := withSizeLimit(files).App(ids[0])
+	files.Read = r.reader(id)
+	parsed, err := withSizeLimit(files).App(id)
 	if err != nil {
 		return App{}, err
 	}
@@ -49,6 +52,18 @@ func (platformSource) Load(ctx context.Context, r Repo, ref Ref) (App, error) {
 		return a, nil
 	}
 	return a, err
+}
+
+// idOf returns the app of a name. It parses the paths of all files only if that is not the full name of an app among them.
+func (s platformSource) idOf(ref Ref, files inventory.Repo) (app.ID, error) {
+	if id, isKnown := s.byName[ref.Name]; isKnown && slices.Contains(files.Files, layout.CustomFile(id)) {
+		return id, nil
+	}
+	ids, err := files.Select([]string{ref.Name})
+	if err != nil {
+		return app.ID{}, err
+	}
+	return ids[0], nil
 }
 
 // maxListed limits the size of a value file, in bytes. Tracing every key takes about 100 times that in memory.
