@@ -41,7 +41,6 @@ func (o *offeredCharts) Chart(ctx context.Context, source chart.Source) (*chart.
 	if err := o.open(); err != nil {
 		return nil, err
 	}
-	defer o.flags.command.streams.During(ctx, "fetching charts")()
 	return o.cache.Chart(ctx, source)
 }
 

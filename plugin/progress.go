@@ -183,6 +183,24 @@ func (s Streams) During(ctx context.Context, stage string) (stop func()) {
 	return func() {}
 }
 
+// fetchProgress returns the function that shows a download, or nil without a terminal. It leaves no line behind, since any
+// command can fetch, and may print next.
+func (s Streams) fetchProgress(ctx context.Context) func(stage string) (stop func()) {
+	line, isWrapped := s.ErrOut.(*progressWriter)
+	if !isWrapped || line.width == nil {
+		return nil
+	}
+	return func(stage string) func() {
+		stop := line.during(ctx, finding.Visible(stage))
+		return func() {
+			stop()
+			line.mu.Lock()
+			defer line.mu.Unlock()
+			line.clear()
+		}
+	}
+}
+
 // Quiet clears the progress line. Call it before writing to Out, which may be the same terminal.
 func (s Streams) Quiet() {
 	if line, ok := s.ErrOut.(*progressWriter); ok {

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -68,6 +69,7 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	defer cancel()
 	limitMemory(ctx, env)
 	showHelmWarnings(streams.ErrOut)
+	ctx = fetch.WithRun(ctx, &fetch.Run{Progress: streams.fetchProgress(ctx)})
 
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)

@@ -20,6 +20,7 @@ import (
 //	trees/sha256-<digest>   an unpacked package
 //	trees/files-<digest>    a pull from an OCI registry
 //	refs/<digest>.json      a resolved reference
+//	summaries/              what package render has found in each package
 //	tmp/                    unfinished writes
 type cache struct{ dir string }
 

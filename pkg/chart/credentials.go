@@ -15,6 +15,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/auth"
 	"oras.land/oras-go/v2/registry/remote/credentials"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
@@ -59,7 +60,7 @@ func (h helmConfig) resolveAlias(address string) (string, error) {
 		return "", err
 	}
 	if entry.URL == "" {
-		return "", fmt.Errorf("%w: a dependency names an unknown repository; add it with helm repo add", ErrNotFound)
+		return "", fmt.Errorf("%w: %w", ErrNotFound, fetch.ErrUnknownAlias)
 	}
 	return entry.URL, nil
 }

@@ -27,7 +27,7 @@ func (c *Chart) Incomplete() error {
 	if names == nil {
 		return nil
 	}
-	why := cmp.Or(c.missing, errors.New("run helm dependency build"))
+	why := cmp.Or(c.missing, errors.New("the dependencies were not fetched"))
 	return fmt.Errorf("charts/ is missing %s; %w", strings.Join(names, ", "), why)
 }
 
@@ -82,7 +82,7 @@ func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
 		}
 		sub, err := s.dependency(ctx, l, Source{RepoURL: d.Repository, Chart: d.Name, Revision: versions[i]})
 		if err != nil {
-			return fmt.Errorf("%w; run helm dependency build", err)
+			return err
 		}
 		name := packageName(sub.chart)
 		if hidesPackage(l.Dir(), name) {
@@ -107,13 +107,7 @@ func hidesPackage(dir, name string) bool {
 func (s *Store) dependency(ctx context.Context, parent *Located, source Source) (*Chart, error) {
 	path, local := strings.CutPrefix(source.RepoURL, "file://")
 	if !local {
-		url, err := s.helm.resolveAlias(source.RepoURL)
-		if err != nil {
-			return nil, err
-		}
-		policy := s.trust.WithAlias(source.RepoURL, url)
-		source.RepoURL = url
-		found, err := s.fetch(ctx, reference{Source: source, byHelm: true, trust: policy})
+		found, err := s.locateDependency(ctx, source)
 		if err != nil {
 			return nil, err
 		}
@@ -127,4 +121,15 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 		err = fmt.Errorf("%w: dependency %s has version %s, not %s", ErrUnfit, source.RepoURL, sub.Version(), source.Revision)
 	}
 	return sub, err
+}
+
+// locateDependency makes a dependency from a repository or a registry available on disk.
+func (s *Store) locateDependency(ctx context.Context, source Source) (*Located, error) {
+	url, err := s.helm.resolveAlias(source.RepoURL)
+	if err != nil {
+		return nil, err
+	}
+	policy := s.trust.WithAlias(source.RepoURL, url)
+	source.RepoURL = url
+	return s.fetch(ctx, reference{Source: source, byHelm: true, trust: policy})
 }

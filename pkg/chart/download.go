@@ -13,6 +13,7 @@ import (
 	"oras.land/oras-go/v2/errdef"
 	"oras.land/oras-go/v2/registry/remote/errcode"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
@@ -33,7 +34,7 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t
 
 func bounded(ctx context.Context, policy trust.Policy, client *http.Client, limit int64) transport {
 	return func(request *http.Request) (*http.Response, error) {
-		response, err := client.Do(request.WithContext(ctx))
+		response, err := fetch.Do(ctx, client, request)
 		if err != nil {
 			return nil, err
 		}
@@ -92,7 +93,7 @@ func downloadError(err error, login string) error {
 		}
 		return fmt.Errorf("%w: the server returned %s", ErrUnreachable, status)
 	}
-	safe := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+	safe := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, fetch.ErrSilent)
 	for at := (*url.Error)(nil); errors.As(err, &at); err = at.Err {
 		safe = at.Op != "parse" && !strings.Contains(at.Err.Error(), "Location header")
 	}

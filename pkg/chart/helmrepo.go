@@ -10,7 +10,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/repo"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 )
 
 // maxIndex is the size limit of a Helm repository's index in bytes. Large indexes have about 20 MB.
@@ -37,7 +37,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 		entry.Username = login.Username()
 		entry.Password, _ = login.Password()
 	}
-	index, err := s.indexes.Try(fmt.Sprint(entry.URL, trusted), func() (*repo.IndexFile, error) { return s.readIndex(ctx, source.trust, entry) })
+	index, err := s.readIndex(ctx, source, entry)
 	if err != nil {
 		return resolved{}, err
 	}
@@ -82,20 +82,26 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 	return answer(digest), s.cache.unpack(data, packageTree(digest), true)
 }
 
-func (s *Store) readIndex(ctx context.Context, policy trust.Policy, entry *repo.Entry) (index *repo.IndexFile, err error) {
+// readIndex returns a part of a repository's index that decides the version of a source.
+func (s *Store) readIndex(ctx context.Context, source reference, entry *repo.Entry) (*repo.IndexFile, error) {
 	address, err := repo.ResolveReferenceURL(entry.URL, "index.yaml")
 	if err != nil {
 		return nil, fmt.Errorf("%w: invalid repository URL", ErrUnreachable)
 	}
-	data, err := s.get(ctx, policy, entry, address, "", maxIndex)
+	download := func() ([]byte, error) { return s.get(ctx, source.trust, entry, address, "", maxIndex) }
+	parse := func(data []byte) (index *repo.IndexFile, err error) {
+		err = s.cache.withFile(data, func(file string) error { // Helm reads an index only from a file
+			if index, err = repo.LoadIndexFile(file); err != nil {
+				return fmt.Errorf("%w: %s is not a Helm repository index", ErrUnreachable, redacted(address))
+			}
+			return nil
+		})
+		return index, err
+	}
+	// The entry has a name only if the URL gets the credentials of helm repo add.
+	index, err := fetch.LoadIndex(ctx, address+" "+entry.Name, download, parse)
 	if err != nil {
 		return nil, err
 	}
-	err = s.cache.withFile(data, func(file string) error { // Helm reads an index only from a file
-		if index, err = repo.LoadIndexFile(file); err != nil {
-			return fmt.Errorf("%w: %s is not a Helm repository index", ErrUnreachable, redacted(address))
-		}
-		return nil
-	})
-	return index, err
+	return index.With(source.Chart, source.Revision)
 }

@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -170,7 +171,8 @@ func TestRegistry(t *testing.T) {
 			before := r.pulls
 			locate(t, store(t, cache), tc.source)
 			offline, err := store(t, cache, chart.WithOffline()).Locate(t.Context(), tc.source)
-			if err != nil || (offline.Note() == "") != (tc.source.Revision == digest) {
+			canMove := slices.Contains([]string{"latest", "stable", "1.x", ">=1.0.0"}, tc.source.Revision)
+			if err != nil || (offline.Note() != "") != canMove {
 				t.Errorf("%s: offline: note %q, %v", tc.reason, offline.Note(), err)
 			}
 			if r.pulls > before+1 { // the manifest can be asked for as a blob

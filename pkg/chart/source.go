@@ -6,6 +6,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
@@ -67,6 +68,21 @@ func (s Source) kind() kind {
 		return kindHelm
 	}
 	return kindOCI
+}
+
+// isPinned reports whether the source names one package for good. A git tag does not, since Argo CD follows it when it moves.
+func (s Source) isPinned() bool {
+	isDigest := strings.HasPrefix(s.Revision, "sha256:")
+	return s.kind() != kindGit && (isDigest || fetch.IsExactVersion(s.Revision))
+}
+
+// server identifies what answers for the source: a registry, or one of the repositories of a host.
+func (s Source) server() string {
+	if s.kind() == kindGit || s.kind() == kindHelm {
+		return strings.TrimSuffix(s.RepoURL, "/")
+	}
+	host, _, _ := strings.Cut(strings.TrimPrefix(s.RepoURL, ociScheme), "/")
+	return ociScheme + host
 }
 
 // misnamed reports whether the source has a chart name that its oci:// URL does not end in.

@@ -9,17 +9,13 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"time"
 
 	"helm.sh/helm/v3/pkg/chartutil"
-	"helm.sh/helm/v3/pkg/repo"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
-
-// networkTimeout limits the time to resolve and download one chart.
-const networkTimeout = 5 * time.Minute
 
 // Git fetches remote repos. pkg/gitrepo implements it.
 type Git interface {
@@ -43,8 +39,9 @@ type Store struct {
 	helm    helmConfig
 	trust   trust.Policy
 
-	trees   concurrent.Cache[string, *storedTree]
-	indexes concurrent.Cache[string, *repo.IndexFile]
+	trees concurrent.Cache[string, *storedTree]
+	// run is for a context that has none.
+	run *fetch.Run
 }
 
 // Option configures a Store.
@@ -90,7 +87,7 @@ func WithTrust(policy trust.Policy) Option { return func(s *Store) { s.trust = p
 
 // NewStore returns a Store. It does no I/O.
 func NewStore(options ...Option) *Store {
-	s := &Store{http: withSafeRedirects(&http.Client{}), helm: defaultHelmConfig()}
+	s := &Store{http: withSafeRedirects(&http.Client{}), helm: defaultHelmConfig(), run: &fetch.Run{}}
 	for _, option := range options {
 		option(s)
 	}
@@ -101,10 +98,14 @@ func NewStore(options ...Option) *Store {
 func (s *Store) Local(source Source) bool { return s.folder != nil && source.kind() == kindGit }
 
 // Locate makes a source's chart available on disk. Each Store resolves a branch, tag or range once, and downloads the
-// result unless it is cached. An offline Store uses the last cached resolution.
+// result unless it is cached. An offline Store uses the last cached resolution. As in Argo CD, an exact version of a Helm
+// repository or a registry needs no request once it is cached.
 //
 // The error wraps ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit, and never contains credentials.
 func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err error) {
+	if fetch.IsDependency(ctx) {
+		return s.locateDependency(ctx, source)
+	}
 	if s.at != nil && s.Local(source) {
 		found, err = s.inFolder(ctx, NewFolder(s.at(ctx, source.Revision)), source)
 	} else if s.folder != nil {
@@ -166,7 +167,7 @@ type storedTree struct{ dir, origin, note string }
 func (s *Store) tree(ctx context.Context, source reference) (*storedTree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
-	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL))
+	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL), fetch.IsCacheOnly(ctx))
 	return s.trees.Try(attempt, func() (*storedTree, error) { return s.lookUp(ctx, source, key) })
 }
 
@@ -180,23 +181,14 @@ func (s *Store) lookUp(ctx context.Context, source reference, key string) (*stor
 	if s.cache.dir == "" {
 		return nil, fmt.Errorf("%w: no cache folder to download into", ErrUnreachable)
 	}
-	if s.offline {
+	if s.offline || fetch.IsCacheOnly(ctx) {
 		return s.fromCache(source, key)
 	}
-	ctx, cancel := context.WithTimeout(ctx, networkTimeout)
-	defer cancel()
-	var (
-		r   resolved
-		err error
-	)
-	switch source.kind() {
-	case kindHelm:
-		r, err = s.fromHelm(ctx, source)
-	case kindOCI, kindArtifact:
-		r, err = s.fromRegistry(ctx, source)
-	default:
-		r, err = s.fromGit(ctx, source.Source)
+	if cached, err := s.fromCache(source, key); err == nil && source.isPinned() {
+		return cached, nil
 	}
+	download := func(ctx context.Context) (resolved, error) { return s.download(ctx, source) }
+	r, err := fetch.From(fetch.WithRun(ctx, s.run), source.server(), source.String(), download)
 	if err != nil {
 		return nil, err
 	}
@@ -204,6 +196,17 @@ func (s *Store) lookUp(ctx context.Context, source reference, key string) (*stor
 		return nil, err
 	}
 	return &storedTree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}, nil
+}
+
+func (s *Store) download(ctx context.Context, source reference) (resolved, error) {
+	switch source.kind() {
+	case kindHelm:
+		return s.fromHelm(ctx, source)
+	case kindOCI, kindArtifact:
+		return s.fromRegistry(ctx, source)
+	default:
+		return s.fromGit(ctx, source.Source)
+	}
 }
 
 // fromCache returns the tree that the source last resolved to, or ErrOffline.
@@ -219,7 +222,7 @@ func (s *Store) fromCache(source reference, key string) (*storedTree, error) {
 		return nil, ErrOffline
 	}
 	out := &storedTree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}
-	if !r.Fixed {
+	if !r.Fixed && !source.isPinned() {
 		out.note = fmt.Sprintf("offline: using the cached version of %s: %s", source, r.Origin)
 	}
 	return out, nil

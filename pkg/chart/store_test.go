@@ -234,7 +234,7 @@ func TestFreshness(t *testing.T) {
 func TestHelmRepositoryWithoutDigests(t *testing.T) {
 	r, cache := newHelmRepo(t), t.TempDir()
 	r.publish(t, false, "web", "1.2.0")
-	source := chart.Source{RepoURL: r.URL, Chart: "web", Revision: "1.2.0"}
+	source := chart.Source{RepoURL: r.URL, Chart: "web", Revision: "1.2.x"}
 	for range 2 {
 		if got := locate(t, store(t, cache), source).Name(); got != "web-1.2.0" {
 			t.Errorf("got %s", got)

@@ -1,6 +1,7 @@
 package gitrepo
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,13 +16,13 @@ import (
 	gogit "github.com/go-git/go-git/v5"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 const (
-	fetchTime   = 5 * time.Minute
 	maxFetch    = 1 << 30 // bytes downloaded
 	maxCheckout = 1 << 30 // bytes unpacked
 )
@@ -111,9 +112,10 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	if !remoteURL.MatchString(address) {
 		return errors.New("unsupported URL; use https, http, ssh, git, file or user@host:path")
 	}
-	ctx, stop := context.WithTimeout(ctx, fetchTime)
+	ctx, stop := context.WithTimeout(ctx, fetch.TimeLimit)
 	defer stop()
 	r := newRepo(f.options...)
+	r.stallLimit = cmp.Or(r.stallLimit, fetch.SilenceLimit)
 	if r.git.Run(ctx, "version") != nil { // unusable git, such as the stub on macOS
 		r.git = gitcmd.Git{}
 	}

@@ -185,12 +185,12 @@ func TestHelmCredentials(t *testing.T) {
 		}
 		server.check(t, false, false)
 		for _, inBase := range []bool{false, true} {
-			fixture.Must(loadChart(t, open(t, Options{Dir: dir, Fetch: true}).Work, src))
+			fixture.Must(loadChart(t, open(t, Options{Dir: dir, Fetch: true, Cache: t.TempDir()}).Work, src))
 			server.check(t, true, inBase)
 			commit(t, dir, nil)
 		}
 	}
-	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
+	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true, Cache: t.TempDir()})
 	r.Trust(index.URL)
 	for _, url := range []string{server.URL, index.URL} {
 		fixture.Must(loadChart(t, r.Work, chart.Source{RepoURL: url, Chart: "lib", Revision: "1.0.0"}))
