@@ -5,11 +5,11 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Likelihood is the chance that a source renders Applications or ApplicationSets, judged by the text of its files.
@@ -23,7 +23,7 @@ const (
 )
 
 // words records what a text, or several texts together, have of a declaration.
-type words struct{ group, kind, declaration, unsearched bool }
+type words struct{ Group, Kind, Declaration, Unsearched bool }
 
 var declaration = regexp.MustCompile(`kind["']?\s*:\s*["']?Application(Set)?\b`)
 
@@ -34,31 +34,75 @@ func HasKindField(text []byte) bool { return declaration.Match(text) }
 const appsChart = "argocd-apps"
 
 func wordsOf(text []byte) words {
-	w := words{group: hasGroup(text), kind: bytes.Contains(text, []byte(argocd.Kind))}
-	w.declaration = w.group && w.kind && declaration.Match(text)
+	w := words{Group: hasGroup(text), Kind: bytes.Contains(text, []byte(argocd.Kind))}
+	w.Declaration = w.Group && w.Kind && declaration.Match(text)
 	return w
 }
 
-// hasGroup reports whether a text has Argo's API group. The prefix of an annotation such as a sync wave does not count.
+// hasGroup reports whether a text has Argo's API group. The prefix of an annotation such as a sync wave does not count, and
+// neither does argoproj.io/Application, by which the settings of Argo CD name a kind.
 func hasGroup(text []byte) bool {
 	for {
 		before, after, found := bytes.Cut(text, []byte("argoproj.io"))
-		if !found || !bytes.HasSuffix(before, []byte(".")) {
+		isOtherName := bytes.HasSuffix(before, []byte(".")) || bytes.HasPrefix(after, []byte("/App"))
+		if !found || !isOtherName {
 			return found
 		}
 		text = after
 	}
 }
 
+// literalKind matches the kind of a whole document, and captures it unless a template computes it.
+var literalKind = regexp.MustCompile(`^kind:(?: +["']?(\w+)["']?\s*$)?`)
+
+// wordsOfChartFile is like wordsOf, but leaves out the lines that cannot become part of a declaration: comments, and the fixed
+// text of other objects. So the CRDs and the roles in Argo CD's own chart do not count.
+func wordsOfChartFile(name string, text []byte) words {
+	if wordsOf(text) == (words{}) {
+		return words{}
+	}
+	hasObjects := strings.Contains("/"+name, "/templates/") || strings.Contains("/"+name, "/crds/")
+	var kept []byte
+	for _, document := range dryrun.Split(string(text)) {
+		isOther := hasObjects && isOtherObject(document)
+		for line := range strings.Lines(document) {
+			isComment := strings.HasPrefix(strings.TrimSpace(line), "#")
+			isInert := (isOther || isComment) && !strings.Contains(line, "{{")
+			if !isInert {
+				kept = append(kept, line...)
+			}
+		}
+	}
+	return wordsOf(kept)
+}
+
+// defineAction matches the start of a named template, whose text can end up in any document.
+var defineAction = regexp.MustCompile(`\{\{-?\s*define\b`)
+
+// isOtherObject reports whether a document of a template has a fixed kind that is no Application, set or list.
+func isOtherObject(document string) (hasKind bool) {
+	for line := range strings.Lines(document) {
+		if !strings.HasPrefix(line, "kind:") {
+			continue
+		}
+		kind := literalKind.FindStringSubmatch(line)[1]
+		if kind == "" || strings.HasPrefix(kind, argocd.Kind) || strings.HasSuffix(kind, "List") {
+			return false
+		}
+		hasKind = true
+	}
+	return hasKind && !defineAction.MatchString(document)
+}
+
 func (w words) with(other words) words {
-	return words{w.group || other.group, w.kind || other.kind, w.declaration || other.declaration, w.unsearched || other.unsearched}
+	return words{w.Group || other.Group, w.Kind || other.Kind, w.Declaration || other.Declaration, w.Unsearched || other.Unsearched}
 }
 
 func (w words) likelihood() Likelihood {
 	switch {
-	case w.declaration:
+	case w.Declaration:
 		return Likely
-	case w.unsearched, w.group && w.kind:
+	case w.Unsearched, w.Group && w.Kind:
 		return Possible
 	}
 	return Never
@@ -77,7 +121,7 @@ func DeclaresApps(files fs.FS, dir string) (found bool) {
 	if libraryChart.Match(metadata.Text) {
 		return false
 	}
-	found = dependencyWords(files, metadata).declaration
+	found = slices.ContainsFunc(dependenciesIn(metadata), isAppsChart)
 	_ = fs.WalkDir(files, dir, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
 		if !found && strings.Contains("/"+name, "/templates/") {
 			text, _ := fs.ReadFile(files, name)
@@ -86,43 +130,4 @@ func DeclaresApps(files fs.FS, dir string) (found bool) {
 		return nil
 	})
 	return found
-}
-
-// chartWords returns the words of a chart. It searches each chart once, however many apps use it.
-func (l *Loader) chartWords(c Chart) words {
-	return l.scanned.Get(c.Key, func() words { return scanChart(c, func([]byte) {}) })
-}
-
-// scanChart also passes the text of each file to a function.
-func scanChart(c Chart, visit func(text []byte)) (w words) {
-	for _, folder := range c.Folders {
-		_ = fs.WalkDir(c.Files, folder, func(name string, entry fs.DirEntry, err error) error { // It never fails.
-			if err == nil && (entry.IsDir() || path.Ext(name) == ".md") {
-				return nil
-			}
-			text, err := fs.ReadFile(c.Files, name)
-			visit(text)
-			w = w.with(wordsOf(text))
-			w.unsearched = w.unsearched || err != nil || path.Ext(name) == ".tgz"
-			if name == path.Join(folder, ChartFile) || name == path.Join(folder, "requirements.yaml") {
-				w = w.with(dependencyWords(c.Files, File{name, text}))
-			}
-			return nil
-		})
-	}
-	return w
-}
-
-// dependencyWords accounts for the dependencies of a chart that are not among its files.
-func dependencyWords(files fs.FS, metadata File) (w words) {
-	if !bytes.Contains(metadata.Text, []byte("dependencies")) {
-		return w
-	}
-	tree, _ := values.DecodeObject(metadata.Name, metadata.Text) // Helm reports an invalid file.
-	for _, dependency := range kube.Nested[[]any](tree, "dependencies") {
-		name := kube.NestedString(dependency, "name")
-		_, err := fs.Stat(files, path.Join(path.Dir(metadata.Name), "charts", name))
-		w = w.with(words{declaration: name == appsChart, unsearched: err != nil})
-	}
-	return w
 }

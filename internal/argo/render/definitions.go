@@ -9,7 +9,7 @@ import (
 )
 
 // MayDefine reports whether the files of a source have the words of a CRD for a kind. It neither renders the source nor
-// loads its chart, unless that has a packed subchart.
+// loads its chart, unless a part of that cannot be searched.
 func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	defines := func(text string) bool { return dryrun.MayDefine(text, group, kind) }
 	if s.Err != nil {
@@ -17,10 +17,7 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	}
 	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
 	fileDefines := func(f File) bool { return textDefines(f.Text) }
-	chartDefines := func(c Chart) bool {
-		texts := l.definitions.Get(c.Key, func() map[string][]string { return dryrun.ByGroup(definitionTexts(c)) })
-		return slices.ContainsFunc(texts[group], defines)
-	}
+	chartDefines := func(c Chart) bool { return l.definedKinds(c).Has(group, kind) }
 	switch r := s.renderer.(type) {
 	case *helmSource:
 		return chartDefines(r.files)
@@ -36,19 +33,19 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 
 func hasDefinitionKind(text []byte) bool { return bytes.Contains(text, []byte(dryrun.DefinitionKind)) }
 
-// definitionTexts returns the files of a chart that can have a CRD.
-func definitionTexts(c Chart) (texts []string) {
-	found := scanChart(c, func(text []byte) {
-		if hasDefinitionKind(text) {
-			texts = append(texts, string(text))
+// definedKinds returns the kinds whose CRDs a chart may have.
+func (l *Loader) definedKinds(c Chart) dryrun.Kinds {
+	if found := l.summaryOf(c); !found.Words.Unsearched {
+		return found.Definitions
+	}
+	return l.definitions.Get(c.Key, func() (kinds dryrun.Kinds) {
+		loaded, _, err := c.Load()
+		if err != nil {
+			return nil
 		}
+		for _, text := range loaded.FilesWith(dryrun.DefinitionKind) {
+			kinds.Add(text)
+		}
+		return kinds
 	})
-	if !found.unsearched {
-		return texts
-	}
-	loaded, _, err := c.Load()
-	if err != nil {
-		return nil
-	}
-	return loaded.FilesWith(dryrun.DefinitionKind)
 }

@@ -123,7 +123,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 	if s.checkout.Files != nil {
 		files := s.checkout.Chart()
 		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
-			found = found.with(s.loader.chartWords(files))
+			found = found.with(s.loader.summaryOf(files).Words)
 		}
 		loadOnce := sync.OnceValues(func() (*Release, error) { return s.newRelease(files) })
 		s.renderer = &helmSource{files, loadOnce, s}
@@ -134,7 +134,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 // searchHelmWords searches the values of a Helm source for signs of an Application, such as "kind: Application".
 func (s *loading) searchHelmWords(options *helmOptions) words {
 	found := wordsOf(fmt.Appendf(nil, "%s %s %v", options.Values, options.ValuesObject, options.Parameters))
-	found.declaration = found.declaration || path.Base(s.Chart) == appsChart // That chart exists to declare Applications.
+	found.Declaration = found.Declaration || path.Base(s.Chart) == appsChart // That chart exists to declare Applications.
 	for _, file := range s.ValueFiles {
 		found = found.with(wordsOf(file.Text))
 	}

@@ -86,7 +86,8 @@ func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.
 	}
 	documents := make([]chart.Document, len(objects))
 	for i, text := range objects {
-		documents[i] = chart.Document{Source: k.file, Text: text, Test: helmTest.MatchString(text)}
+		isTest := strings.Contains(text, "helm.sh/hook: test") && helmTest.MatchString(text) // The pattern alone is slow.
+		documents[i] = chart.Document{Source: k.file, Text: text, Test: isTest}
 	}
 	return documents, nil
 }

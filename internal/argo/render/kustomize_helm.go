@@ -140,13 +140,13 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 		c.valueFiles = append(c.valueFiles, file)
 	}
 	w.valueParsers = append(w.valueParsers, c.parseValueFiles)
-	found.declaration = found.declaration || entry.Name == appsChart
+	found.Declaration = found.Declaration || entry.Name == appsChart
 	if checkout.Files == nil {
 		w.Declares = max(w.Declares, found.likelihood())
 		return c
 	}
 	c.files = checkout.Chart()
-	w.Declares = max(w.Declares, found.with(w.loader.chartWords(c.files)).likelihood())
+	w.Declares = max(w.Declares, found.with(w.loader.summaryOf(c.files).Words).likelihood())
 	return c
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -45,6 +46,8 @@ type Checkout struct {
 type Chart struct {
 	// Key is equal for charts with the same files.
 	Key string
+	// Digest identifies a package in all runs, and is a valid file name. It is "" for any other chart.
+	Digest string
 	// Files holds the Folders of the chart and of its file:// dependencies.
 	Files   fs.FS
 	Folders []string
@@ -52,6 +55,8 @@ type Chart struct {
 	Inexact bool
 	// Load also returns a warning about a substitute or a cached result, or "".
 	Load func() (loaded *chart.Chart, warning string, err error)
+	// Dependency returns a dependency from a repository, which can only be searched. It may be nil.
+	Dependency func(chart.Source) (Chart, error)
 }
 
 // Loader loads the sources of Applications. It is safe for concurrent use, and must not be copied.
@@ -70,13 +75,16 @@ type Loader struct {
 	// MayDeclare reports whether the chart of an app is to be searched for Applications, which reads all its files. If it is
 	// nil, all are.
 	MayDeclare func(*argocd.Application) bool
+	// CacheDir is the chart cache, in which the summaries of packages are kept. It may be "".
+	CacheDir string
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 
-	scanned     concurrent.Cache[string, words]               // by the key of a chart
-	chartTexts  concurrent.Cache[string, []byte]              // what Mentions searches of each chart
-	mentioned   concurrent.Cache[[2]string, bool]             // by the key of a chart and a word
-	definitions concurrent.Cache[string, map[string][]string] // the files of each chart that can have a CRD, by API group
+	summaries   concurrent.Cache[string, summary]      // by the key of a chart
+	packages    concurrent.Cache[string, summary]      // by a digest
+	chartTexts  concurrent.Cache[string, []byte]       // what Mentions searches of each chart
+	mentioned   concurrent.Cache[[2]string, bool]      // by the key of a chart and a word
+	definitions concurrent.Cache[string, dryrun.Kinds] // by the key of a chart that has to be loaded for them
 }
 
 // Source is a source of an Application, with the files that it reads.

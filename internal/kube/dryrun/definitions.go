@@ -100,26 +100,26 @@ func MayDefine(text, group, kind string) bool {
 func ByGroup(texts []string) map[string][]string {
 	index := map[string][]string{}
 	for _, text := range texts {
-		for group := range groupsIn(text) {
+		for group := range valuesOf(text, "group") {
 			index[group] = append(index[group], text)
 		}
 	}
 	return index
 }
 
-// groupsIn returns the words for which MayDefine can report true as the group. Some of them can be prose.
-func groupsIn(text string) map[string]bool {
-	groups := map[string]bool{}
+// valuesOf returns the words that hasField can find for a key. Some of them can be prose.
+func valuesOf(text, key string) map[string]bool {
+	words := map[string]bool{}
 	for found := true; found; {
-		_, text, found = strings.Cut(text, "group")
+		_, text, found = strings.Cut(text, key)
 		value := strings.TrimLeft(text, beforeValue)
 		if end := strings.IndexAny(value[:min(len(value), maxGroup+1)], afterValue); end >= 0 {
-			groups[value[:end]] = true
+			words[value[:end]] = true
 		} else if len(value) <= maxGroup {
-			groups[value] = true
+			words[value] = true
 		}
 	}
-	return groups
+	return words
 }
 
 const (

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -27,6 +28,8 @@ type located struct {
 	files *Tree
 	dir   string // Value files are relative to it.
 	note  string // a warning about a substitute or a cached result
+	// digest is that of render.Chart.
+	digest string
 	// inexact is true if the revision was ignored.
 	inexact bool
 	// key identifies the chart in dir, and read loads it. Neither is called for a source of another tool.
@@ -70,9 +73,17 @@ func dependencies(t *Tree, dir string) (urls []string) {
 	return urls
 }
 
+// modeOf returns a suffix for the keys of caches. What one app may take only from the chart cache, another may fetch.
+func modeOf(ctx context.Context) string {
+	if fetch.IsCacheOnly(ctx) {
+		return "-cached"
+	}
+	return ""
+}
+
 // locate finds the folder of a source, once for each side.
 func (s *Side) locate(ctx context.Context, src chart.Source) (*located, error) {
-	return s.located.Try(fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision}), func() (*located, error) {
+	return s.located.Try(fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision, modeOf(ctx)}), func() (*located, error) {
 		found, err := s.find(ctx, src)
 		if err == nil && s == s.repo.Base && s.repo.options.Fetch { // The base vouches for the hosts that its charts name.
 			s.repo.trustDependencies(found.files, found.dir)
@@ -88,7 +99,7 @@ func (s *Side) find(ctx context.Context, src chart.Source) (*located, error) {
 		if err != nil {
 			return nil, r.explain(err, src)
 		}
-		return s.inFolder(found, ".")
+		return s.inFolder(ctx, found, ".")
 	}
 	if !fs.ValidPath(dir) {
 		return nil, fmt.Errorf("path %s: %w", src.Path, errOutside)
@@ -131,7 +142,7 @@ func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*l
 	if err != nil {
 		return nil, err
 	}
-	substitute, err := s.inFolder(found, dir)
+	substitute, err := s.inFolder(ctx, found, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +152,7 @@ func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*l
 }
 
 // inFolder returns a chart of the cache or of --charts. Its files are the repo around it if it lies in the folder dir.
-func (s *Side) inFolder(found *chart.Located, dir string) (*located, error) {
+func (s *Side) inFolder(ctx context.Context, found *chart.Located, dir string) (*located, error) {
 	folder, _ := filepath.Abs(found.Dir()) // on an error, the folder cannot be listed
 	root, inRepo := strings.CutSuffix(folder, filepath.FromSlash("/"+dir))
 	if !inRepo {
@@ -151,14 +162,14 @@ func (s *Side) inFolder(found *chart.Located, dir string) (*located, error) {
 	if err != nil {
 		return nil, err
 	}
-	key := func() string { return folder }
+	key := func() string { return folder + modeOf(ctx) }
 	read := func() (*chart.Chart, error) { return found.LoadFor(s.repo.options.Helm) }
-	return &located{files: t, dir: dir, note: found.Note(), key: key, read: read}, nil
+	return &located{files: t, dir: dir, note: found.Note(), digest: s.repo.digestOf(found), key: key, read: read}, nil
 }
 
 // inTree returns a folder of a tree. Helm reads only from disk, so loading a chart writes out its inputs.
 func (s *Side) inTree(ctx context.Context, t *Tree, dir string) *located {
-	key := func() string { return t.chartKey(dir) }
+	key := func() string { return t.chartKey(dir) + modeOf(ctx) }
 	read := func() (*chart.Chart, error) {
 		if _, err := t.Stat(path.Join(dir, chartFile)); errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("%w in %s: missing %s", chart.ErrNotFound, dir, chartFile)
@@ -178,6 +189,23 @@ func (s *Side) inTree(ctx context.Context, t *Tree, dir string) *located {
 	return &located{files: t, dir: dir, note: t.note, key: key, read: read}
 }
 
+// digestOf returns the name under which the cache has a package, or "" for any other chart.
+func (r *Repo) digestOf(found *chart.Located) string {
+	if filepath.Dir(found.Dir()) != filepath.Join(r.CacheDir(), "trees") {
+		return ""
+	}
+	return filepath.Base(found.Dir())
+}
+
+// dependency returns the files of a chart that another one depends on. It reads none of them.
+func (r *Repo) dependency(ctx context.Context, src chart.Source) (render.Chart, error) {
+	found, err := r.store.Locate(fetch.AsDependency(ctx), src)
+	if err != nil {
+		return render.Chart{}, err
+	}
+	return render.Chart{Key: found.Dir(), Digest: r.digestOf(found), Files: os.DirFS(found.Dir()), Folders: []string{"."}}, nil
+}
+
 // load returns the chart in a folder, and a warning or "". Folders with the same input get the same chart.
 func (r *Repo) load(folder *located) (*chart.Chart, string, error) {
 	c, err := r.loaded.Try(folder.key(), folder.read)
@@ -193,11 +221,14 @@ func (r *Repo) load(folder *located) (*chart.Chart, string, error) {
 // incomplete returns an error if a chart lacks a dependency.
 func incomplete(c *chart.Chart) error {
 	switch err := c.Incomplete(); {
-	case errors.Is(err, chart.ErrOffline): // helm dependency build would not help: its output is usually ignored
+	case errors.Is(err, chart.ErrOffline):
 		cause, _, _ := strings.Cut(err.Error(), ";")
 		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrUnavailable, cause)
 	case err == nil, errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
 		return err
+	case errors.Is(err, chart.ErrNotFound) && !errors.Is(err, fetch.ErrUnknownAlias): // The server has answered.
+		_, cause, _ := strings.Cut(err.Error(), "; ")
+		return fmt.Errorf("a dependency does not exist: %s; correct its name or version in %s", cause, chartFile)
 	default:
 		return fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)
 	}

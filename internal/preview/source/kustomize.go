@@ -8,18 +8,15 @@ import (
 	"net/http"
 	"net/url"
 	"path"
-	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
-const (
-	downloadTime = time.Minute
-	maxDownload  = 32 << 20
-)
+const maxDownload = 32 << 20
 
 // BuildOptions returns the options with which Argo CD runs Kustomize: those of the user, or else those that the files
 // of the side set. A repo can hold several installations, so an option counts if one of them has it.
@@ -54,11 +51,12 @@ func (r *Repo) Configure(major helm.Major, buildOptions *string) error {
 // no credentials but those in the URL.
 func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {
 	repo := r.side.repo
-	if !repo.options.Fetch {
+	if !repo.fetches(ctx) {
 		return nil, fmt.Errorf("%s is %w; pass --fetch", redact.URL(address), ErrUnavailable)
 	}
 	return repo.downloads.Try(address, func() ([]byte, error) {
-		text, err := download(ctx, address)
+		get := func(ctx context.Context) ([]byte, error) { return download(ctx, address) }
+		text, err := fetch.From(ctx, audience(address), redact.URL(address), get)
 		if failed, ok := errors.AsType[*url.Error](err); ok { // It quotes the URL, which can have a token.
 			err = failed.Err
 		}
@@ -79,8 +77,7 @@ func download(ctx context.Context, address string) ([]byte, error) {
 	if err != nil {
 		return nil, errors.New("it is not a valid URL")
 	}
-	client := &http.Client{Timeout: downloadTime, CheckRedirect: trust.CheckRedirect}
-	response, err := client.Do(request)
+	response, err := fetch.Do(ctx, &http.Client{CheckRedirect: trust.CheckRedirect}, request)
 	if err != nil {
 		return nil, err
 	}

@@ -64,7 +64,10 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 			r.content.WriteString(folder.key())
 		}
 		load := func() (*chart.Chart, string, error) { return r.side.repo.load(folder) }
-		return render.Chart{Key: folder.key(), Files: folder.files, Folders: inputs(folder.files, folder.dir), Inexact: folder.inexact, Load: load}
+		return render.Chart{
+			Key: folder.key(), Digest: folder.digest, Files: folder.files, Folders: inputs(folder.files, folder.dir), Inexact: folder.inexact, Load: load,
+			Dependency: func(src chart.Source) (render.Chart, error) { return r.side.repo.dependency(ctx, src) },
+		}
 	}
 	return checkout, nil
 }

@@ -172,13 +172,9 @@ func sameFolder(a, b string) bool {
 // newStore returns a store that takes the revision of a git source for the folder to read it from. It sends
 // credentials only to the hosts that the base names.
 func (r *Repo) newStore() *chart.Store {
-	cache := filepath.Join(r.temp, "cache")
-	if home, err := os.UserCacheDir(); err == nil {
-		cache = filepath.Join(home, "kubectl-apl", "charts")
-	}
 	policy := trust.Only(r.trusts)
 	options := []chart.Option{
-		chart.WithTrust(policy), chart.WithGit(gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))), chart.WithCache(cmp.Or(r.options.Cache, cache)),
+		chart.WithTrust(policy), chart.WithGit(gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))), chart.WithCache(r.CacheDir()),
 		chart.WithFolder(cmp.Or(r.options.Charts, filepath.Join(r.temp, "none"))),
 		chart.WithFolderAt(func(_ context.Context, folder string) string { return folder }),
 	}
@@ -186,6 +182,15 @@ func (r *Repo) newStore() *chart.Store {
 		options = append(options, chart.WithOffline())
 	}
 	return chart.NewStore(options...)
+}
+
+// CacheDir returns the folder of the chart cache.
+func (r *Repo) CacheDir() string {
+	home, err := os.UserCacheDir()
+	if err != nil {
+		return cmp.Or(r.options.Cache, filepath.Join(r.temp, "cache"))
+	}
+	return cmp.Or(r.options.Cache, filepath.Join(home, "kubectl-apl", "charts"))
 }
 
 // Close ends the git processes and removes the temporary files.

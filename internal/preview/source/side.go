@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -56,7 +57,7 @@ func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
 		}
 	}
 	t, err := s.repo.download(ctx, url, revision)
-	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.options.Fetch {
+	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(ctx) {
 		return nil, fmt.Errorf("%s is %w in the clone %s; run git fetch --tags there, or pass --fetch",
 			argo.ShortRevision(revision), ErrUnavailable, local.git.Dir)
 	}
@@ -82,7 +83,7 @@ func (r *Repo) cloneOf(url, revision string) *clone {
 func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error) {
 	src := chart.Source{RepoURL: url, Revision: revision}
 	if _, host, _ := parseURL(url); host == "" {
-		if !r.options.Fetch || !r.trusts(url) {
+		if !r.fetches(ctx) || !r.trusts(url) {
 			return nil, fmt.Errorf("%s is %w: it is not the URL of a server; pass --repo-map URL=DIR", redact.URL(url), ErrUnavailable)
 		}
 		if strings.HasPrefix(url, "/") {
@@ -94,8 +95,14 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 	if err != nil {
 		return nil, r.explain(err, src)
 	}
+	if fetch.IsExactVersion(argo.ShortRevision(revision)) { // Such a tag rarely moves, so its copy is no warning.
+		return r.folder(found.Dir(), "")
+	}
 	return r.folder(found.Dir(), found.Note())
 }
+
+// fetches reports whether the network may be used.
+func (r *Repo) fetches(ctx context.Context) bool { return r.options.Fetch && !fetch.IsCacheOnly(ctx) }
 
 func (r *Repo) folder(dir, note string) (*Tree, error) {
 	return r.folders.Try(dir+"\x00"+note, func() (*Tree, error) {
