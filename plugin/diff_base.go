@@ -69,6 +69,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	p.request.FetchFor = p.request.Apps
 	p.request.Manifests = o.view().ShowsWholeChanges()
 	p.request.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	result, err := o.runPreview(ctx, p.repo, p.request)

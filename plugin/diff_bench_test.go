@@ -260,10 +260,10 @@ func chartOfParts(b *testing.B, valueFile string) string {
 	return r.dir
 }
 
-func addOrigin(b *testing.B, dir, url string) {
-	b.Helper()
-	if out, err := exec.CommandContext(b.Context(), "git", "-C", dir, "remote", "add", "origin", url).CombinedOutput(); err != nil {
-		b.Fatalf("%v: %s", err, out)
+func addOrigin(tb testing.TB, dir, url string) {
+	tb.Helper()
+	if out, err := exec.CommandContext(tb.Context(), "git", "-C", dir, "remote", "add", "origin", url).CombinedOutput(); err != nil {
+		tb.Fatalf("%v: %s", err, out)
 	}
 }
 

@@ -187,7 +187,7 @@ const linesStartBelow = "\nLine numbers count from the next line."
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
 	o.clone = nil // Drop the cached clone: the branch may have moved while the editor was open.
-	repo, err := o.openToRender(ctx, o.forEdit())
+	repo, err := o.openToRender(ctx, o.forEdit(), o.name)
 	if err != nil {
 		return nil, err
 	}

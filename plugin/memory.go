@@ -25,7 +25,7 @@ func limitMemory(ctx context.Context, env Env) {
 	}
 }
 
-// growMemoryLimit raises the soft limit to twice the live heap and stacks after each collection, until ctx is done.
+// growMemoryLimit raises the soft limit to 1.75 times the live heap and stacks after each collection, until ctx is done.
 // Otherwise a run that needs more than the limit would collect continuously, and take quadratic time.
 func growMemoryLimit(ctx context.Context) {
 	if ctx.Err() != nil {
@@ -33,7 +33,8 @@ func growMemoryLimit(ctx context.Context) {
 	}
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/stacks:bytes"}}
 	metrics.Read(live)
-	debug.SetMemoryLimit(max(debug.SetMemoryLimit(-1), 2*int64(live[0].Value.Uint64()+live[1].Value.Uint64())))
+	used := int64(live[0].Value.Uint64() + live[1].Value.Uint64())
+	debug.SetMemoryLimit(max(debug.SetMemoryLimit(-1), used*7/4))
 	runtime.AddCleanup(new(*int), growMemoryLimit, ctx)
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -36,6 +37,8 @@ type repoOptions struct {
 type purpose struct {
 	// names holds arguments that can be apps, patterns, workloads or pods.
 	names []string
+	// fetchFor holds such arguments that the command resolves by itself. Like names, they limit what --fetch gets.
+	fetchFor []string
 	// onlyLists is true if the command goes on without the facts of the cluster.
 	onlyLists bool
 	// skipsFacts is true if the command does not read those facts at all.
@@ -81,8 +84,9 @@ func (o *repoOptions) open(ctx context.Context, p purpose) (overrides.Repo, []st
 
 // openToRender is like open for a command without names. Rendering apps makes much garbage on a small heap, so it also tunes
 // the garbage collector.
-func (o *repoOptions) openToRender(ctx context.Context, p purpose) (overrides.Repo, error) {
+func (o *repoOptions) openToRender(ctx context.Context, p purpose, fetchFor ...string) (overrides.Repo, error) {
 	tuneGCForSmallHeap(o.env)
+	p.fetchFor = fetchFor
 	repo, _, err := o.open(ctx, p)
 	return repo, err
 }
@@ -204,6 +208,10 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 		return repo, nil, err
 	}
 	o.helm = opened.request.Helm
+	opened.request.FetchFor = slices.Concat(p.names, p.fetchFor)
+	if len(o.argo.apps) > 0 {
+		opened.request.FetchFor = o.argo.apps
+	}
 	in := argoapps.Input{Repo: opened.repo, Request: opened.request, Read: tree.Read, File: file}
 	if head := p.clone(); head != nil {
 		in.Committed = head.HeadFile

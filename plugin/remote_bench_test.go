@@ -87,13 +87,6 @@ func newRemoteBench(b *testing.B, apps int, first []string) *remoteBench {
 	return r
 }
 
-func (r *platformRepo) writeAll(tb testing.TB, files map[string]string) {
-	tb.Helper()
-	for name, text := range files {
-		r.write(tb, r.path(name), text)
-	}
-}
-
 func (r *remoteBench) packageOf(a remoteApp) string {
 	return r.forHelm.path(fmt.Sprintf("%s/charts/%s-%s.tgz", a.name, a.chart, a.version))
 }
@@ -187,6 +180,7 @@ func BenchmarkRemote(b *testing.B) {
 	next.Metadata.Version = raised.version
 	r.servers[0].Add(b, next)
 
+	renderAll := sync.OnceValue(func() time.Duration { return r.helmTemplate(b, r.apps...) }) // A sum of 80 runs varies little.
 	twice := func(a remoteApp) []remoteApp { return []remoteApp{a, a} }
 	set := func(a remoteApp) string {
 		return fmt.Sprintf("set resources deployment/%s-cert-manager --limits=memory=5Gi --app %[1]s", a.name)
@@ -195,7 +189,7 @@ func BenchmarkRemote(b *testing.B) {
 	for _, tc := range []struct {
 		name, command, want string
 		staged              map[string]string
-		rendered            []remoteApp
+		rendered            []remoteApp // by Helm, or nil for all
 		bound               float64
 	}{
 		{"Set", set(wrapper), "changes 1 object", nil, twice(wrapper), 4},
@@ -206,15 +200,19 @@ func BenchmarkRemote(b *testing.B) {
 		{"WhyFetch", why + " --fetch", "app-0/values.yaml:4", nil, twice(wrapper), 4},
 		{"Staged", "validate --staged", `\b1 app\b`, edited.files(), twice(wrapper), 4},
 		{"Diff", "diff --base HEAD --fetch --fail-on failed", "cert-manager-2.0.0", raised.files(), twice(wrapper), 6},
-		{"Get", "get", "app-79", nil, r.apps, 0.1},
-		{"StagedReadme", "validate --staged", "Nothing to check", map[string]string{"README.md": "# Our apps\n"}, r.apps, 0.1},
+		{"Get", "get", "app-79", nil, nil, 0.1},
+		{"StagedReadme", "validate --staged", "Nothing to check", map[string]string{"README.md": "# Our apps\n"}, nil, 0.1},
 	} {
 		b.Run(tc.name, func(b *testing.B) {
 			r.stage(b, tc.staged)
 			ours := func() time.Duration { return r.run(b, tc.command, tc.want) }
 			ours() // The raised version is not in the cache yet.
 			r.requests()
-			holdToRatio(b, tc.bound, "x-helm", ours, func() time.Duration { return r.helmTemplate(b, tc.rendered...) })
+			rival := func() time.Duration { return r.helmTemplate(b, tc.rendered...) }
+			if tc.rendered == nil {
+				rival = renderAll
+			}
+			holdToRatio(b, tc.bound, "x-helm", ours, rival)
 			if paths := r.requests(); paths != nil {
 				b.Errorf("the servers got %d requests with a warm cache, such as %s", len(paths), paths[0])
 			}
@@ -226,7 +224,7 @@ func BenchmarkRemote(b *testing.B) {
 			r.cache = b.TempDir()
 			return r.run(b, validateAll, allChecked)
 		}
-		holdToRatio(b, 1, "x-helm", ours, sync.OnceValue(func() time.Duration { return r.helmPull(b) + r.helmTemplate(b, r.apps...) }))
+		holdToRatio(b, 1, "x-helm", ours, sync.OnceValue(func() time.Duration { return r.helmPull(b) + renderAll() }))
 		r.cache = b.TempDir()
 		peak := peakOf(b, r.args(validateAll)) >> 20
 		b.ReportMetric(float64(peak), "peak-MB")
@@ -240,11 +238,23 @@ func BenchmarkRemote(b *testing.B) {
 //
 //bench:bound
 func BenchmarkWorkloadsGrowth(b *testing.B) {
-	listOf := func(apps int) func() time.Duration {
-		r := newRemoteBench(b, apps, nil)
-		last := fmt.Sprintf("deployment/app-%d-", apps-1)
-		r.run(b, "get --workloads --fetch", last)
-		return func() time.Duration { return r.run(b, "get --workloads", last) }
-	}
-	holdToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
+	b.Run("Remote", func(b *testing.B) {
+		listOf := func(apps int) func() time.Duration {
+			r := newRemoteBench(b, apps, nil)
+			last := fmt.Sprintf("deployment/app-%d-", apps-1)
+			r.run(b, "get --workloads --fetch", last)
+			return func() time.Duration { return r.run(b, "get --workloads", last) }
+		}
+		holdToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
+	})
+	b.Run("ValuesRepo", func(b *testing.B) {
+		charts := b.TempDir()
+		if _, err := chartutil.Create("web", charts); err != nil {
+			b.Fatal(err)
+		}
+		listOf := func(apps int) func() time.Duration {
+			return cpuTimer(b, "../bin/kubectl-apl", "get", "--workloads", "--repo", generatedRepo(b, apps, 1).Dir, "--charts", charts)
+		}
+		holdToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
+	})
 }

@@ -3,6 +3,7 @@ package plugin_test
 import (
 	"fmt"
 	"strings"
+	"testing"
 )
 
 // chartForm is a way in which a repository names a remote chart.
@@ -70,4 +71,11 @@ func (a remoteApp) files() map[string]string {
 		files[a.name+"/kustomization.yaml"] = fmt.Sprintf(entry, a.chart, a.version, a.repository, a.name)
 	}
 	return files
+}
+
+func (r *platformRepo) writeAll(tb testing.TB, files map[string]string) {
+	tb.Helper()
+	for name, text := range files {
+		r.write(tb, r.path(name), text)
+	}
 }

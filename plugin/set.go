@@ -103,7 +103,7 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	o.streams.busy(ctx, "finding the keys")
-	repo, err := o.openToRender(ctx, o.forEdit())
+	repo, err := o.openToRender(ctx, o.forEdit(), names...)
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ func (o *valuesOptions) head() *gitrepo.Repo {
 // pushes and waits as the flags say.
 func (o *valuesOptions) finishEarlier(ctx context.Context, apps []string) error {
 	o.clone = nil // The branch may have moved.
-	repo, err := o.openToRender(ctx, o.forEdit())
+	repo, err := o.openToRender(ctx, o.forEdit(), apps...)
 	if err != nil {
 		return err
 	}

@@ -11,8 +11,13 @@ import (
 // Each calls a function for each item, on all cores, and waits. It starts no more calls once ctx is done, and then
 // returns its error.
 func Each[T any](ctx context.Context, items []T, do func(i int, item T)) error {
+	return EachUpTo(ctx, runtime.GOMAXPROCS(0), items, do)
+}
+
+// EachUpTo is like Each with that many calls at once. It is for calls that mostly wait.
+func EachUpTo[T any](ctx context.Context, most int, items []T, do func(i int, item T)) error {
 	var group Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
+	group.SetLimit(most)
 	for i, item := range items {
 		group.Go(func() error {
 			if ctx.Err() == nil {

@@ -128,6 +128,7 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		return nil, err
 	}
 	if request.Write.Push {
+		known.Workers = nil // The repo may be closed before the push.
 		e.Override.shown = newShownEffect(report, options, known)
 	}
 	return report, nil

@@ -37,6 +37,8 @@ type object = map[string]any
 type Request struct {
 	// Apps holds names of Applications, ApplicationSets or releases. If it is empty, all apps are compared.
 	Apps []string
+	// FetchFor holds the names of the apps that the question is about; see graph.FetchScope. If it is empty, all may fetch.
+	FetchFor []string
 	// Cluster holds what is known of the cluster apart from git. If that lacks the version of Argo CD, the report says
 	// where an older one gives another result.
 	Cluster  facts.Cluster
@@ -57,6 +59,8 @@ type Request struct {
 	Ignored func(path string) bool
 	// Worker is the executable that runs Kustomize and Jsonnet; see tools.New.
 	Worker string
+	// Workers holds processes of Worker that are running, and that the caller closes. If it is nil, Run has its own.
+	Workers *tools.Tools
 	// Core is the clone of --helmfile, or nil.
 	Core operator.Core
 	// History returns the git log of the work tree, or nil. The log tells what an override's author saw. History may be nil.
@@ -80,6 +84,9 @@ type Request struct {
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The numbered
 // comments here and in compareSides match the steps in docs/design/architecture.md.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
+	if request.Workers != nil {
+		return runWith(ctx, repo, request, request.Workers)
+	}
 	workers := tools.New(request.Worker)
 	defer workers.Close()
 	return runWith(ctx, repo, request, workers)
@@ -115,9 +122,8 @@ func runWith(ctx context.Context, repo *source.Repo, request Request, workers *t
 // compareSides runs steps 3 to 11 of Run, which depend on the version of Argo CD, and returns the report.
 func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Changes, operated *platform, workers *tools.Tools, request Request) (*result.Report, error) {
 	// 3. Find the roots, and all that they own.
-	apps := graph.New(repo, changed, request.loader(workers), request.optionsWith(operated))
-	base, work := apps.FindForests(ctx)
-	assume.Roots(ctx, apps, base, work)
+	empty := graph.New(repo, changed, request.loader(repo, workers), request.optionsWith(operated))
+	apps, base, work := request.findForests(ctx, empty, request.isComparedUnnamed)
 
 	// 4. Pair the two trees, and guess an app for the changed files that no known app reads.
 	// 5. List the changed files that are still unread.

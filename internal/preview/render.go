@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -17,7 +16,7 @@ import (
 // Apps holds the Applications and sets of a work tree, each after its owner. They render on demand.
 type Apps struct {
 	Pairs   []*graph.Pair
-	workers *tools.Tools
+	Workers *tools.Tools
 }
 
 // FindApps finds the apps of the work tree as Run does. The caller must call Close.
@@ -26,10 +25,9 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 		return nil, err
 	}
 	request.argoCD = request.Cluster.ArgoVersion()
-	found := &Apps{workers: tools.New(request.Worker)}
-	apps := graph.New(repo, changeset.New(repo), request.loader(found.workers), request.options())
-	base, work := apps.FindForests(ctx)
-	assume.Roots(ctx, apps, base, work)
+	found := &Apps{Workers: tools.New(request.Worker)}
+	empty := graph.New(repo, changeset.New(repo), request.loader(repo, found.Workers), request.options())
+	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
 	found.Pairs = currentPairs(ctx, apps, base, work)
 	err := ctx.Err()
 	if err == nil && len(found.Pairs) == 0 {
@@ -43,7 +41,7 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 }
 
 // Close ends the processes that run Kustomize and Jsonnet.
-func (a *Apps) Close() { a.workers.Close() }
+func (a *Apps) Close() { a.Workers.Close() }
 
 func errNoApps(repo *source.Repo) error {
 	return fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
@@ -52,6 +50,7 @@ func errNoApps(repo *source.Repo) error {
 // Render renders the apps of the work tree, and sorts them by name. It assumes no APIs. What cannot be rendered is part of
 // the result, not an error.
 func Render(ctx context.Context, repo *source.Repo, request Request, options export.Options) ([]export.App, error) {
+	request.FetchFor = request.Apps
 	found, err := FindApps(ctx, repo, request)
 	if err != nil {
 		return nil, err

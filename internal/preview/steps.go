@@ -23,10 +23,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-func (r Request) loader(workers *tools.Tools) *render.Loader {
+func (r Request) loader(repo *source.Repo, workers *tools.Tools) *render.Loader {
 	return &render.Loader{
 		ArgoCD: r.argoCD, Helm: r.Helm, KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
-		Kustomize: workers, Jsonnet: workers, Assume: true, MayDeclare: r.MayDeclare,
+		Kustomize: workers, Jsonnet: workers, Assume: true, MayDeclare: r.MayDeclare, CacheDir: repo.CacheDir(),
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
 		},
@@ -45,6 +45,31 @@ func (r Request) optionsWith(operated *platform) graph.Options {
 	options.Outside = operated.withoutInline(options.Outside)
 	options.Operator = operated.actions()
 	return options
+}
+
+// findForests loads the apps of both sides into a copy of an empty graph, and picks their roots. If the network is only for
+// some apps, it starts again for as long as further ones turn out to need it.
+func (r Request) findForests(ctx context.Context, empty *graph.Graph, isNeeded func(*graph.Pair) bool) (apps *graph.Graph, base, work *graph.Forest) {
+	options := empty.Options
+	if empty.Repo.Options().Fetch {
+		options.FetchScope = graph.NewFetchScope(r.FetchFor)
+	}
+	for {
+		apps = graph.New(empty.Repo, empty.Changes, empty.Loader, options)
+		base, work = apps.FindForests(ctx)
+		assume.Roots(ctx, apps, base, work)
+		if options.FetchScope == nil || !options.FetchScope.Widen(apps.PairOwners(ctx, base, work).Current(), isNeeded) {
+			return apps, base, work
+		}
+	}
+}
+
+// isComparedUnnamed reports whether a comparison renders a pair, whatever its name.
+func (r Request) isComparedUnnamed(p *graph.Pair) bool {
+	if r.isNew != nil {
+		return p.After != nil && readsAny(p.After, r.FetchFor)
+	}
+	return len(r.Apps) == 0 && !p.SameInput()
 }
 
 // selectPairs returns all pairs with their interest set, and an entry for each changed file that none of them reads.

@@ -71,12 +71,14 @@ type Finding struct {
 func Validate(ctx context.Context, repo *source.Repo, request Request, selection Selection) (*Validation, error) {
 	request.LongNames = true
 	request.KeysChecked = true // Without an earlier state, no key is new.
+	// An app often has the name of its folder.
+	request.FetchFor = slices.Concat(request.Apps, selection.Paths)
 	isSelected := map[string]bool{}
 	request.isNew = func(p *graph.Pair) bool {
 		isSelected[p.Name()] = selection.has(p, request.Apps)
 		return isSelected[p.Name()]
 	}
-	v := &Validation{Apps: &Apps{workers: tools.New(request.Worker)}}
+	v := &Validation{Apps: &Apps{Workers: tools.New(request.Worker)}}
 	described := map[string]*description{}
 	request.described = func(pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
 		if v.Pairs != nil { // A second comparison is for an older Argo CD.
@@ -88,7 +90,7 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 			described[entryKey(c.App)+c.Application] = c
 		}
 	}
-	report, err := runWith(ctx, repo, request, v.workers)
+	report, err := runWith(ctx, repo, request, v.Workers)
 	if err != nil {
 		v.Close()
 		return nil, err

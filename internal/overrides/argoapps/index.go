@@ -111,6 +111,7 @@ func (x *Index) find(ctx context.Context, replaced map[string][]byte) (_ *Index,
 	if err != nil {
 		return nil, err
 	}
+	index.Request.Workers = index.found.Workers // Kustomize takes longer to start than to build one app.
 	graph.UseLongNames(index.found.Pairs)
 	index.addAll(index.found.Pairs)
 	return index, nil

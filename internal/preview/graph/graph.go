@@ -32,6 +32,8 @@ type Options struct {
 	Operator      OperatorActions
 	// Parsed may be shared with other graphs. If it is nil, the graph has its own.
 	Parsed *ParsedFiles
+	// FetchScope may be nil.
+	FetchScope *FetchScope
 }
 
 // ParsedFiles holds the declarations of files, by their name and content. Both sides share them, so a declaration that has

@@ -26,6 +26,8 @@ type Input struct {
 	Hidden error
 
 	first *firstRender
+	// isCacheOnly is true if the FetchScope has kept the source from the network.
+	isCacheOnly bool
 }
 
 // firstRender is the output of a source, which is computed when it is first asked for.

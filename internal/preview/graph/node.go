@@ -51,7 +51,7 @@ type Node struct {
 	// shortName is set by Pair.shortName, on first use.
 	shortName string
 
-	loading sync.Once
+	loading, loadingSources sync.Once
 	// The fields below are set by load.
 	Inputs []*Input
 	// Broken is why the node yields nothing at all.
@@ -94,7 +94,10 @@ func (s *Side) unknown(n *Node, err error) *Node {
 }
 
 // LeaveEmpty makes a node that has not been loaded one without sources and objects.
-func (n *Node) LeaveEmpty() { n.loading.Do(func() {}) }
+func (n *Node) LeaveEmpty() {
+	n.loading.Do(func() {})
+	n.loadingSources.Do(func() {})
+}
 
 // ID identifies the Application or set in its cluster.
 func (n *Node) ID() string {
@@ -145,16 +148,19 @@ func (n *Node) loadSources(ctx context.Context) {
 	}
 	identity := n.identity()
 	for _, s := range sources {
-		in := &Input{Reads: n.Side.Reader(), namespace: n.App.DestinationNamespace(), first: &firstRender{}}
-		in.Source = n.Side.Graph.Loader.Load(ctx, in.Reads, n.App, n.namespace, s)
+		in := n.loadInput(ctx, s)
 		in.Key = fmt.Sprintln(identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.Reads.Content(), in.Err)
 		n.Inputs = append(n.Inputs, in)
 		n.Assumptions = append(n.Assumptions, assumptionsOf(in.Source)...)
 	}
 }
 
+func (n *Node) loadSourcesOnce(ctx context.Context) {
+	n.loadingSources.Do(func() { n.loadSources(ctx) })
+}
+
 func (n *Node) loadApp(ctx context.Context) {
-	n.loadSources(ctx)
+	n.loadSourcesOnce(ctx)
 	if n.Broken != nil {
 		return
 	}

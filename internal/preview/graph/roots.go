@@ -164,6 +164,7 @@ func Expand(ctx context.Context, level []*Node) {
 				n.Side.trust(url)
 			}
 		}
+		prefetch(ctx, fresh)
 		_ = concurrent.Each(ctx, fresh, func(_ int, n *Node) { n.load(ctx) })
 		level = nil
 		for _, n := range fresh {
