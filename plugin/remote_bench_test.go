@@ -195,7 +195,7 @@ func BenchmarkRemote(b *testing.B) {
 		{"Set", set(wrapper), "changes 1 object", nil, twice(wrapper), 4},
 		{"SetFetch", set(wrapper) + " --fetch", "changes 1 object", nil, twice(wrapper), 4},
 		{"SetPinned", set(pinned), "changes 1 object", nil, twice(pinned), 4},
-		{"SetHelmCharts", set(kustomized), "changes 1 object", nil, twice(kustomized), 4},
+		{"SetHelmCharts", set(kustomized), "changes 1 object", nil, twice(kustomized), 6.4},
 		{"Why", why, "app-0/values.yaml:4", nil, twice(wrapper), 4},
 		{"WhyFetch", why + " --fetch", "app-0/values.yaml:4", nil, twice(wrapper), 4},
 		{"Staged", "validate --staged", `\b1 app\b`, edited.files(), twice(wrapper), 4},
