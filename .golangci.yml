@@ -53,7 +53,7 @@ linters:
             - "!$test"
             - "!**/{internal/platform/valuesrepo,internal/text/plainyaml,pkg/config,pkg/secret,pkg/values}/*.go"
             - "!**/internal/{argo/appset/functions,argo/kustomize/parse,argo/render/directory}.go"
-            - "!**/internal/{helm/engine/functions,limit/yaml,overrides/merge/structure}.go"
+            - "!**/internal/{helm/engine/functions,limit/yaml,overrides/anchors/anchors,overrides/merge/structure}.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}
             - {pkg: k8s.io/apimachinery/pkg/util/yaml, desc: *confined}

@@ -4,8 +4,8 @@ package group
 import "slices"
 
 // By splits a list by a key. Groups and items keep the order in which they first appear.
-func By[T any](list []T, key func(T) string) (groups [][]T) {
-	indexOf := map[string]int{}
+func By[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
+	indexOf := map[K]int{}
 	for _, item := range list {
 		name := key(item)
 		index, isKnown := indexOf[name]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -31,6 +32,10 @@ func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 	after, found := checkValues(ctx, e.After, isEdited)
 	e.After = after
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
+		// A values repo accepts a secret by its path, so there it must not move.
+		if mayStay := isOld[keyOf(f)] || after.Argo != nil; mayStay && isKnownSecret(f, e.before, after) {
+			return true
+		}
 		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
 	})
 	isParsed := after.custom() != nil
@@ -45,6 +50,24 @@ func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 
 func withoutNotes(found []finding.Finding) []finding.Finding {
 	return slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
+}
+
+// isKnownSecret reports whether a finding is about a value whose secrets its file had before the edit, perhaps in another item.
+func isKnownSecret(f finding.Finding, before, after App) bool {
+	if f.Rule != check.RuleSecret || strings.HasPrefix(f.Message, secret.RuleUnscanned) {
+		return false
+	}
+	old, now := before.valuesInFile(f.File), after.valuesInFile(f.File)
+	value, _ := values.Lookup(now, keyIn(f))
+	known := before.Detector.Texts(old)
+	added := slices.DeleteFunc(after.Detector.Texts(now), func(text string) bool { return slices.Contains(known, text) })
+	return known.In(value) && !added.In(value)
+}
+
+// valuesInFile returns the merged values of the app's layers in one file.
+func (a App) valuesInFile(file string) map[string]any {
+	layers := group.Where(a.withDefaults(), func(layer Layer) bool { return layer.File == file })
+	return values.Overlay(file, documentsOf(layers)...).Values
 }
 
 // countsAgain reports whether a finding that the file already had before the edit must be reported again.

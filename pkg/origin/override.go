@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/anchors"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -27,7 +29,8 @@ var ErrNotAbove = errors.New("the custom file cannot replace the managed value")
 
 // Set applies assignments to the app's values as Helm's --set does. It edits the given text of the custom file, and
 // keeps everything else in the file. Changing an item of a managed list copies the whole list, because lists do not
-// merge. Its errors wrap ErrNotAbove, or come from values.Document.Set and values.Revise.
+// merge. A value with an anchor changes with all its aliases. Its errors wrap ErrNotAbove, or come from
+// values.Document.Set and values.Revise.
 func Set(a inventory.App, file string, text []byte, assignments []values.Assignment) (*Override, error) {
 	custom, err := valuesinput.Parse(file, text)
 	if err != nil {
@@ -65,9 +68,13 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 		if !isReached {
 			return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)
 		}
-		out.Text, err = values.Revise(file, text, want)
+		var followers []values.Path
+		out.Text, followers, err = anchors.Revise(file, text, want)
 		if err != nil {
 			return nil, err
+		}
+		for _, follower := range followers {
+			out.Paths = append(out.Paths, itempath.Key(itempath.Of(follower)))
 		}
 	}
 	out.App.Custom, err = valuesinput.Parse(file, out.Text)

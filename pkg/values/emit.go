@@ -37,6 +37,7 @@ func Marshal(v any) ([]byte, error) {
 type emitter struct {
 	out     strings.Builder
 	source  *Document
+	style   indentation
 	midLine bool // the output is in the middle of a line, so skip the next indent
 }
 
@@ -112,10 +113,10 @@ func (e *emitter) entry(key string, v any, source *entry, column int) {
 		e.inline(v, node, column)
 	case isList(v):
 		e.out.WriteByte('\n')
-		e.value(v, node, column) // a list starts at its key's column
+		e.value(v, node, column+e.style.list)
 	default:
 		e.out.WriteByte('\n')
-		e.value(v, node, column+2)
+		e.value(v, node, column+e.style.ofMap())
 	}
 }
 

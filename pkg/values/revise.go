@@ -12,11 +12,14 @@ const maxRevisions = 1000
 // Revise edits the text so that Helm reads the wanted values from it. It changes or adds values in place, and keeps all
 // other bytes, including comments, quotes, order and line endings. Each edit is verified with Helm's parser.
 //
+// A replaced string keeps its quotes, and new lines are indented like the others. A value is changed at its anchor if all its
+// aliases are wanted that way too.
+//
 // A list item that moves or is deleted takes its comments along. If the text ends in a block scalar without a final
 // newline, and a line has to follow it, the scalar gets the indicator "-", so that it keeps its value.
 //
 // Revise returns an *Error if the text is invalid, if a key would have to be removed, or if a value cannot be changed
-// on its own, such as one behind an alias. The error quotes no value.
+// on its own, such as one with an anchor whose aliases are to stay. The error quotes no value.
 func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 	doc, err := Parse(name, text)
 	if err != nil {
@@ -32,13 +35,17 @@ func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 		if Equal(next, want) {
 			next = want // drop the equal copy to save memory
 		}
-		var edited []byte
-		doc, edited = c.apply(doc, string(text), next)
+		obstacle := c.obstacle(doc, line)
+		revised, edited := c.applyAtAnchor(name, text, want)
+		if revised == nil {
+			revised, edited = c.apply(doc, string(text), func(got map[string]any) bool { return Equal(got, next) })
+		}
+		doc = revised
 		if doc == nil {
 			doc, edited = endLastBlock(name, text)
 		}
 		if doc == nil {
-			return nil, errorAt(name, max(line, 1), max(column, 1), "cannot change %s %s; edit the file by hand", c.path, c.obstacle())
+			return nil, errorAt(name, max(line, 1), max(column, 1), "cannot change %s %s; edit the file by hand", c.path, obstacle)
 		}
 		text = edited
 	}
@@ -57,9 +64,14 @@ type change struct {
 	wholeList []any
 }
 
-// obstacle says why a change has no edit.
-func (c change) obstacle() string {
-	if c.arrangement != nil {
+// obstacle says why a change at a line of a document would have no edit.
+func (c change) obstacle(doc *Document, line int) string {
+	switch {
+	case doc.lines == nil && doc.root != nil:
+		return "in a file that is not UTF-8, or whose lines end in neither LF nor CRLF, as with CR alone"
+	case line > 0 && line <= len(doc.lines) && strings.HasPrefix(strings.TrimLeft(doc.lines[line-1], " -"), "? "):
+		return `below a key that is written with "? "`
+	case c.arrangement != nil:
 		return "without affecting other content, such as the comment of an item"
 	}
 	return "without affecting other content"
@@ -158,18 +170,19 @@ func commentWords(doc *Document, except map[int]bool) (out []string) {
 
 // apply returns the first candidate edit that yields the wanted values, keeps the comments and adds no warning. It
 // returns nil if there is none. It clears doc, which the caller must not use again.
-func (c change) apply(doc *Document, text string, want any) (*Document, []byte) {
+func (c change) apply(doc *Document, text string, isWanted func(map[string]any) bool) (*Document, []byte) {
 	if c.gone || doc.lines == nil && doc.root != nil {
 		return nil, nil
 	}
 	body := strings.TrimPrefix(text, "\ufeff")
 	r := &reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n"), deletedLines: map[int]bool{}}
+	r.style = r.indentation()
 	candidates := r.candidates()
 	name, warnings, comments := doc.Name, len(doc.Warnings), commentWords(doc, r.deletedLines)
 	*doc = Document{} // free the nodes, which take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
-		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && Equal(again.Values, want) &&
+		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && isWanted(again.Values) &&
 			slices.Equal(commentWords(again, nil), comments) {
 			return again, []byte(candidate)
 		}

@@ -34,9 +34,9 @@ func (r *reviser) add(at region) {
 	case n.Style&yamlv3.FlowStyle != 0:
 		r.addInline(at)
 	case at.to >= 0:
-		margin := n.Column - 1
-		if n.Kind == yamlv3.MappingNode {
-			margin = n.Content[0].Column - 1
+		margin := n.Content[0].Column - 1
+		if n.Kind == yamlv3.SequenceNode {
+			margin = r.dashMargin(n)
 		}
 		for _, end := range r.ends(at.from, at.to, margin) {
 			r.put(end, end, r.block(margin))
@@ -52,7 +52,7 @@ func (r *reviser) addInline(at region) {
 	if len(n.Content) == 0 && at.to >= 0 && strings.HasPrefix(rest, "{}") {
 		head, margin := strings.TrimRight(r.doc.lines[line][:column], " "), 0
 		if at.key != nil {
-			margin = at.key.Column + 1
+			margin = at.key.Column - 1 + r.style.ofMap()
 		}
 		if head += rest[len("{}"):]; head != "" {
 			head += "\n"

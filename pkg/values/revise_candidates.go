@@ -14,6 +14,7 @@ type reviser struct {
 	change
 	doc   *Document
 	lines []string // the text's lines, with their original line endings
+	style indentation
 	out   []string
 	// deletedLines holds the lines, from 0, of the list items that go with their comments.
 	deletedLines map[int]bool
@@ -101,7 +102,7 @@ func (r *reviser) splice(line, from, to int, text string) {
 
 // block formats the value, with its key or dash, in block style.
 func (r *reviser) block(margin int) string {
-	e := emitter{}
+	e := emitter{style: r.style}
 	if last := r.path[len(r.path)-1]; last.IsIndex {
 		e.list([]any{r.value}, nil, margin)
 	} else {
@@ -130,13 +131,17 @@ func (r *reviser) replace(parent region) {
 		return
 	}
 	rest := r.doc.from(n.Line, n.Column)
+	if behind, hasAnchor := strings.CutPrefix(rest, "&"+n.Anchor+" "); hasAnchor {
+		rest = strings.TrimLeft(behind, " ")
+	}
 	line := n.Line - 1
 	column := len(r.doc.lines[line]) - len(rest)
 	inFlow := parent.value.Style&yamlv3.FlowStyle != 0
-	if own.to >= 0 && collection(r.value) && !inFlow && n.Style&yamlv3.FlowStyle == 0 {
+	staysInline := inFlow || (n.Style&yamlv3.FlowStyle != 0 && len(n.Content) > 0)
+	if own.to >= 0 && collection(r.value) && !staysInline {
 		r.rewrite(parent, own)
 	}
-	for _, text := range inline(r.value) {
+	for _, text := range slices.Concat(quotedLike(n, r.value), inline(r.value)) {
 		if was, ok := r.doc.sourceText(n); ok && strings.HasPrefix(rest, was) {
 			r.splice(line, column, column+len(was), text)
 		}
@@ -191,9 +196,12 @@ func (r *reviser) rewrite(parent, own region) {
 		from = own.key.Line - 1
 	}
 	first, others, _ := strings.Cut(r.block(margin), "\n")
+	if key, value, isEntry := strings.Cut(first, ":"); own.value.Anchor != "" && own.key != nil && isEntry {
+		first = key + ": &" + own.value.Anchor + value
+	}
 	head := r.doc.lines[from]
 	if at := r.comment(from); at >= 0 {
-		first += "  " + head[at:]
+		first += head[len(strings.TrimRight(head[:at], " \t")):]
 	}
 	lead := len(head) - len(r.doc.from(from+1, margin+1))
 	for _, to := range r.ends(from+1, own.to, margin+1) {

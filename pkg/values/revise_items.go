@@ -150,7 +150,7 @@ func (r *reviser) arrangedLines(places []itemLines, margin int) string {
 		}
 		lines[above] = append(lines[above], between...)
 	}
-	var e emitter
+	e := emitter{style: r.style}
 	write := func(old int) {
 		for _, line := range lines[old] {
 			e.out.WriteString(line + "\n")

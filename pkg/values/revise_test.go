@@ -17,7 +17,7 @@ func TestRevise(t *testing.T) {
 		want   string // "" where it is refused
 	}{
 		"Scalar":    {"the value alone changes", "# head\na:\n  b:   1  # why\n", Assignment{Name: "a.b", Value: "2"}, "# head\na:\n  b:   2  # why\n"},
-		"Quoted":    {"quotes go with the value", "a: 'x' # why\n", Assignment{Name: "a", Value: "z"}, "a: z # why\n"},
+		"Quoted":    {"the quotes stay", "a: 'x' # why\n", Assignment{Name: "a", Value: "z"}, "a: 'z' # why\n"},
 		"Text":      {"text that looks like a number is quoted", "a: x\n", Assignment{Name: "a", Value: "1", String: true}, "a: \"1\"\n"},
 		"Empty":     {"a key without a value gets one", "a:\nb: 1\n", Assignment{Name: "a", Value: "x"}, "a: x\nb: 1\n"},
 		"Null":      {"a null takes a default away", "a: 1\n", Assignment{Name: "a", Value: "null"}, "a: null\n"},
@@ -89,8 +89,8 @@ func TestReviseKeepsCommentsWithTheirItems(t *testing.T) {
 		"two in place of one":  {three, "[p, q, s, t]", refused},
 		"insert and change":    {named, "[{name: s}, {name: p, v: 1}, {name: q, v: 3}]", "a:\n  - name: s\n  - name: p # one\n    v: 1\n\n  - name: q\n    v: 3 # two\n"},
 		"delete a map":         {named, "[{name: q, v: 2}]", "a:\n  - name: q\n    v: 2 # two\n"},
-		"an item loses a key":  {named, "[{name: p}, {name: q, v: 2}]", "a:\n  - name: p  # one\n\n  - name: q\n    v: 2 # two\n"},
-		"a flag changes":       {"a:\n- --p=1 # one\n", "[--q, --p=2]", "a:\n- \"--q\"\n- \"--p=2\" # one\n"},
+		"an item loses a key":  {named, "[{name: p}, {name: q, v: 2}]", "a:\n  - name: p # one\n\n  - name: q\n    v: 2 # two\n"},
+		"a flag changes":       {"a:\n- --p=1 # one\n", "[--q, --p=2]", "a:\n- \"--q\"\n- --p=2 # one\n"},
 		"a disabled item":      {"a:\n- p\n# - s\n- q\n- r\n", "[p, r]", "a:\n- p\n# - s\n- r\n"},
 		"a comment apart":      {"a:\n- p\n\n# The rest\n\n- q\n", "[q]", "a:\n\n# The rest\n\n- q\n"},
 		"a dash on its own":    {"a:\n- # one\n  name: p\n-\n  name: q\n", "[{name: q}, {name: p}]", "a:\n-\n  name: q\n- # one\n  name: p\n"},

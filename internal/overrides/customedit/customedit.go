@@ -329,6 +329,9 @@ func (e *editor) set(assignments []values.Assignment) (err error) {
 		text = append(slices.Clip(text), '\n') // Helm 4 adds a final newline before parsing.
 	}
 	result, err := origin.Set(e.App, e.file, text, assignments)
+	if opening := e.openEmptyKeys(err, assignments); opening != nil {
+		result, err = origin.Set(e.App, e.file, text, append(opening, assignments...))
+	}
 	if err != nil {
 		return e.explain(err, assignments)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -31,7 +32,7 @@ func (e *editor) explain(err error, assignments []values.Assignment) error {
 			}
 			doc := a.Managed
 			place := &values.Error{Name: layout.ManagedFile(a.ID)}
-			next := "replace it whole with --set-json"
+			next := "replace it whole with values --set-json"
 			if _, isCustom := values.Lookup(a.Custom.Values, above); isCustom {
 				doc = a.Custom
 				place.Name = e.file
@@ -43,4 +44,28 @@ func (e *editor) explain(err error, assignments []values.Assignment) error {
 		}
 	}
 	return err
+}
+
+// openEmptyKeys returns an assignment of {} for each null that the failed assignments lead through, as in "limits:" with only
+// comments below it. A null that hides a managed value or a default stays, because that value would come back.
+func (e *editor) openEmptyKeys(failure error, assignments []values.Assignment) (opening []values.Assignment) {
+	if failure == nil || e.request.Chart == nil {
+		return nil
+	}
+	a := e.App
+	a.Custom = nil
+	lower, errLower := e.request.Chart.Effective(a.User())
+	custom, err := e.parser.Parse(e.file, e.Text)
+	if errLower != nil || err != nil {
+		return nil
+	}
+	for _, assignment := range assignments {
+		path, _ := values.ParsePath(assignment.Name) // An invalid path is empty.
+		for depth := 1; depth < len(path) && !path[depth].IsIndex; depth++ {
+			if above := path[:depth]; tree.At(custom.Values, above) == nil && tree.IsEmpty(tree.At(lower, above)) {
+				opening = append(opening, values.Assignment{Name: above.Name(), Value: "{}", JSON: true})
+			}
+		}
+	}
+	return opening
 }
