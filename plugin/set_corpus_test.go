@@ -12,6 +12,7 @@ import (
 
 	"github.com/distribution/reference"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
@@ -23,6 +24,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -195,4 +197,49 @@ func TestSetRegistryOnARealPlatform(t *testing.T) {
 	if moved := len(edits.Objects.Moved); moved < 75 || len(isNamed) > 5 {
 		t.Errorf("%d images move, and %d are named", moved, len(isNamed))
 	}
+}
+
+// A new tag for any container is written to one key, and leaves the rest of the image alone. A miss has no key that holds the tag.
+func TestSetImageOnARealPlatform(t *testing.T) {
+	r, run := realPlatform(t)
+	var list objects.ContainerList
+	fixture.Check(t, json.Unmarshal([]byte(run(plugin.ExitDone, "get", "--workloads", "-o", "json")), &list))
+	git := gittest.Repo{Dir: r.dir}
+	for _, c := range list.Items {
+		before, isImage := workload.ParseImage(renderedImage(t, r, c))
+		if !isImage || before.Tag == "" { // An operator or a webhook chooses it.
+			continue
+		}
+		tag := before.Tag + "1"
+		if at := regexp.MustCompile(`\d+\.\d+(\.\d+)?`).FindStringIndex(before.Tag); at != nil {
+			tag = before.Tag[:at[1]-1] + "77" + before.Tag[at[1]:]
+		}
+		image := before.Name + ":" + tag
+		code, out, _ := runMain(t, "set", "image", c.Workload, c.Container+"="+image, "--app", c.App, "--write", "--no-commit", "--repo", r.dir, "--charts", r.charts)
+		added := git.Git(t, "diff", "-U0")
+		switch {
+		case code != plugin.ExitDone && strings.Contains(out, "no key was found"):
+			t.Errorf("%s %s %s:\n%s", c.App, c.Workload, c.Container, out)
+		case code != plugin.ExitDone:
+			t.Logf("missed: %s %s %s: %.300s", c.App, c.Workload, c.Container, strings.Join(strings.Fields(out), " "))
+		case renderedImage(t, r, c) != image, strings.Contains(added, before.Name) && !strings.Contains(added, image):
+			t.Errorf("%s %s %s has %s after\n%s", c.App, c.Workload, c.Container, renderedImage(t, r, c), added)
+		default:
+			t.Logf("changed: %s %s %s", c.App, c.Workload, c.Container)
+		}
+		git.Git(t, "checkout", "-q", ".")
+		git.Git(t, "clean", "-qf")
+	}
+}
+
+func renderedImage(t *testing.T, r *platformRepo, c objects.ListedContainer) string {
+	t.Helper()
+	isCRD := func(text manifest.Text) bool { return assess.OnlyCRDs(text.Content) }
+	for _, o := range fixture.Must(manifest.Objects(slices.DeleteFunc(renderApp(t, r, c.App, helm.V3), isCRD))) {
+		if layout, hasPods := workload.LayoutOf(o, ""); hasPods && workload.NameOf(o.ID) == c.Workload {
+			image, _ := tree.At(o.Tree, layout.ContainerField(c.Container, tree.Path("image"))).(string)
+			return image
+		}
+	}
+	return ""
 }

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -153,4 +154,30 @@ func inSpec(below string) values.Path { return dotted("spec." + below) }
 func valueAt(fields map[string]any, at values.Path) any {
 	value, _ := values.Lookup(fields, at)
 	return value
+}
+
+// HasPodSettings reports whether a custom resource of an unknown kind has fields that its operator is likely to pass on to pods.
+func HasPodSettings(o manifest.Object) bool {
+	isCustom := strings.Contains(o.ID.Group, ".") && !strings.HasSuffix(o.ID.Group, ".k8s.io")
+	declaresApps := o.ID.Group == "argoproj.io" && strings.HasPrefix(o.ID.Kind, "App")
+	return isCustom && !declaresApps && !Is(o.ID) && hasPodField(o.Tree["spec"])
+}
+
+func hasPodField(value any) bool {
+	items, _ := value.([]any)
+	fields, _ := value.(map[string]any)
+	for name, field := range fields {
+		switch name {
+		case "rules": // A policy only talks about pods.
+		case "containers", "tolerations", "nodeSelector", "affinity", "podTemplate", "replicas", "image":
+			return true
+		case "limits", "requests":
+			if amounts := kube.NestedMap(field); amounts["cpu"] != nil || amounts["memory"] != nil {
+				return true
+			}
+		default:
+			items = append(items, field)
+		}
+	}
+	return slices.ContainsFunc(items, hasPodField)
 }

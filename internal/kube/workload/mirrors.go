@@ -125,6 +125,9 @@ func (ms Mirrors) Move(image string) string {
 	if slices.ContainsFunc(ms, func(m mirror) bool { return isBelow(named, m.to) && len(m.to) >= longest }) {
 		return image
 	}
+	if usual := withUsualHost(image); longest == 0 && usual != image && ms.Move(usual) != usual {
+		return ms.Move(usual)
+	}
 	return moved
 }
 

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
@@ -43,6 +44,8 @@ type Flags struct {
 type edit struct {
 	container string // It is "" unless the argument names one.
 	apply     func(place)
+	// variable is the name of a variable that gets a literal value, or is removed.
+	variable string
 	// mirror is set in place of apply by set registry, which changes no fixed field.
 	mirror *mirror
 }
@@ -217,10 +220,11 @@ func parseVariables(arguments []string, flags Flags) (edits []edit, err error) {
 		} else {
 			add(name, nil)
 		}
+		edits[len(edits)-1].variable = name
 	}
 	for _, text := range flags.FromSecret {
-		name, reference, _ := strings.Cut(text, "=")
-		secret, key, _ := strings.Cut(reference, "/")
+		name, from, _ := strings.Cut(text, "=")
+		secret, key, _ := strings.Cut(from, "/")
 		problems := slices.Concat(validation.IsEnvVarName(name), validation.IsDNS1123Subdomain(secret), validation.IsConfigMapKey(key))
 		if len(problems) > 0 {
 			return nil, errors.New("--from-secret takes NAME=SECRET/KEY, as in DB_PASSWORD=wiki-login/password")
@@ -241,11 +245,18 @@ func cutEntry(text string) (key, value string, hasValue bool) {
 
 func parseImages(arguments []string, _ Flags) (edits []edit, err error) {
 	for _, text := range arguments {
-		container, reference, _ := strings.Cut(text, "=")
-		if container == "" || reference == "" || strings.ContainsAny(reference, " \t\n") {
+		container, image, _ := strings.Cut(text, "=")
+		if container == "" || image == "" || strings.ContainsAny(image, " \t\n") {
 			return nil, errors.New("expected CONTAINER=IMAGE, as in wiki=registry.example.com/wiki:2.1")
 		}
-		edits = append(edits, edit{container: container, apply: func(p place) { p.put(reference) }})
+		if _, err := reference.ParseNormalizedNamed(image); err != nil { // The text is not quoted, because a URL can hold a password.
+			return nil, errors.New("the image's name is invalid; write [HOST/]NAME[:TAG][@DIGEST], with a name in lower case, and only letters, digits, _, . and - in the tag")
+		}
+		edits = append(edits, edit{container: container, apply: func(p place) {
+			if p.get() != WithDockerHub(image) {
+				p.put(image)
+			}
+		}})
 	}
 	return edits, nil
 }

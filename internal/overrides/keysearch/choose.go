@@ -102,7 +102,7 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 		}
 		isGuarded := g.isSetBy(o) && errors.Is(err, chart.ErrRender)
 		if isGuarded || (miss.Key == nil && g.explainsMiss(o, err)) {
-			miss.Key = o.steps[0].place
+			miss.Key = o.steps[0].shownKey()
 			miss.Err = err
 		}
 		if isGuarded { // The chart guards this field, so no other key may go around that.

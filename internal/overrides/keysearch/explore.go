@@ -15,6 +15,7 @@ func (s *search) explore(ctx context.Context) {
 		s.addProbes(g, s.routesByTemplate(g))
 	}
 	s.test(ctx, s.goals)
+	s.markRound(ctx, s.goals, (*goal).hiddenRegistries)
 
 	unsolved := s.open(func(g *goal) bool { return lacksGoodOption(g) && g.guardedSources() == nil })
 	for _, g := range unsolved {

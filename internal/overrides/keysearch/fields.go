@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/reads"
@@ -167,6 +168,9 @@ func (g *goal) isWantedValue(rendered any) bool {
 	wanted := g.After
 	if isItem(g.Path) {
 		return hasFields(rendered, wanted)
+	}
+	if image, isText := wanted.(string); isText && g.isImage() && rendered == workload.WithDockerHub(image) {
+		return rendered != g.Before
 	}
 	// A quantity means the same as a number and as a string, as in cpu: 1 and cpu: "1".
 	areQuantities := kube.BothQuantities(itempath.Key(lastKeys(g.Path)), rendered, wanted)

@@ -129,6 +129,14 @@ func (s *search) markEdit(root map[string]any, g *goal, r route, mark any) (cust
 // placeholderMarker stands in for a marker that has not been chosen yet.
 const placeholderMarker = "marker"
 
+// shownKey returns the place of the probe's marker for a message. A marker that is a new entry is no key that a user knows.
+func (p *probe) shownKey() merge.Path {
+	if last := len(p.place) - 1; last >= len(p.valuesPath) && p.place[last].Key == placeholderMarker {
+		return p.place[:last]
+	}
+	return p.place
+}
+
 // addProbes adds a probe to the goal for each route that can make its change, and returns the new probes.
 func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 	for _, r := range routes {
@@ -175,7 +183,7 @@ func (s *search) probeFor(g *goal, r route) (*probe, bool) {
 // marker at the same place get the same mark.
 func (s *search) sharedMark(g *goal, r route, markerEdit customedit.ItemEdit) *mark {
 	change := g.markerChange(placeholderMarker)
-	id := fmt.Sprint(itempath.String(markerEdit.Path), markerEdit.Operation, change.After)
+	id := fmt.Sprint(itempath.String(markerEdit.Path), markerEdit.Operation, change.After, r.shape == asObjectEntries)
 	if r.shape.isOfTexts() {
 		id = "texts of " + itempath.String(r.valuesPath) + fmt.Sprint(r.shape)
 	}

@@ -23,6 +23,8 @@ type option struct {
 	replacesBlock bool
 	// oddness rates how unlike their present values the new values of its keys are, if each key holds a piece of the field.
 	oddness int
+	// isRespelt is true if it gives the wanted image with the host of Docker Hub.
+	isRespelt bool
 	// isUntested is true if no marker has shown that it works.
 	isUntested bool
 }
@@ -145,7 +147,7 @@ func (g *goal) rank(o option) []int {
 		const behindTested = 1
 		return []int{g.tierOf(o), behindTested, oneIf(!first.isRead), -affinity(first.valuesPath, g.object.Name)}
 	}
-	byEffect := []int{g.tierOf(o), 0, o.sideEffects, -o.goalsReached, oneIf(o.replacesBlock), len(o.steps), o.oddness}
+	byEffect := []int{g.tierOf(o), 0, oneIf(o.isRespelt), o.sideEffects, -o.goalsReached, oneIf(o.replacesBlock), oneIf(!g.movesRegistry(o)), len(o.steps), o.oddness}
 	byKey := []int{oneIf(!g.fitsByName(first.valuesPath, first.depth)), oneIf(!first.isInUse)}
 	return slices.Concat(byEffect, first.distance(), byKey)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -16,6 +17,8 @@ import (
 type pattern struct {
 	literals []string
 	keys     []*probe
+	// allows limits the texts of changed keys. It may be nil.
+	allows spanTest
 }
 
 // patternOf reads the pattern from a line that has markers.
@@ -93,9 +96,16 @@ func (g *goal) optionsForLine(marked pattern, before, after string) (options []o
 		patterns = append(patterns, marked.without(slices.Delete(slices.Clone(unused), i, i+1)...))
 	}
 	for _, p := range patterns {
+		p.allows = g.keepsPartsOf(before, after)
 		o := g.optionFor(p, now, after)
 		isRoundabout := options != nil && len(o.steps) > len(options[0].steps)
 		if o.steps != nil && !isRoundabout {
+			options = append(options, o)
+		}
+	}
+	if withHost := workload.WithDockerHub(after); g.isImage() && withHost != after && len(present.keys) > 1 {
+		for _, o := range g.optionsForLine(marked, before, withHost) { // The chart may always print its registry.
+			o.isRespelt = true
 			options = append(options, o)
 		}
 	}
@@ -159,9 +169,9 @@ func (p pattern) gives(line string) bool {
 // without returns the pattern without the keys at some indexes, which are in order. A key takes its separator along: the slash
 // behind a registry, or the character before a tag or a digest.
 func (p pattern) without(indexes ...int) pattern {
-	p = pattern{literals: slices.Clone(p.literals), keys: slices.Clone(p.keys)}
+	p = pattern{literals: slices.Clone(p.literals), keys: slices.Clone(p.keys), allows: p.allows}
 	for _, i := range slices.Backward(indexes) {
-		before := p.literals[i]
+		before := strings.TrimSuffix(p.literals[i], "sha256:")
 		after, hadSlash := strings.CutPrefix(p.literals[i+1], "/")
 		if last := len(before) - 1; !hadSlash && last >= 0 && strings.Contains(":@-", before[last:]) {
 			before = before[:last]
@@ -200,7 +210,10 @@ func (p pattern) split(line string, now []string) []string {
 	if len(p.keys) < 2 {
 		return nil
 	}
-	for _, i := range []int{len(p.keys) - 1, 0} {
+	for _, i := range []int{len(p.keys) - 1, 0, len(p.keys) - 2} { // The last of these can be a tag before a digest.
+		if p.allows != nil && !p.mayLack(i, now[i]) {
+			continue
+		}
 		if parts := p.without(i).match(line, slices.Delete(slices.Clone(now), i, i+1)); parts != nil {
 			return slices.Insert(parts, i, "")
 		}
@@ -228,7 +241,9 @@ func (p pattern) match(line string, now []string) (best []string) {
 				extend(unchanged, append(parts, now[i]), cost)
 			}
 			for end := 1; end <= len(rest); end++ {
-				if strings.HasPrefix(rest[end:], p.literals[i+1]) {
+				start := len(line) - len(rest)
+				isAllowed := p.allows == nil || p.allows(p.keys[i], now[i], start, start+end)
+				if isAllowed && strings.HasPrefix(rest[end:], p.literals[i+1]) {
 					extend(rest[end:], append(parts, rest[:end]), cost+distance(now[i], rest[:end]))
 				}
 			}

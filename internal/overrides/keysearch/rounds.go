@@ -14,9 +14,9 @@ import (
 )
 
 // markRound tests which keys reach the goals, by rendering the chart with markers. probesOf chooses the probes for each goal.
-// A key can have only one shape in a render, so the probes are split into at most three batches.
+// A key can have only one shape in a render, so the probes are split into at most four batches.
 func (s *search) markRound(ctx context.Context, goals []*goal, probesOf func(*goal) []*probe) {
-	var batches [3][]*probe
+	var batches [4][]*probe
 	seen := map[*mark]bool{}
 	shapes := map[string][]shape{}
 	for _, g := range goals {
@@ -117,6 +117,9 @@ func (s *search) renderMarks(ctx context.Context, probes []*probe) error {
 				outsideGoals := occurrences[step.mark] - goalsReached[step.mark]
 				o.sideEffects += max(outsideGoals, 0)
 				o.goalsReached = max(o.goalsReached, goalsReached[step.mark])
+			}
+			if g.movesRegistry(o) {
+				o.sideEffects = 0
 			}
 			o.replacesBlock = g.replacesBlock(o, out)
 			g.options = append(g.options, o)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -21,6 +22,8 @@ const (
 	asInObject shape = iota
 	// asEntries is a map with an entry for each named item of a list, such as a variable.
 	asEntries
+	// asObjectEntries is the same, but each entry has all fields of its item apart from the name, as in A: {value: x}.
+	asObjectEntries
 	// asYAML is a string that holds the part as YAML.
 	asYAML
 	// asLines is a string whose lines are among those of the field.
@@ -44,21 +47,37 @@ type route struct {
 // distance rates how far the route's key is from the field. A lower result is nearer.
 func (r route) distance() []int { return []int{-r.depth, r.guards} }
 
-// presentShape guesses the shape of a key from its current value. The result has exactly one shape.
+// presentShape guesses the shape of a key from its current value.
 // For the wanted field env[name=A].value and the key extraEnv, field is "env" and rest is [name=A].value.
 func presentShape(present any, field string, rest merge.Path) []shape {
 	_, isText := present.(string)
-	_, isMap := present.(map[string]any)
+	entries, isMap := present.(map[string]any)
 	isList := len(rest) > 0 && isItem(rest[:1])
 	switch {
 	case len(rest) == 0 && isText && state.IsMergeable(present):
 		return []shape{asLines}
 	case isMap && isList && field == "env":
-		return []shape{asEntries}
+		return shapesOfEntries(entries, rest[0])
 	case isText && len(rest) > 0:
 		return []shape{asYAML}
 	}
 	return []shape{asInObject}
+}
+
+// shapesOfEntries returns the shape that a map of variables has for an item, or else for the others.
+func shapesOfEntries(entries map[string]any, item merge.Step) []shape {
+	hasValueField := func(entry any) bool { return kube.NestedMap(entry)["value"] != nil }
+	examples := slices.Collect(maps.Values(entries))
+	if len(item.Item) == 1 && entries[item.Item[0].Value] != nil {
+		examples = []any{entries[item.Item[0].Value]}
+	}
+	switch {
+	case len(examples) == 0, slices.ContainsFunc(examples, isScalar):
+		return []shape{asEntries}
+	case slices.ContainsFunc(examples, hasValueField):
+		return []shape{asObjectEntries}
+	}
+	return []shape{asEntries, asObjectEntries} // An entry with valueFrom is the same in both.
 }
 
 // otherShapes returns all shapes in which an empty key is worth trying. An empty default says little about the shape: many
@@ -67,8 +86,10 @@ func otherShapes(present any, field string, rest merge.Path) []shape {
 	switch {
 	case !isEmpty(present), len(rest) == 0:
 		return nil
+	case field == "env" && kube.NestedMap(present) != nil: // A template that ranges over a map can take a list by accident.
+		return []shape{asObjectEntries, asInObject, asYAML}
 	case field == "env":
-		return []shape{asInObject, asEntries, asYAML}
+		return []shape{asInObject, asEntries, asYAML, asObjectEntries}
 	}
 	return []shape{asInObject, asYAML}
 }
@@ -86,8 +107,8 @@ func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c merge
 		return editLines(r.valuesPath, present, c)
 	case asYAML:
 		return editYAML(r.valuesPath, present, belowKey)
-	case asEntries:
-		return editEntries(helmValues, r.valuesPath, belowKey)
+	case asEntries, asObjectEntries:
+		return editEntries(helmValues, r, belowKey)
 	default:
 		return editInPlace(helmValues, r.valuesPath, belowKey)
 	}
@@ -95,12 +116,12 @@ func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c merge
 
 // editEntries returns the edit for a key that holds the named items of a list as a map, such as environment variables. It
 // reports false if the change is not about such an item, or does not fit the map.
-func editEntries(helmValues map[string]any, key merge.Path, c merge.Change) (customedit.ItemEdit, bool) {
-	entryChange, isVariable := entryOf(key, c)
+func editEntries(helmValues map[string]any, r route, c merge.Change) (customedit.ItemEdit, bool) {
+	entryChange, isVariable := entryOf(r, c)
 	if !isVariable {
 		return customedit.ItemEdit{}, false
 	}
-	return editInPlace(helmValues, key, entryChange)
+	return editInPlace(helmValues, r.valuesPath, entryChange)
 }
 
 // pathBelowKey returns the part of c.Path below the route's key, with its list indexes translated from the object to the
@@ -167,7 +188,7 @@ func appendItem(root map[string]any, list merge.Path, item any) (customedit.Item
 
 // entryOf converts the change of a variable in a list, such as env[name=A].value, to the change of an entry in a map, such as
 // env.A. It reports false if the change is not about a variable.
-func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
+func entryOf(r route, c merge.Change) (merge.Change, bool) {
 	selectsByOneField := len(c.Path) > 0 && len(c.Path[0].Item) == 1
 	if !selectsByOneField {
 		return c, false
@@ -176,11 +197,12 @@ func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
 	name := merge.Path{{Key: selector.Value}}
 	field := "value"
 	endsInValueFrom := fitting("valueFrom")
-	mapName := key[len(key)-1].Key
+	mapName := r.valuesPath[len(r.valuesPath)-1].Key
 	if endsInValueFrom(mapName) { // In a map such as envValueFrom, each entry is a variable's valueFrom.
 		field = "valueFrom"
 	}
-	if len(rest) > 0 && rest[0].Key == field {
+	isBare := r.shape == asEntries
+	if isBare && len(rest) > 0 && rest[0].Key == field {
 		rest = rest[1:]
 	}
 	c.Path = slices.Concat(name, rest)
@@ -189,7 +211,7 @@ func entryOf(key merge.Path, c merge.Change) (merge.Change, bool) {
 		fields := maps.Clone(variable)
 		delete(fields, "name")
 		c.After = fields
-		if value, hasField := fields[field]; hasField && len(fields) == 1 {
+		if value, hasField := fields[field]; isBare && hasField && len(fields) == 1 {
 			c.After = value
 		}
 	}

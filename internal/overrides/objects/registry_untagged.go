@@ -43,7 +43,8 @@ func untaggedIn(mirrors workload.Mirrors, object map[string]any) (words []string
 		}
 		for word := range assess.ImageWords(text) {
 			hasHost := slices.ContainsFunc(mirrors.Sources(), func(prefix string) bool { return strings.HasPrefix(word, prefix+"/") })
-			if hasHost && mirrors.Move(word) != word && !slices.Contains(images, word) {
+			isOld := (hasHost && mirrors.Move(word) != word) || slices.Contains(mirrors.Sources(), word)
+			if isOld && !slices.Contains(images, word) {
 				words = append(words, word)
 			}
 		}
