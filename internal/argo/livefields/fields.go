@@ -42,6 +42,11 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 	_, driftFromBefore, err := c.drift(before)
 	for _, edit := range edits {
 		field := beforeIndex(edit.Path) // For an edit inside a list, this is the whole list.
+		// The comparison leaves out a false that the API omits, as with hostNetwork, and takes the live true for a default.
+		if edit.After == false && merge.At(now, edit.Path) == true {
+			missing = append(missing, Missing{Object: c.left.ID, Field: edit.Path, Managers: namesOf(ownersOf(c.live, edit.Path))})
+			continue
+		}
 		isRemoved := merge.IsAbsent(merge.At(after, field))
 		// If the live value differs from the earlier manifest too, it is not a leftover of that manifest.
 		hasNewValue := slices.ContainsFunc(driftFromBefore, func(d merge.Change) bool { return overlap(d.Path, field) })

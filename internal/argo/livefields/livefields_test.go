@@ -19,7 +19,7 @@ import (
 
 const deployment = `{apiVersion: apps/v1, kind: Deployment,
   metadata: {name: web, namespace: NAMESPACE, annotations: {argocd.argoproj.io/tracking-id: 'web:apps/Deployment:NAMESPACE/web'}},
-  spec: {replicas: 1, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [
+  spec: {replicas: 1, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {hostNetwork: true, containers: [
     {name: main, image: web, args: [a, b], ports: [{containerPort: 80}], resources: {limits: {cpu: 1, memory: 1Gi}}}]}}}}`
 
 const (
@@ -51,6 +51,8 @@ func TestCheck(t *testing.T) {
 		"a removal that is a default":  {old: "replicas: 1, "},
 		"drift in another field":       {old: "1Gi", now: "2Gi", tuned: "cpu: 3"},
 		"a value that is not applied":  {old: "1Gi", now: "2Gi", isStale: true, want: []string{container + ".resources.limits.memory [argocd-controller]"}},
+		"an applied false":             {old: "true", now: "false"},
+		"a false that is not applied":  {old: "true", now: "false", isStale: true, want: []string{"spec.template.spec.hostNetwork [argocd-controller]"}},
 		"an item that is not removed":  {old: "[a, b]", now: "[a]", isStale: true, want: []string{container + ".args[1] [argocd-controller]"}},
 		"a key that is not removed":    {old: "cpu: 1, ", isStale: true, want: []string{container + ".resources.limits.cpu [argocd-controller]"}},
 		"a value that is put back":     {old: "1Gi", now: "2Gi", tuned: "memory: 1Gi", want: []string{container + ".resources.limits.memory [tuner]"}},
