@@ -47,6 +47,8 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 	f.StringVar(&o.path, "path", "", "edit only `PATH`: a.b, env[name=A], a[\"b.c\"]")
 	f.complete("path", o.completePaths(itempath.String, "", intoLists))
 	o.addEditFlags(f, "push the commit")
+	f.BoolVar(&o.apply, "write", true, "commit the edit")
+	f.mark(rare, "write")
 	o.addArgoEditFlags(f)
 	delete(f.Lookup("dry-run").Annotations, rare) // For edit, --dry-run is not a rarely used flag.
 	f.Lookup("yes").Usage = "do not ask before a push, or a loss of data"
