@@ -30,7 +30,9 @@ type command struct {
 	dryRun cluster.DryRun
 	repo   repoFlags
 	helm   helm.Major
-	push   bool
+	// isHelmAssumed is true if helm is only the default.
+	isHelmAssumed bool
+	push          bool
 	// retry is the command that goes on after a failed push or wait, if that is not the same command.
 	retry string
 	// argoRoot is the top of the work tree once a command has found that it runs outside a values repo, and otherwise "".

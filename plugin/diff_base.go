@@ -122,7 +122,7 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	}
 	return &openedPreview{repo: repo, request: preview.Request{
 		Cluster: known, Helm: o.helm, Schemas: schemas, Detector: secret.New(), Server: &apicheck.Server{},
-		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable,
+		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable, IsHelmAssumed: o.isHelmAssumed,
 		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(repo.Root) }),
 	}}, nil
 }

@@ -74,6 +74,9 @@ func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames 
 		}
 	}
 	known = given.Or(known)
+	if c.helm == workflow.AutoHelm {
+		c.isHelmAssumed = known.ArgoCD == ""
+	}
 	c.helm = workflow.HelmOf(c.helm, known.ArgoCD)
 	return known, nil
 }

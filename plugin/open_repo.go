@@ -208,6 +208,7 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 		return repo, nil, err
 	}
 	o.helm = opened.request.Helm
+	o.isHelmAssumed = opened.request.IsHelmAssumed
 	opened.request.FetchFor = slices.Concat(p.names, p.fetchFor)
 	if len(o.argo.apps) > 0 {
 		opened.request.FetchFor = o.argo.apps

@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -191,7 +190,7 @@ func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits
 	if err := o.confirmLoss(ctx, edits); err != nil {
 		return fmt.Errorf("the change deletes data: %w", err)
 	}
-	return o.confirmPush(ctx, edits.Effect)
+	return o.confirmPush(ctx, edits)
 }
 
 // confirmLoss asks for confirmation if the edit deletes data, unless --yes is set. Without a terminal, such an edit may
@@ -211,10 +210,11 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits)
 
 // confirmPush asks the user before a risky push. A push is risky if the change can break something, or if its effect is
 // not fully known. kubectl apl edit can ask before other pushes too.
-func (o *valuesOptions) confirmPush(ctx context.Context, effect *result.Report) error {
+func (o *valuesOptions) confirmPush(ctx context.Context, edits *overrides.Edits) error {
 	if o.yes || !o.push {
 		return nil
 	}
+	effect, _ := edits.OwnEffect()
 	var question, cause string
 	switch {
 	case effect != nil && effect.LosesData(): // confirmLoss has asked.

@@ -32,7 +32,7 @@ type Assessment struct {
 	Objects []Object
 	// Hooks lists the unchanged hooks that run again.
 	Hooks []manifest.ID
-	// Risks holds the risks of the Application itself, and Notes what is no risk. Only the preview adds them.
+	// Risks holds the risks of the Application itself, and Notes what is no risk. Only the preview adds such risks.
 	Risks []Risk
 	Notes []Note
 }
@@ -190,6 +190,7 @@ func (j Judge) Objects(ctx context.Context, c Change) Assessment {
 		out.AwaitLosses("once the " + out.Edits[i].ID.Kind + " can be compared")
 	}
 	out.Objects = append(out.Objects, s.resent(ctx, out)...)
+	out.Notes = s.arrivalNotes(out.Edits)
 	return out
 }
 

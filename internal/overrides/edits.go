@@ -189,6 +189,7 @@ func (r Repo) editOne(ctx context.Context, a App, request EditRequest, all batch
 		return nil, err
 	}
 	edited.isForUpgrade = isForUpgrade
+	edited.noteBranch(ctx)
 	return edited, nil
 }
 

@@ -13,6 +13,10 @@ type ObjectChange struct {
 	Others []ObjectName `json:"others,omitempty"`
 	// PassedOver holds the DaemonSets that keep their nodes, because only their app was named.
 	PassedOver []ObjectName `json:"passedOver,omitempty"`
+	// UnknownKinds holds the custom resources with pod settings that stay, because only their app was named.
+	UnknownKinds []ObjectName `json:"unknownKinds,omitempty"`
+	// Notes holds sentences about where the objects have their fields from.
+	Notes []string `json:"notes,omitempty"`
 	// Moved holds the images that move to a mirror.
 	Moved []MovedImage `json:"moved,omitempty"`
 	// Untagged holds the names below an old registry that stay, because they lack a tag and so may be no images.

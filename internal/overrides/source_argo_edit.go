@@ -140,7 +140,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request customedit.R
 	if errPlace != nil {
 		return placedEdit{}, errPlace
 	}
-	if err := checkPlaced(wanted, edited.Stack, changes); err != nil {
+	if err := checkPlaced(wanted, edited, changes); err != nil {
 		return placedEdit{}, err
 	}
 	files, err := changedFiles(before.stack, edited.Stack)
@@ -219,7 +219,7 @@ func changedKeys(before, after map[string]any) (changes []argoapps.Change) {
 
 // checkPlaced returns an error unless the edited files give the templates the wanted values at each changed key, and leave the
 // other values as they are.
-func checkPlaced(wanted App, placed *argoapps.Stack, changes []argoapps.Change) error {
+func checkPlaced(wanted App, placed argoapps.Edit, changes []argoapps.Change) error {
 	want, err := wanted.Effective()
 	if err != nil {
 		return err
@@ -237,12 +237,15 @@ func checkPlaced(wanted App, placed *argoapps.Stack, changes []argoapps.Change) 
 		// Kustomize drops the nulls of the layers that it merges, so an untouched key only has to stay as it was.
 		old, _ := values.Lookup(earlier(), key)
 		value, _ := values.Lookup(got, key)
-		if !isChanged && phrase.JSON(old) == phrase.JSON(value) {
+		mayDiffer := placed.HasFollowers || phrase.JSON(old) == phrase.JSON(value)
+		wantedValue, _ := values.Lookup(want, key)
+		isRemoved := tree.IsEmpty(value) && tree.IsEmpty(wantedValue) // A deleted line does for a null.
+		if (!isChanged && mayDiffer) || isRemoved {
 			continue
 		}
 		file, _ := placed.Locate(key)
-		const format = "%s would get another value than the wanted one, as after a $ in a parameter, a null in valuesInline or a second YAML document; edit %s by hand"
-		return fmt.Errorf(format, wanted.Detector.MaskPath(key), cmp.Or(file, "the app's values"))
+		const format = "%s would get another value than the wanted one, because %s; edit %s by hand"
+		return fmt.Errorf(format, wanted.Detector.MaskPath(key), placed.WhyOtherValue(key), cmp.Or(file, "the app's values"))
 	}
 	return nil
 }

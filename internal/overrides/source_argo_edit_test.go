@@ -172,7 +172,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			chart: "built", files: built("repo: https://charts.example.test"), want: []string{"built/kustomization.yaml +valuesInline:", "built/kustomization.yaml +size: new"},
 		},
 		"Kustomize drops a null there": {
-			chart: "built", files: built("valuesInline: {other: 1}"), request: &customedit.Request{Remove: keys("size")}, wantError: "a null in valuesInline",
+			chart: "built", files: built("valuesInline: {other: 1}"), request: &customedit.Request{Remove: keys("size")}, wantError: "valuesInline by its own rules",
 		},
 		"a new valuesObject": {want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"}},
 		"a parameter":        {helm: own + parameter, want: []string{appsFile + " -value: big # Raised.", appsFile + " +value: new # Raised."}},
@@ -240,9 +240,23 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: twoOwn, files: files{ownFile: "more: 1\n", "values/last.yaml": "more: 2\n"}, request: &customedit.Request{Remove: keys("more")},
 			want: []string{"values/last.yaml -more: 2", ownFile + " -more: 1"},
 		},
-		"--remove hides a default":           {helm: own, request: &customedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
-		"--remove deletes the own default":   {chart: "own", request: &customedit.Request{Remove: keys("size")}, want: []string{"own/values.yaml -size: small"}},
-		"a value behind an alias is refused": {helm: own, files: files{ownFile: "size: &size a\nother: *size\n"}, wantError: ownFile + ":1:1: cannot change size"},
+		"--remove hides a default":         {helm: own, request: &customedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
+		"--remove deletes the own default": {chart: "own", request: &customedit.Request{Remove: keys("size")}, want: []string{"own/values.yaml -size: small"}},
+		"an alias is changed at its anchor": {
+			helm: own, files: files{ownFile: "other: &size a\nsize: *size\n"}, want: []string{ownFile + " -other: &size a", ownFile + " +other: &size new"},
+			wantNote: "also changes other",
+		},
+		"a null goes past valuesObject": {
+			helm: own + "valuesObject: {size: a, more: 1}", request: &customedit.Request{Remove: keys("size")},
+			want: []string{appsFile + " -valuesObject: {size: a, more: 1}", appsFile + " +valuesObject: {more: 1}", ownFile + " +size: null"},
+		},
+		"or into a new text":         {helm: shared, request: &customedit.Request{Remove: keys("size")}, want: []string{appsFile + " +values: |", appsFile + " +size: null"}},
+		"an empty key takes a value": {helm: own, files: files{ownFile: "limits:\n  # cpu: 1\n"}, request: new(setting("limits.size=a")), want: []string{ownFile + " +size: a"}},
+		"unless its null hides one":  {helm: own, files: files{ownFile: "size:\n"}, request: new(setting("size.a=b")), wantError: "size is null and not a map"},
+		"no place for a null":        {helm: "valuesObject: {size: a}", request: &customedit.Request{Remove: keys("size")}, wantNoPlace: "can take the edit"},
+		"defaults that are a value file too": {
+			chart: "own", helm: "valueFiles: [values.yaml]", request: &customedit.Request{Remove: keys("size")}, want: []string{"own/values.yaml -size: small"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -38,7 +38,7 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 		e.Effect = nil
 		return
 	}
-	if e.Effect.Uncertain() {
+	if own, _ := e.OwnEffect(); own.Uncertain() {
 		return
 	}
 	e.warnOfIdleKeys(ctx, hasEarlierCommits)
@@ -216,4 +216,22 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 func isLowered(settings *config.Config, rule string) bool {
 	_, lowered := severity.BelowError(settings)[rule]
 	return lowered
+}
+
+// noteBranch says so if Argo CD reads the edited file from another branch. An edit that changes nothing needs that too, since
+// the other branch can have other values.
+func (e *EditResult) noteBranch(ctx context.Context) {
+	if e.before.Argo == nil {
+		return
+	}
+	switch other := e.before.Argo.OtherBranch(ctx, e.files.editable().path); {
+	case other == nil:
+	case !other.IsForPullRequest:
+		e.add([]finding.Finding{{
+			Rule: assess.RuleOtherBranch, Severity: finding.Warning, App: e.App, File: e.files.editable().path, Message: other.String(),
+			Next: "make the edit after git switch " + phrase.ShellQuote(other.Name) + ", or merge it there",
+		}})
+	case !e.Changes: // The preview of a change names the branch itself.
+		e.Notes = append(e.Notes, other.String()+".")
+	}
 }

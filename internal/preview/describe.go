@@ -40,9 +40,10 @@ type describer struct {
 	unjudged map[*graph.Pair]error
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
-	// isRollback and history come from the Request.
-	isRollback bool
-	history    func() *filelog.Log
+	// isHelmAssumed, isRollback and history come from the Request.
+	isHelmAssumed bool
+	isRollback    bool
+	history       func() *filelog.Log
 }
 
 // description is the entry of one app, with what it is made from.
@@ -110,6 +111,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.stateAssumptions()
 	c.describeDeclaration()
 	c.describeRelations(synced)
+	c.noteArrival()
 	c.stateDoubt()
 	c.Files = c.changedFiles()
 }

@@ -16,10 +16,14 @@ import (
 // stateAssumptions gives the entry the assumptions of both sides, and those of its owners, on which its spec rests.
 func (c *description) stateAssumptions() {
 	for p := c.Pair; p != nil; p = p.Owner {
+		known := len(c.Assumptions)
 		for _, n := range []*graph.Node{p.Before, p.After} {
 			if n != nil {
 				c.Assume(n.Assumptions...)
 			}
+		}
+		if p != c.Pair && !p.IsSet() { // What a set assumes, such as its clusters, is about its apps.
+			c.OfOwners = append(c.OfOwners, c.Assumptions[known:]...)
 		}
 	}
 	if c.Pair.IsPassedOver() && c.Reason == "" {

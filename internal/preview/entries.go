@@ -92,6 +92,7 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 		entry.Result = result.Same
 		entry.Assume(n.Assumptions...)
 		entry.MayHideApps = true
+		entry.IsBystander = true
 		return entry, true
 	}
 	if err == nil {
@@ -101,6 +102,7 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	entry.Result = result.NotCompared
 	entry.Reason = mask.Find(detector, n.Tree).Hide(err.Error())
 	entry.Cause = graph.CauseOf(err)
+	entry.IsBystander = !n.HasChangeInScope()
 	entry.Untouched = !n.MayBeReached() && (hidden == nil || !changed.AnyDeployable())
 	return entry, true
 }

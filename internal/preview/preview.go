@@ -46,6 +46,8 @@ type Request struct {
 	Schemas  *schema.Cache
 	Detector *secret.Detector
 	Progress func(done, total int) // may be nil; calls never overlap
+	// IsHelmAssumed is true if nothing says which Helm the Argo CD runs.
+	IsHelmAssumed bool
 	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
 	Manifests bool
 	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.
@@ -165,7 +167,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
-		isRollback: request.IsRollback, unjudged: relations.Unjudged(problems),
+		isHelmAssumed: request.IsHelmAssumed, isRollback: request.IsRollback, unjudged: relations.Unjudged(problems),
 	}
 	descriptions := make([]*description, len(comparisons))
 	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {

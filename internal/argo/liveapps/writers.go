@@ -1,48 +1,17 @@
 package liveapps
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"path"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/imageupdater"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-const (
-	ruleWriter   = "application-writer"
-	updaterGroup = "argocd-image-updater.argoproj.io"
-)
-
-// imageUpdater is the resource by which Argo CD Image Updater 1.x selects Applications. Version 0.x uses annotations.
-type imageUpdater struct {
-	Metadata struct{ Name, Namespace string }
-	Spec     struct {
-		Namespace       string // only in early versions
-		ApplicationRefs []struct {
-			NamePattern    string
-			LabelSelectors metav1.LabelSelector
-		}
-	}
-}
-
-func (u imageUpdater) selects(a *argocd.Application) bool {
-	for _, ref := range u.Spec.ApplicationRefs {
-		named, _ := path.Match(ref.NamePattern, a.Name()) // a bad pattern selects nothing
-		selector, err := metav1.LabelSelectorAsSelector(&ref.LabelSelectors)
-		if named && err == nil && selector.Matches(labels.Set(a.Labels())) {
-			return cmp.Or(u.Spec.Namespace, u.Metadata.Namespace) == a.Namespace()
-		}
-	}
-	return false
-}
+const ruleWriter = "application-writer"
 
 // OtherWriters warns about each controller that is configured to write to an Application. After the migration, such a
 // controller and the root app would undo each other's changes. Controllers that already appear in managedFields are
@@ -60,14 +29,14 @@ func OtherWriters(ctx context.Context, client *cluster.Client, applications []*a
 				Message: fmt.Sprintf("%s updates Application %s; after the move, the root app undoes such changes", writer, a.Name()),
 				Next:    "have it write to the app's values.custom.yaml in git, or turn it off for this app"})
 		}
-		if a.Annotation(updaterGroup+"/image-list") != "" {
+		if a.Annotation(imageupdater.ImageList) != "" {
 			warn("Argo CD Image Updater")
 		}
 		if a.Annotation("kargo.akuity.io/authorized-stage") != "" {
 			warn("Kargo")
 		}
 		for _, u := range updaters {
-			if u.selects(a) {
+			if u.Selects(a) {
 				warn("Argo CD Image Updater (ImageUpdater " + u.Metadata.Name + ")")
 			}
 		}
@@ -75,17 +44,13 @@ func OtherWriters(ctx context.Context, client *cluster.Client, applications []*a
 	return out
 }
 
-func imageUpdaters(ctx context.Context, client *cluster.Client) (updaters []imageUpdater, err error) {
+func imageUpdaters(ctx context.Context, client *cluster.Client) ([]imageupdater.Resource, error) {
 	if client == nil {
 		return nil, nil
 	}
-	objects, err := client.Objects(ctx, updaterGroup, "ImageUpdater", cluster.ListOptions{})
+	objects, err := client.Objects(ctx, imageupdater.Group, imageupdater.Kind, cluster.ListOptions{})
 	if err != nil {
 		return nil, err
 	}
-	data, err := json.Marshal(objects)
-	if err == nil {
-		err = json.Unmarshal(data, &updaters)
-	}
-	return updaters, err
+	return imageupdater.Decode(objects)
 }

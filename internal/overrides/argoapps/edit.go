@@ -36,6 +36,8 @@ type Edit struct {
 	*Stack
 	// Notes holds sentences about what the changes do besides.
 	Notes []string
+	// HasFollowers is true if further keys have changed, because they share an anchor with an edited one.
+	HasFollowers bool
 }
 
 // editor collects the texts of the files that an edit of a stack changes.
@@ -44,8 +46,9 @@ type editor struct {
 	// named is the file that the user has named, or "".
 	named string
 	// changes holds what each layer is to get, by the layer's index.
-	changes map[int][]Change
-	notes   []string
+	changes      map[int][]Change
+	notes        []string
+	hasFollowers bool
 }
 
 func (s *Stack) newEditor(named string) (*editor, error) {
@@ -134,26 +137,40 @@ func (e *editor) isOnlyDefault(layer Layer, key values.Path) bool {
 		return true
 	}
 	isBestPlace := placeForNewKey(e.layerPlaces(), e.named) == 0
-	return !isBestPlace && !e.isForDependency(key)
+	isValueFile := slices.ContainsFunc(e.Layers[1:], e.holdsDefaults)
+	return !isBestPlace && !isValueFile && !e.isForDependency(key)
 }
 
-// set gives a change to the highest layer that sets its key, or else to the best of the layers after that one.
+// holdsDefaults reports whether a layer is the chart's values.yaml, which an Application can also name as a value file.
+func (s *Stack) holdsDefaults(layer Layer) bool {
+	return s.Layers[0].IsDefaults() && layer.Place.File == s.Layers[0].Place.File
+}
+
+// set gives a change to the layer that takes it.
 func (e *editor) set(c Change) error {
-	highest := e.highestThatSets(c.Key)
-	chosen := highest
-	if highest < 0 || !e.canTake(highest, c) || e.isOnlyDefault(e.Layers[highest], c.Key) {
-		later := placeForNewKey(e.layerPlaces()[highest+1:], e.named)
-		if later < 0 {
-			return e.noPlace(c.Key, highest)
-		}
-		chosen = highest + 1 + later
-	}
-	layer := e.Layers[chosen]
-	if _, isSet := values.Lookup(layer.Values, c.Key); c.Value == nil && isSet && layer.IsDefaults() {
-		c.Value = merge.Absent{} // A null removes a default only from a layer above it.
+	chosen, highest := e.choose(c, len(e.Layers))
+	switch {
+	case chosen < 0:
+		return e.noPlace(c.Key, highest)
+	case c.Value == nil:
+		return e.setNull(c, chosen)
 	}
 	e.noteCopy(c, chosen, highest)
 	return e.give(chosen, c)
+}
+
+// choose returns the one of the first layers that takes a change, and the highest of them that sets its key. Each can be -1. It
+// chooses that highest layer, or else the best of those after it.
+func (e *editor) choose(c Change, first int) (chosen, highest int) {
+	highest = (&Stack{Layers: e.Layers[:first]}).highestThatSets(c.Key)
+	if highest >= 0 && e.canTake(highest, c) && !e.isOnlyDefault(e.Layers[highest], c.Key) {
+		return highest, highest
+	}
+	later := placeForNewKey(e.layerPlaces()[highest+1:first], e.named)
+	if later < 0 {
+		return -1, highest
+	}
+	return highest + 1 + later, highest
 }
 
 // remove takes a key out of each layer of user-supplied values that has it.
@@ -245,7 +262,7 @@ func (e *editor) apply(ctx context.Context) (Edit, error) {
 	texts := map[string][]byte{}
 	maps.Copy(texts, e.Edited)
 	for _, i := range slices.Sorted(maps.Keys(e.changes)) {
-		place := e.Layers[i].Place
+		place := e.placeToWrite(i)
 		text, isEdited := texts[place.File]
 		var err error
 		if !isEdited {
@@ -260,5 +277,5 @@ func (e *editor) apply(ctx context.Context) (Edit, error) {
 		}
 	}
 	edited, err := e.WithFiles(ctx, texts)
-	return Edit{Stack: edited, Notes: e.notes}, err
+	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers}, err
 }

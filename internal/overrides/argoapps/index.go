@@ -53,6 +53,8 @@ type Index struct {
 	generatorFiles changeset.Paths
 	// broken holds the Applications and sets that yield no source, so that it is unknown what they read.
 	broken []*App
+	// branch caches the result of checkedOut.
+	branch *string
 }
 
 // App is one source of an Application. An Application or a set that yields no source is an App too, which fails to load.
@@ -235,6 +237,15 @@ func (a *App) Inputs() (paths []string) {
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)
+}
+
+// HasNeighbourWith reports whether the files of another source for the same namespace and cluster have a word.
+func (a *App) HasNeighbourWith(word string) bool {
+	return slices.ContainsFunc(a.index.Apps, func(other *App) bool {
+		isOther := other.Input != nil && other.Input != a.Input
+		isBeside := other.Namespace() == a.Namespace() && other.Pair.After.Cluster() == a.Pair.After.Cluster()
+		return isOther && isBeside && a.Pair.After.Side.Graph.Loader.Mentions(other.Input.Source, word)
+	})
 }
 
 // Uncommitted returns the files among the app's Inputs that differ from HEAD.

@@ -1,6 +1,7 @@
 package argoapps
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -173,6 +174,20 @@ func (s *Stack) Locate(key values.Path) (file string, line int) {
 		return "", 0
 	}
 	return s.Layers[i].File, s.Layers[i].Line(key)
+}
+
+// WhyOtherValue returns the likely reason why the templates get another value for a key than an edit has written.
+func (s *Stack) WhyOtherValue(key values.Path) string {
+	i := s.highestThatSets(key)
+	switch {
+	case i >= 0 && s.Layers[i].Place.kind == parameters:
+		return "Argo CD takes a $ in a parameter for a variable, and Helm parses the rest"
+	case s.chart.Kustomization != "":
+		return "Kustomize merges valuesInline by its own rules, and drops a null"
+	case i >= 0 && bytes.Contains(s.Layers[i].Text(), []byte("\n---")):
+		return "the file has a second YAML document"
+	}
+	return "Helm merges it with the defaults of the chart"
 }
 
 // Text returns a file with the edits of the stack. It returns nil for a file that does not exist yet.

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/anchors"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -26,14 +27,14 @@ import (
 )
 
 // editText returns the text of a place's file with some changes. All other lines stay as they are.
-func (s *Stack) editText(place Place, text []byte, changes []Change) ([]byte, error) {
+func (e *editor) editText(place Place, text []byte, changes []Change) ([]byte, error) {
 	if place.Field == "" {
-		return editValues(place.File, text, nil, changes)
+		return e.editValues(place.File, text, nil, changes)
 	}
 	if place.Field == render.FieldValuesInline {
-		return editValues(place.File, text, s.chart.InlinePath(), changes)
+		return e.editValues(place.File, text, e.chart.InlinePath(), changes)
 	}
-	_, number := s.App.Pair.After.Written()
+	_, number := e.App.Pair.After.Written()
 	found, err := findManifest(place.File, text, number)
 	if err != nil {
 		return nil, err
@@ -43,8 +44,8 @@ func (s *Stack) editText(place Place, text []byte, changes []Change) ([]byte, er
 	if bytes.Contains(text, []byte("\r\n")) {
 		padding = bytes.ReplaceAll(padding, []byte("\n"), []byte("\r\n"))
 	}
-	field := slices.Concat(found.at, graph.PathOf(s.chart.In.Source.Source), tree.Path("helm", place.Field))
-	edited, err := editField(place, slices.Concat(padding, text[found.start:found.end]), field, changes)
+	field := slices.Concat(found.at, graph.PathOf(e.chart.In.Source.Source), tree.Path("helm", place.Field))
+	edited, err := e.editField(place, slices.Concat(padding, text[found.start:found.end]), field, changes)
 	if err != nil {
 		return nil, err
 	}
@@ -90,30 +91,30 @@ func findManifest(file string, text []byte, number int) (manifestText, error) {
 }
 
 // editField returns a YAML document with changes of the values in a field of an Application's Helm options.
-func editField(place Place, document []byte, field values.Path, changes []Change) ([]byte, error) {
+func (e *editor) editField(place Place, document []byte, field values.Path, changes []Change) ([]byte, error) {
 	parsed, err := values.Parse(place.File, document)
 	if err != nil {
 		return nil, err
 	}
 	if place.Field == render.FieldValuesObject {
-		return editValuesObject(parsed, document, field, changes)
+		return e.editValuesObject(parsed, document, field, changes)
 	}
 	old := tree.At(parsed.Values, field)
 	if place.Field == render.FieldParameters {
-		return editValues(place.File, document, nil, []Change{{Key: field, Value: withParameters(old, changes)}})
+		return e.editValues(place.File, document, nil, []Change{{Key: field, Value: withParameters(old, changes)}})
 	}
 	inline, _ := old.(string)
-	edited, err := editValues(place.String(), []byte(inline), nil, changes)
+	edited, err := e.editValues(place.String(), []byte(inline), nil, changes)
 	if err != nil {
 		return nil, err
 	}
 	if len(edited) == 0 {
-		return editValues(place.File, document, nil, []Change{{Key: field, Value: merge.Absent{}}})
+		return e.editValues(place.File, document, nil, []Change{{Key: field, Value: merge.Absent{}}})
 	}
-	if !strings.HasSuffix(inline, "\n") { // The block keeps its indicator, as in "values: |-".
+	if inline != "" && !strings.HasSuffix(inline, "\n") { // The block keeps its indicator, as in "values: |-".
 		edited = bytes.TrimSuffix(edited, []byte("\n"))
 	}
-	edited, err = editValues(place.File, document, nil, []Change{{Key: field, Value: string(edited)}})
+	edited, err = e.editValues(place.File, document, nil, []Change{{Key: field, Value: string(edited)}})
 	if err != nil {
 		return nil, err
 	}
@@ -122,8 +123,8 @@ func editField(place Place, document []byte, field values.Path, changes []Change
 
 // editValuesObject is editField for helm.valuesObject. If that hides helm.values, it stays as {} when it loses its last key,
 // because Argo CD would otherwise start to read those values.
-func editValuesObject(parsed *values.Document, document []byte, field values.Path, changes []Change) ([]byte, error) {
-	edited, err := editValues(parsed.Name, document, field, changes)
+func (e *editor) editValuesObject(parsed *values.Document, document []byte, field values.Path, changes []Change) ([]byte, error) {
+	edited, err := e.editValues(parsed.Name, document, field, changes)
 	helm := tree.At(parsed.Values, field[:len(field)-1])
 	if err != nil || kube.NestedString(helm, render.FieldValues) == "" {
 		return edited, err
@@ -135,7 +136,7 @@ func editValuesObject(parsed *values.Document, document []byte, field values.Pat
 	if kube.NestedMap(tree.At(after.Values, field)) != nil {
 		return edited, nil
 	}
-	return editValues(parsed.Name, edited, nil, []Change{{Key: field, Value: map[string]any{}}})
+	return e.editValues(parsed.Name, edited, nil, []Change{{Key: field, Value: map[string]any{}}})
 }
 
 // invisible matches the spaces of a blank line, and the carriage return at the end of a line.
@@ -162,7 +163,7 @@ func withUnchangedLinesOf(before, edited []byte) []byte {
 func countLines(text string) int { return len(slices.Collect(strings.Lines(text))) }
 
 // editValues returns a YAML document with changes of the values below a path.
-func editValues(name string, text []byte, below values.Path, changes []Change) ([]byte, error) {
+func (e *editor) editValues(name string, text []byte, below values.Path, changes []Change) ([]byte, error) {
 	parsed, err := values.Parse(name, text)
 	if err != nil {
 		return nil, err
@@ -190,7 +191,21 @@ func editValues(name string, text []byte, below values.Path, changes []Change) (
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	return values.Revise(name, text, wanted)
+	text, followers, err := anchors.Revise(name, text, wanted)
+	if followers != nil {
+		e.hasFollowers = true
+		e.note(e.App.followersNote(name, followers))
+	}
+	return text, err
+}
+
+// followersNote returns the sentence about the keys of a file that an anchor changes along with an edited one.
+func (a *App) followersNote(file string, followers []values.Path) string {
+	var names []string
+	for _, key := range followers {
+		names = append(names, a.index.Request.Detector.MaskPath(key).String())
+	}
+	return fmt.Sprintf("Through an anchor in %s, the edit also changes %s.", file, strings.Join(names, ", "))
 }
 
 // withParameters returns helm.parameters with changes of keys that it has. It returns merge.Absent if no parameter is left.

@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
@@ -15,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -39,7 +42,8 @@ func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrid
 	if count := request.Change.Len(); count > keysearch.MaxFields {
 		return nil, fmt.Errorf("the command changes %d fields; change at most %d at once", count, keysearch.MaxFields)
 	}
-	targets, missed, err := findTargets(ctx, repo, request)
+	f := newFinder(repo, request.Namespace)
+	targets, missed, err := findTargets(ctx, f, request)
 	if err != nil {
 		return nil, err
 	}
@@ -47,11 +51,15 @@ func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrid
 	if err != nil && len(missed) > 0 { // The workloads can be in an app that does not render.
 		return nil, errors.New(missed[0].Reason)
 	}
+	unknown := f.unknownKinds()
+	if err != nil && len(targets) == 0 && unknown != nil {
+		return nil, fmt.Errorf("there is no workload of a known kind, but pod settings in a custom resource; run kubectl apl edit %s", unknown[0].Object)
+	}
 	if err != nil {
 		return nil, err
 	}
 	request.Mirrors = request.Change.Mirrors()
-	edits, err := changeObjects(ctx, repo, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
+	edits, err := changeWorkloads(ctx, repo, request, wanted, missed)
 	if err != nil {
 		return nil, err
 	}
@@ -61,13 +69,56 @@ func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrid
 	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
 	edits.Objects.Untagged = untaggedNames(request.Change.Mirrors(), targets)
+	edits.Objects.UnknownKinds = unknown
+	edits.Objects.Notes = inheritedNotes(request.Change, wanted)
 	return edits, nil
+}
+
+// changeWorkloads calls changeObjects. A variable from envFrom is changed in its ConfigMap, unless that fails or changes further
+// workloads, and the container can list the variable instead.
+func changeWorkloads(ctx context.Context, repo overrides.Repo, request SetRequest, wanted []wantedObject, missed []overrides.MissedField) (*overrides.Edits, error) {
+	change := func(wanted []wantedObject) (*overrides.Edits, error) {
+		return changeObjects(ctx, repo, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
+	}
+	var inContainers []wantedObject
+	for _, w := range wanted {
+		inContainers = append(inContainers, refuseInheritedRemoval(request.Change, w))
+	}
+	atSources := inConfigMaps(request.Change, wanted)
+	if atSources == nil {
+		return change(inContainers)
+	}
+	first, err := change(atSources)
+	if err != nil {
+		return nil, err
+	}
+	isWhole := !first.Refused() && len(first.Objects.Missed) == len(missed)
+	if isWhole && first.Objects.Others == nil {
+		return first, nil
+	}
+	second, err := change(inContainers)
+	if err == nil && second.Refused() {
+		return first, nil
+	}
+	return second, err
+}
+
+// unknownKinds returns the custom resources with pod settings that the names of apps do not stand for.
+func (f *finder) unknownKinds() (names []overrides.ObjectName) {
+	isCandidate := func(id manifest.ID) bool {
+		return strings.Contains(id.Group, ".") && id.Kind != dryrun.DefinitionKind && !f.isImplied(id)
+	}
+	for _, t := range f.objects(f.wholeApps, isCandidate) {
+		if workload.HasPodSettings(t.Object) {
+			names = append(names, t.objectName())
+		}
+	}
+	return names
 }
 
 // findTargets returns the objects that request names. If it names no target, findTargets returns the workloads of all apps,
 // and a MissedField for each app that does not render.
-func findTargets(ctx context.Context, repo overrides.Repo, request SetRequest) ([]Target, []overrides.MissedField, error) {
-	f := newFinder(repo, request.Namespace)
+func findTargets(ctx context.Context, f *finder, request SetRequest) ([]Target, []overrides.MissedField, error) {
 	if request.Change.Mirrors() != nil {
 		f.isImplied = mayNameImages
 	}

@@ -57,6 +57,8 @@ type finder struct {
 	// isImplied reports whether an app's name stands for its objects of a kind. By default, it stands for its workloads.
 	isImplied func(manifest.ID) bool
 	apps      map[overrides.Ref]*candidate
+	// wholeApps holds the apps that the user has named as a whole.
+	wholeApps []overrides.Ref
 }
 
 // candidate is an app that may have a named object. Its warnings are only printed if it does.
@@ -271,6 +273,7 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []o
 
 // workloadsOf returns the workloads of some rendered apps, as targets that the user has not named one by one.
 func (f *finder) workloadsOf(apps []overrides.Ref) []Target {
+	f.wholeApps = apps
 	targets := f.objects(apps, f.isImplied)
 	for i := range targets {
 		targets[i].isImplied = true

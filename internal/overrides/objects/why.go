@@ -34,6 +34,8 @@ type FieldOrigin struct {
 	Place      string     `json:"-"`
 	IsConstant bool       `json:"-"`
 	Keys       []FieldKey `json:"keys"`
+	// Notes holds sentences about what else decides the field.
+	Notes []string `json:"notes,omitempty"`
 	// Incomplete is true if the search has stopped at a limit.
 	Incomplete bool `json:"incomplete,omitempty"`
 }
@@ -70,7 +72,18 @@ func Why(ctx context.Context, repo overrides.Repo, request WhyRequest) (*FieldOr
 	if len(targets) > 1 {
 		return nil, ambiguous(request.Object, targets)
 	}
-	return targets[0].whyAsTyped(ctx, request.Field)
+	result, err := targets[0].whyAsTyped(ctx, request.Field)
+	if err != nil || targets[0].app.Argo == nil {
+		return result, err
+	}
+	file := ""
+	if len(result.Keys) > 0 && result.Keys[0].Origin != nil {
+		file = result.Keys[0].Origin.File
+	}
+	if other := targets[0].app.Argo.OtherBranch(ctx, file); other != nil {
+		result.Notes = append(result.Notes, other.String()+".")
+	}
+	return result, nil
 }
 
 // why finds the keys that set a field of the object.

@@ -110,10 +110,10 @@ func (n *Node) MayBeReached() bool {
 	if readsAnything && c.AnyDeployable() {
 		return true
 	}
-	return (readsClusters && c.Clusters()) || n.hasChangeInScope()
+	return (readsClusters && c.Clusters()) || n.HasChangeInScope()
 }
 
-// hasChangeInScope reports whether a set that cannot be generated may read a changed file.
-func (n *Node) hasChangeInScope() bool {
+// HasChangeInScope reports whether a set that cannot be generated may read a changed file.
+func (n *Node) HasChangeInScope() bool {
 	return slices.ContainsFunc(n.scope, n.Side.Graph.Changes.Touch) || slices.ContainsFunc(n.scopeElsewhere, n.Side.mayChangeElsewhere)
 }

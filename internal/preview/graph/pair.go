@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -67,6 +68,15 @@ func (p *Pair) IsSet() bool { return p.Node().isSet() }
 
 // HasSetAsOwner reports whether an ApplicationSet generates the pair.
 func (p *Pair) HasSetAsOwner() bool { return p.Owner != nil && p.Owner.IsSet() }
+
+// KeepsNulls reports whether a null in the valuesObject of the work tree's Application is known to reach the cluster. Client-side
+// apply takes a null for the removal of that key, and so does the patch with which an ApplicationSet updates its apps.
+func (p *Pair) KeepsNulls() bool {
+	if p.Owner == nil || p.Owner.After.Destination() == nil {
+		return false
+	}
+	return !syncrules.OptionsOf(p.Owner.After.App).ClientSide(p.After.Tree)
+}
 
 // SameSpec reports whether the change leaves the manifest of the Application or set alone.
 func (p *Pair) SameSpec() bool {

@@ -197,6 +197,12 @@ func appliedBy(nodes ...*Node) (files, folders changeset.Paths) {
 	return files, folders
 }
 
+// AppliesItself reports whether a root, or an app that it owns, applies the root's own file.
+func (n *Node) AppliesItself() bool {
+	files, _ := appliedBy(n)
+	return files[n.File]
+}
+
 // isBrokenInput reports whether a node is a file that does not parse, and that a known app renders. That app fails, and
 // the file may be a value file with an Application in it.
 func isBrokenInput(n *Node) bool {

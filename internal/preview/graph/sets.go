@@ -185,5 +185,5 @@ func (n *Node) MayReachOtherClusters(ctx context.Context) bool {
 	}
 	scoped := &Node{Declaration: n.Declaration, Side: n.Side, reads: n.Side.Reader()}
 	scoped.findScope(ctx)
-	return scoped.hasChangeInScope() || slices.ContainsFunc(scoped.reads.Paths, changed.Touch)
+	return scoped.HasChangeInScope() || slices.ContainsFunc(scoped.reads.Paths, changed.Touch)
 }

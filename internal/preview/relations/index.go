@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/imageupdater"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
@@ -31,6 +32,7 @@ type index struct {
 	mentioned concurrent.Cache[mention, bool]
 	inFiles   concurrent.Cache[sideWord, []string]
 
+	imageUpdaters      func() []imageupdater.Resource
 	losses             func() []loss
 	relabelled         func() []relabelled
 	changedProjects    func() map[string]bool
@@ -54,6 +56,7 @@ func newIndex(c Change) *index {
 			x.synced[compared.Pair] = &c.Effects[i]
 		}
 	}
+	x.imageUpdaters = sync.OnceValue(x.findImageUpdaters)
 	x.losses = sync.OnceValue(x.findLosses)
 	x.relabelled = sync.OnceValue(x.findRelabelled)
 	x.changedProjects = sync.OnceValue(x.findChangedProjects)

@@ -62,7 +62,7 @@ func Find(ctx context.Context, c Change) []Problem {
 	stages := []stage{
 		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
 		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).movedSeals,
-		(*index).brokenByLosses, (*index).newReferences,
+		(*index).brokenByLosses, (*index).newReferences, (*index).updatedImages,
 	}
 	found := make([][]Problem, len(c.Pairs))
 	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {

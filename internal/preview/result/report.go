@@ -175,6 +175,10 @@ type App struct {
 	Judged gate.Counts `json:"-"`
 	// MayHideApps is true for an unchanged root chart, which is only listed because its real values may yield more apps.
 	MayHideApps bool `json:"-"`
+	// IsBystander is true for an app that is not compared, and is not known to read a changed file.
+	IsBystander bool `json:"-"`
+	// OfOwners holds those Assumptions that are about an owner of the app.
+	OfOwners []Assumption `json:"-"`
 	// FailsInBase is true if the app does not render without the change.
 	FailsInBase bool `json:"-"`
 }

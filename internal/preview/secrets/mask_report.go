@@ -26,9 +26,11 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	}
 	a.Reason = secrets.HideInMessage(a.Reason)
 	a.Kept = secrets.HideTokens(a.Kept)
-	for i, assumption := range a.Assumptions {
-		a.Assumptions[i].Detail = secrets.HideTokens(assumption.Detail)
-		a.Assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
+	for _, assumptions := range [][]result.Assumption{a.Assumptions, a.OfOwners} {
+		for i, assumption := range assumptions {
+			assumptions[i].Detail = secrets.HideTokens(assumption.Detail)
+			assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
+		}
 	}
 	for i, file := range a.Files {
 		a.Files[i].File = secrets.HideTokens(file.File)

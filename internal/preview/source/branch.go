@@ -112,3 +112,16 @@ func (r *Repo) IsTarget(branch string) bool {
 	}
 	return branch == cmp.Or(t.named, t.standard) || t.named == "" && t.followed <= 1
 }
+
+// CheckedOut returns the name of the work tree's branch, or "" if HEAD is detached.
+func (r *Repo) CheckedOut(ctx context.Context) string { return r.own.branchOf(ctx, Head) }
+
+// DefaultBranch returns the branch that HEAD means to Argo CD. If the clone does not record that, it guesses, or returns "".
+func (r *Repo) DefaultBranch() string {
+	for _, usual := range []string{"main", "master"} {
+		if ref, _ := r.own.resolve(usual); ref != "" {
+			return cmp.Or(r.target.standard, usual)
+		}
+	}
+	return r.target.standard
+}

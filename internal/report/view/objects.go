@@ -68,6 +68,10 @@ func (v View) furtherObjects(edits *overrides.Edits) (g report.Group) {
 	if c.PassedOver != nil {
 		g.Line("Passed over, because a DaemonSet belongs on every node: %s. To change one, name it as the target.", names(c.PassedOver))
 	}
+	if c.UnknownKinds != nil {
+		g.Line("Passed over, although they have pod settings: %s. Change each with kubectl apl edit.", names(c.UnknownKinds))
+	}
+	g.Lines = append(g.Lines, c.Notes...)
 	if edits.Refused() {
 		return g
 	}
@@ -119,6 +123,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 	if o.Incomplete {
 		r.Summary += " The search stopped at a limit, so name a smaller field."
 	}
+	r.Summary = strings.Join(append([]string{r.Summary}, o.Notes...), " ")
 	shown := slices.Concat(set, unset)
 	if more := len(shown) - maxRows; more > 0 && !v.Wide {
 		shown = shown[:maxRows]

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -18,7 +20,8 @@ import (
 // Edits reports an edit of custom files: the verdict, its causes, the changed fields of objects, and the changed lines.
 // The report starts with the fields that could not be changed, if any. The errors of a refused edit come next.
 func (v View) Edits(edits *overrides.Edits) *report.Report {
-	effect := cmp.Or(edits.Effect, &result.Report{})
+	own, rest := edits.OwnEffect()
+	effect := cmp.Or(own, &result.Report{})
 	found := v.editFindings(edits, effect)
 	wanted := cmp.Or(edits.Objects, &overrides.ObjectChange{}) // empty unless the user asked for fields of objects
 	risks := v.risks(v.withoutObjectRisks(effect.Apps))
@@ -44,10 +47,11 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	}
 	r.Add(report.Group{Findings: found.notes}, replacedByHand(effect.Apps))
 	r.Add(stepsAfterPush(effect.Apps)...)
+	r.Add(v.assumed(group.Where(rest, func(a result.App) bool { return !a.IsBystander })))
 	if v.Wide && !edits.Refused() {
 		r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: wanted.Commands})
 	}
-	r.Remarks = slices.Concat(mirrorRemarks(wanted), v.editRemarks(edits), effect.Notes, v.counted(effect).Lines, found.chartSources)
+	r.Remarks = slices.Concat(mirrorRemarks(wanted), v.editRemarks(edits), effect.Notes, v.counted(effect).Lines, found.chartSources, v.bystanders(rest))
 	if v.Wide {
 		r.Remarks = append(r.Remarks, renderedWith(effect)...)
 	}
@@ -56,6 +60,15 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 	}
 	r.Next = append(r.Next, stepsWithoutPlace(edits)...)
 	return r
+}
+
+// bystanders counts the apps that could not be rendered, and that are not known to read an edited file.
+func (v View) bystanders(apps []result.App) []string {
+	names := appNames(apps, func(a result.App) bool { return a.IsBystander && a.Reason != "" })
+	if names == nil {
+		return nil
+	}
+	return []string{"Not rendered, and not known to read the edited files: " + finding.Count(len(names), "other app") + " (" + v.list(names) + ")."}
 }
 
 // sortedFindings holds the findings of an edit by their place in its report.
@@ -78,6 +91,9 @@ func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found
 			continue
 		case isAboutChartSource(f):
 			found.chartSources = append(found.chartSources, v.chartSource(f.Message))
+		case assess.DoubtsArrival(f.Rule):
+			f.Severity = finding.Warning
+			found.warnings = append(found.warnings, f)
 		case f.Severity == finding.Info && !isRefusal:
 			found.notes = append(found.notes, f)
 		case f.Severity == finding.Info, f.Severity == finding.Warning:
@@ -157,7 +173,8 @@ func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
 // editRemarks returns the closing remarks of an edit's report: what the edit records in overrides.yaml, how its objects
 // were checked, and which settings of the platform have the same effect.
 func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
-	isPreviewed := edits.Effect != nil && !edits.Effect.Uncertain()
+	own, _ := edits.OwnEffect()
+	isPreviewed := own != nil && !own.Uncertain()
 	for _, a := range edits.Apps {
 		lines = append(lines, a.Notes...)
 		if a.Choices != nil && !a.Change.Refused {

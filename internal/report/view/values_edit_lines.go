@@ -218,7 +218,8 @@ func (d *fileDiff) add(lines ...string) { d.lines = append(d.lines, lines...) }
 
 // noteOnOverridden names the value that a leaf overrides, or returns "".
 func (d *fileDiff) noteOnOverridden(leaf origin.Leaf) string {
-	if len(leaf.Overrides) == 0 {
+	// A chart's values.yaml that is also a value file overrides only itself.
+	if len(leaf.Overrides) == 0 || (leaf.Overrides[0].File == leaf.Origin.File && leaf.Overrides[0].Line == leaf.Origin.Line) {
 		return ""
 	}
 	return d.whoSets(leaf.Overrides[0].Origin, leaf.Overrides[0].Value)

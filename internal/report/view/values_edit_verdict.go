@@ -57,9 +57,14 @@ func (v View) refusal(edits *overrides.Edits, errors int) string {
 func editWarning(edits *overrides.Edits, effect *result.Report, warnings []finding.Finding) string {
 	unread := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return len(a.Unknown) > 0 })
 	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
+	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return assess.DoubtsArrival(f.Rule) })
 	switch danger := Danger(effect); {
 	case danger != "":
 		return "this change " + danger
+	case stuck >= 0:
+		return meaningOf(warnings[stuck])
+	case isIgnored(effect):
+		return "ignoreDifferences keeps this change from syncing"
 	case effect.Uncertain():
 		return "the effect of this change is not fully known"
 	case len(edits.NewSecrets()) > 0:
@@ -71,10 +76,28 @@ func editWarning(edits *overrides.Edits, effect *result.Report, warnings []findi
 	case idle >= 0:
 		return warnings[idle].Path + " reaches no object"
 	case len(warnings) > 0:
-		rule, _ := rules.Lookup(warnings[0].Rule)
-		return cmp.Or(rule.Meaning, warnings[0].Rule)
+		return meaningOf(warnings[0])
 	}
 	return ""
+}
+
+func meaningOf(f finding.Finding) string {
+	rule, _ := rules.Lookup(f.Rule)
+	return cmp.Or(rule.Meaning, f.Rule)
+}
+
+// isIgnored reports whether a sync keeps the live value of a changed field, or the changes of an app start no sync.
+func isIgnored(effect *result.Report) bool {
+	keepsLiveValue := func(o result.Object) bool {
+		return slices.ContainsFunc(o.Fields, func(f result.Field) bool { return f.NotSynced })
+	}
+	startsSync := func(o result.Object) bool {
+		return len(o.Fields) == 0 || slices.ContainsFunc(o.Fields, func(f result.Field) bool { return !f.Ignored })
+	}
+	return slices.ContainsFunc(effect.Apps, func(a result.App) bool {
+		startsNone := len(a.Objects) > 0 && !slices.ContainsFunc(a.Objects, startsSync)
+		return startsNone || slices.ContainsFunc(a.Objects, keepsLiveValue)
+	})
 }
 
 // Danger returns the worst effect of a change, in words that can follow "this change", such as "deletes data". It

@@ -11,36 +11,62 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
-// TestEditsOfEachLayer pushes an edit to each kind of layer of an ordinary repository. Each must arrive in its own
-// Deployment, and change no other.
+// TestEditsOfEachLayer pushes two edits to each kind of layer of an ordinary repository: one sets a field, and one removes a
+// default. Each must arrive in its own Deployment and change no other, unless its first line says otherwise.
 func TestEditsOfEachLayer(t *testing.T) {
-	inParallel(t)
+	t.Parallel()
+	for _, isServerSide := range []bool{false, true} {
+		t.Run(fmt.Sprint("ServerSideApply=", isServerSide), func(t *testing.T) {
+			inParallel(t)
+			editEachLayer(t, isServerSide)
+		})
+	}
+}
+
+func editEachLayer(t *testing.T, isServerSide bool) {
+	t.Helper()
 	f := startSets(t)
 	url := "file://" + filepath.Join(f.dir, "deploy.git")
-	dir := f.extract("own_repository.txtar", "deploy", "$URL", url)
+	dir := f.extract("own_repository.txtar", "deploy", "$URL", url, "$OPTIONS", fmt.Sprint("ServerSideApply=", isServerSide))
 	f.run("git init -q --bare -b main deploy.git; cd deploy; git init -q -b main; git add -A; git commit -qm Start; " +
 		"git remote add origin " + url + "; git push -qu origin main")
 	f.Install(t, f.read(filepath.Join(dir, "root.txt")))
-
-	// A Deployment's generation counts the changes of its spec.
-	const start, edited = "%d replicas, generation 1", "7 replicas, generation 2"
-	want := map[string]string{}
-	for name, replicas := range map[string]int{"by-ref": 2, "object": 2, "text": 2, "parameter": 3, "wrapper": 1, "bare": 1, "north": 2, "south": 2} {
-		want[name] = fmt.Sprintf(start, replicas)
+	want := map[string]deployed{}
+	for name, replicas := range map[string]string{"by-ref": "2", "object": "2", "text": "2", "parameter": "3", "wrapper": "1", "bare": "1", "north": "2", "south": "2"} {
+		want[name] = deployed{Replicas: replicas, CPU: "200m", Image: "web:1", Generation: 1}
 	}
 	f.eventually(func() error { return f.hasDeployments(want) })
 
-	for _, edit := range []struct{ app, file string }{
-		{"by-ref", "values/by-ref.yaml"}, {"north", "values/north.yaml"}, {"wrapper", "charts/wrapper/values.yaml"},
-		{"object", "apps/apps.yaml"}, {"text", "apps/apps.yaml"}, {"parameter", "apps/apps.yaml"}, {"bare", "apps/apps.yaml"},
-	} {
-		f.run(fmt.Sprintf("cd deploy; kubectl-apl set replicas deployment/%s 7 --app %[1]s --push", edit.app))
-		if changed := strings.TrimSpace(f.run("git -C deploy.git diff --name-only main~ main")); changed != edit.file {
-			t.Errorf("the edit of %s has changed %q, want %s", edit.app, changed, edit.file)
+	const inline = "apps/apps.yaml"
+	edits := []struct{ app, file, removal string }{
+		{"by-ref", "values/by-ref.yaml", "OK"}, {"north", "values/north.yaml", "OK"}, {"text", inline, "OK"}, {"parameter", inline, "OK"}, {"bare", inline, "OK"},
+		{"wrapper", "charts/wrapper/values.yaml", "Warning: a removal does not hold under Helm 4"},
+		{"object", inline, map[bool]string{false: "Refused", true: "OK"}[isServerSide]},
+	}
+	for _, edit := range edits {
+		f.pushEdit("resources deployment/"+edit.app+" --limits=cpu=0", edit.removal, edit.file)
+		if edit.removal != "Refused" {
+			want[edit.app] = want[edit.app].after(func(d *deployed) { d.CPU = "" })
 		}
-		want[edit.app] = edited
+		for _, helm := range []string{"3", "4"} {
+			holds := edit.removal == "OK" || (edit.app == "wrapper" && helm == "3")
+			if stays := strings.Contains(f.run("cd deploy; kubectl-apl render "+edit.app+" --helm "+helm), "200m"); stays == holds {
+				t.Errorf("%s has its limit under Helm %s: %t", edit.app, helm, stays)
+			}
+		}
+	}
+	if !isServerSide { // The refusal is right: this null changes nothing.
+		f.run(`cd deploy; sed -i 's/^      valuesObject:/&\n        limits: {cpu: null}/' apps/apps.yaml; git commit -qam Null; git push -q`)
+	}
+	f.eventually(func() error { return f.hasDeployments(want) })
+
+	for _, edit := range edits {
+		f.pushEdit("replicas deployment/"+edit.app+" 7", "OK", edit.file)
+		want[edit.app] = want[edit.app].after(func(d *deployed) { d.Replicas = "7" })
 	}
 	// Once each app has compared the last commit, none has a change left to apply.
 	last := strings.TrimSpace(f.run("git -C deploy.git rev-parse main"))
@@ -54,14 +80,41 @@ func TestEditsOfEachLayer(t *testing.T) {
 	})
 }
 
-// hasDeployments returns an error unless the namespace default has the wanted replicas and generation of each Deployment.
-func (f *fleet) hasDeployments(want map[string]string) error {
+// pushEdit runs set, and expects the start of its report, and the file that it pushes unless it is refused.
+func (f *fleet) pushEdit(arguments, verdict, file string) {
+	f.t.Helper()
+	if out := f.run("cd deploy; kubectl-apl set " + arguments + " -f root.txt --push || [ $? = 1 ]"); !strings.HasPrefix(out, verdict) {
+		f.t.Errorf("set %s: want %q", arguments, verdict)
+	}
+	if changed := strings.TrimSpace(f.run("git -C deploy.git diff --name-only main~ main")); changed != file && verdict != "Refused" {
+		f.t.Errorf("set %s has changed %q, want %s", arguments, changed, file)
+	}
+}
+
+// deployed holds the fields of a live Deployment. Its generation counts the changes of its spec.
+type deployed struct {
+	Replicas, CPU, Image string
+	Generation           int64
+}
+
+func (d deployed) after(change func(*deployed)) deployed {
+	change(&d)
+	d.Generation++
+	return d
+}
+
+// hasDeployments returns an error unless the namespace default has the wanted Deployments.
+func (f *fleet) hasDeployments(want map[string]deployed) error {
 	deployments := f.Dynamic.Resource(schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"})
 	list, err := deployments.Namespace("default").List(f.t.Context(), metav1.ListOptions{})
 	f.check(err)
-	got := map[string]string{}
+	got := map[string]deployed{}
 	for _, d := range list.Items {
-		got[d.GetName()] = fmt.Sprintf("%s replicas, generation %d", field(&d, "spec", "replicas"), d.GetGeneration())
+		container := kube.Nested[[]any](d.Object, "spec", "template", "spec", "containers")[0]
+		got[d.GetName()] = deployed{
+			Replicas: field(&d, "spec", "replicas"), Generation: d.GetGeneration(),
+			CPU: kube.NestedString(container, "resources", "limits", "cpu"), Image: kube.NestedString(container, "image"),
+		}
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		return fmt.Errorf("-want +got\n%s", diff)

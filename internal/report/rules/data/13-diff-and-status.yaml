@@ -170,6 +170,92 @@ rules:
   example: |-
     kubectl get appprojects -n argocd
 
+- id: replicas-autoscaled
+  severity: warning
+  meaning: an autoscaler overrules the new number of replicas
+  cause: >-
+    A HorizontalPodAutoscaler or a KEDA ScaledObject of the same app targets the workload.
+  fix: >-
+    Change the bounds of the autoscaler instead.
+  example: |-
+    replicas: 8   # beside maxReplicas: 4
+
+- id: image-digest-stale
+  severity: warning
+  meaning: a new tag keeps the old digest, so the old image runs
+  cause: >-
+    A node pulls an image by its digest, and ignores the tag beside it.
+  fix: >-
+    Change the digest too, or remove it.
+  example: |-
+    image: shop:1.5.0@sha256:1a2b...   # the digest of 1.4.0
+
+- id: variables-await-restart
+  severity: info
+  meaning: the pods get the new variables only when they restart
+  cause: >-
+    A workload reads a changed ConfigMap with `envFrom`, and its pod template stays the same. In an edit, this is a
+    warning.
+  fix: >-
+    Restart the workload after the sync, or give its pods an annotation with a checksum of the ConfigMap.
+  example: |-
+    kubectl rollout restart deployment/shop -n shop
+
+- id: image-updater
+  severity: info
+  meaning: the new image can be replaced by Image Updater
+  cause: >-
+    The Application's `image-list` annotation, or an ImageUpdater in the repo, names a changed image. What that tool
+    writes wins over every value file. In an edit, this is a warning.
+  fix: >-
+    Change its version constraint, or take the image off its list.
+  example: |-
+    argocd-image-updater.argoproj.io/image-list: web=example.com/web:1.x
+
+- id: null-dropped
+  severity: warning
+  meaning: a null in valuesObject does not reach the cluster
+  cause: >-
+    Client-side apply takes a null for the removal of its key. The app then shows Synced, and keeps the value that the
+    null was to remove.
+  fix: >-
+    Move the null to a value file or to the text of `values`, or apply the Application with `ServerSideApply=true`.
+  example: |-
+    valuesObject:
+      resources: {limits: {cpu: null}}
+
+- id: null-depends-on-helm
+  severity: warning
+  meaning: a removal does not hold under Helm 4
+  cause: >-
+    Helm 4 drops a null in a chart's own values.yaml, so the default of its dependency stays. Argo CD has Helm 4 from
+    3.5 on, and nothing says which one runs.
+  fix: >-
+    Set `helm:` in `.apl.yaml`, or move the null to a value file.
+  example: |-
+    helm: 3
+
+- id: application-unapplied
+  severity: info
+  meaning: the edited Application has to be applied by hand
+  cause: >-
+    No known app applies the changed file of an Application or an ApplicationSet. In an edit, this is a warning.
+  fix: >-
+    Apply the file. If an app outside git does that, pass it with `-f`.
+  example: |-
+    kubectl apply -f apps/shop.yaml
+
+- id: branch-not-followed
+  severity: warning
+  meaning: the app follows another branch
+  cause: >-
+    The edited app, or the owner of its Application, follows another branch. The branch that is checked out is the
+    default one, or other apps follow it.
+  fix: >-
+    Make the edit on the branch that the app follows, or merge it there.
+  example: |-
+    targetRevision: prod   # while main is checked out
+
 - id: reference-misspelt
   severity: warning
   meaning: a new reference seems to be a slip

@@ -1,0 +1,39 @@
+package relations
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/imageupdater"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// updatedImages notes the first changed image of an app that Argo CD Image Updater changes too. It is no warning, because that
+// tool may have made this very commit.
+func (x *index) updatedImages(_ context.Context, p *graph.Pair) []Problem {
+	for _, e := range x.edits(p) {
+		for _, c := range assess.ChangedImages(e.Before.Tree, e.After.Tree) {
+			if imageupdater.Updates(p.After.App, x.imageUpdaters(), c.Before) {
+				message := nameOf(e.ID) + ": Argo CD Image Updater sets " + c.Before.Name + " for this app, and can replace the new image"
+				const next = "change the version constraint that Image Updater has for it, or take it off the list"
+				return []Problem{newNote(p, assess.RuleImageUpdater, finding.Info, message, next).about(e.After)}
+			}
+		}
+	}
+	return nil
+}
+
+// findImageUpdaters returns those that are plain manifests of the work tree.
+func (x *index) findImageUpdaters() []imageupdater.Resource {
+	var objects []object
+	for _, file := range x.filesWith(x.Apps.Work, imageupdater.Kind) {
+		for _, o := range objectsInFile(x.Apps.Work, file) {
+			if o.ID.Kind == imageupdater.Kind {
+				objects = append(objects, o.Tree)
+			}
+		}
+	}
+	resources, _ := imageupdater.Decode(objects) // An invalid field stays empty.
+	return resources
+}

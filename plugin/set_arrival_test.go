@@ -1,0 +1,169 @@
+package plugin_test
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+)
+
+// shopDeployment returns a Deployment with the given fields in its container.
+func shopDeployment(name, container string) string {
+	return fmt.Sprintf(`apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: %s
+spec:
+  replicas: {{ .Values.replicas | default 1 }}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: main
+        %s
+`, name, strings.ReplaceAll(container, "\n", "\n        "))
+}
+
+// shopRepo returns a repository whose root app applies the app shop. Its chart has one Deployment, and takes its edits.
+func shopRepo(t *testing.T, container, values string, more map[string]string) *remoteRepo {
+	t.Helper()
+	files := map[string]string{
+		"apps/shop.yaml": teamApplication("shop", folderSource("shop")), "shop/Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0, appVersion: v1}",
+		"shop/templates/web.yaml": shopDeployment("web", container), "shop/values.yaml": values + "\n",
+	}
+	maps.Copy(files, more)
+	return newRemoteRepo(t, files)
+}
+
+// The first line of an edit says what git shows of its arrival, and diff --base has the same rule for its commit.
+func TestFirstLineOfAnEdit(t *testing.T) {
+	type files = map[string]string
+	const (
+		container = "image: {{ .Values.image }}\nenvFrom: [configMapRef: {name: settings}]\nenv: {{ toJson .Values.env }}"
+		more      = "shop/templates/more.yaml"
+		settings  = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata:\n  LEVEL: {{ .Values.level }}\n"
+		replicas  = "set replicas deployment/web 8"
+	)
+	digest := "@sha256:" + strings.Repeat("1a", 32)
+	plain := teamApplication("shop", folderSource("shop"))
+	inline := teamApplication("shop", folderSource("shop, helm: {valuesObject: {replicas: 2}}"))
+	updated := func(image string) files {
+		return files{"apps/shop.yaml": strings.Replace(plain, "\nspec:", "\n  annotations: {argocd-image-updater.argoproj.io/image-list: 'a="+image+"'}\nspec:", 1)}
+	}
+	for name, tc := range map[string]struct {
+		files               files
+		command, want, rule string
+	}{
+		"an autoscaler": {
+			files{more: "{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: load}, spec: {scaleTargetRef: {name: web}}}"},
+			replicas, "^Warning: an autoscaler.*ScaledObject load", "replicas-autoscaled",
+		},
+		"the old digest":         {nil, "set image deployment/web main=web:2" + digest, "^Warning: a new tag keeps the old digest", "image-digest-stale"},
+		"Image Updater":          {updated("docker.io/library/web:>=1"), "set image deployment/web main=web:2", "^Warning: the new image can be replaced", "image-updater"},
+		"that for another image": {updated("db"), "set image deployment/web main=web:2", "^OK", ""},
+		"its custom resource": {
+			files{"updater.yaml": "{apiVersion: a.io/v1, kind: ImageUpdater, metadata: {name: a}, spec: {applicationRefs: [{namePattern: s*, images: [imageName: web]}]}}"},
+			"set image deployment/web main=web:2", "^Warning: the new image can be replaced", "image-updater",
+		},
+		"inline values":            {files{"apps/shop.yaml": inline}, replicas, "^OK: this changes 1 object of shop[^*]*$", ""},
+		"those without an owner":   {files{"apps/shop.yaml": inline, "root.yaml": ""}, replicas, "^Warning: .*kubectl apply -f apps/shop.yaml", "application-unapplied"},
+		"an app that is not known": {files{"apps/b.yaml": teamApplication("b", folderSource("b, plugin: {}")), "b/a.txt": ""}, replicas + " --app shop", `^OK.*1 other app \(b\)`, ""},
+		"an ignored field": {
+			files{"apps/shop.yaml": plain + "  ignoreDifferences: [{group: apps, kind: Deployment, jsonPointers: [/spec/replicas]}]\n"}, replicas, "^Warning: ignoreDifferences", "",
+		},
+		"envFrom": {files{more: settings}, "set env deployment/web LEVEL=debug", `^Warning: .*rollout restart deployment/web.*\+ level: debug`, "variables-await-restart"},
+		"that of two workloads": {
+			files{more: settings + "---\n" + shopDeployment("other", "image: a\nenvFrom: [configMapRef: {name: settings}]")},
+			"set env deployment/web LEVEL=debug", `^OK.*configmap/settings, which others read too.*\+ env`, "",
+		},
+		"a custom resource": {
+			files{more: "{apiVersion: a.io/v1, kind: Kafka, metadata: {name: bus}, spec: {broker: {replicas: 1}}}"}, "set replicas shop 8", "^OK.*pod settings: kafka/bus", "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := shopRepo(t, container, "replicas: 1\nlevel: info\nenv: []\nimage: web:1"+digest, tc.files)
+			r.expect(t, tc.command+" --write --no-commit", 0, tc.want)
+			r.expect(t, "diff --base HEAD --fail-on failed", 0, tc.rule)
+		})
+	}
+}
+
+func TestRemovalThatMayNotArrive(t *testing.T) {
+	const container, limit = "image: web\nresources: {{ toJson .Values.resources }}", "resources: {limits: {cpu: 1, memory: 1Gi}}"
+	r := shopRepo(t, container, limit, map[string]string{
+		"root.yaml":       strings.Replace(teamApplication("root", folderSource("apps")), "ServerSideApply", "PruneLast", 1),
+		"apps/blog.yaml":  teamApplication("blog", folderSource("blog")),
+		"blog/Chart.yaml": "{apiVersion: v2, name: blog, version: 1.0.0, dependencies: [{name: shop, version: 1.0.0, repository: 'file://../shop'}]}", "blog/values.yaml": "",
+	})
+	const remove = "set resources deployment/web --limits=cpu=0 --app blog"
+	r.expect(t, remove, 0, "^Warning: a removal does not hold under Helm 4")
+	r.expect(t, remove+" --helm 3", 0, "^OK.*blog/values.yaml")
+	r.expect(t, remove+" --helm 4", 0, "^OK.*apps/blog.yaml")
+	r.write(t, r.path("apps/shop.yaml"), teamApplication("shop", folderSource("shop, helm: {valuesObject: {resources: {limits: {cpu: null}}}}")))
+	r.expect(t, "diff --base HEAD --fail-on warning", 1, "null-dropped")
+}
+
+func TestAppOnAnotherBranch(t *testing.T) {
+	onProd := strings.Replace(teamApplication("shop", folderSource("shop")), "HEAD", "prod", 1)
+	r := shopRepo(t, "image: web", "replicas: 2", map[string]string{"apps/shop.yaml": onProd})
+	git := gittest.Repo{Dir: r.dir}
+	git.Git(t, "branch", "prod")
+	r.expect(t, "why deployment/web replicas", 0, "shop follows the branch prod, and main is checked out")
+	r.expect(t, "set replicas deployment/web 2", 0, "^Warning: the app follows another branch.*git switch prod")
+	git.Git(t, "switch", "-q", "prod")
+	r.expect(t, "set replicas deployment/web 3", 0, "^OK")
+	git.Git(t, "switch", "-qc", "more-pods")
+	r.expect(t, "set replicas deployment/web 3", 0, "^OK.*branch prod")
+}
+
+func TestValuesThatSetWrites(t *testing.T) {
+	const (
+		image    = "set image deployment/web main="
+		threeKey = "image: {{ .Values.registry }}/{{ .Values.name }}:{{ .Values.tag }}"
+		entries  = "image: web\nenv:\n{{- range $name, $rest := .Values.env }}\n- name: {{ $name }}\n{{- toYaml $rest | nindent 10 }}\n{{- end }}"
+		password = "- name: DB_PASSWORD\n  value: Xk29fjq7Lm3pQw8zR4"
+	)
+	digest := "sha256:" + strings.Repeat("1a", 32)
+	for name, tc := range map[string]struct{ container, before, command, after string }{
+		"an empty tag beside a checksum": {
+			"image: {{ .Values.name }}:{{ .Values.tag | default .Chart.AppVersion }}{{ with .Values.sha }}@sha256:{{ . }}{{ end }}",
+			"{name: web, tag: '', sha: ''}", image + "web:v2", "{name: web, tag: 'v2', sha: ''}",
+		},
+		"a digest": {
+			"image: {{ .Values.name }}{{ with .Values.tag }}:{{ . }}{{ end }}{{ with .Values.digest }}@{{ . }}{{ end }}",
+			"{name: web, tag: 'v1', digest: ''}", image + "web@" + digest, "{name: web, tag: '', digest: '" + digest + "'}",
+		},
+		"no key for a digest": {threeKey, "{registry: a.test, name: web, tag: v1}", image + "a.test/web@" + digest, ""},
+		"a port and no tag":   {"image: {{ .Values.name }}:{{ .Values.tag }}", "{name: web, tag: v1}", image + "a.test:5000/web", ""},
+		"no registry":         {threeKey, "{registry: a.test, name: old/web, tag: v1}", image + "team/web:v2", "{registry: docker.io, name: team/web, tag: v2}"},
+		"the other host of Docker Hub": {
+			threeKey, "{registry: registry-1.docker.io, name: team/web, tag: v1}", "set registry shop docker.io=b.test", "{registry: b.test, name: team/web, tag: v1}",
+		},
+		"one key for the registry": {
+			"image: {{ if .Values.repository }}{{ .Values.repository }}{{ else }}{{ .Values.registry | default `a.test` }}/web{{ end }}:v1\nargs: [{{ .Values.registry | default `a.test` }}]",
+			"{registry: '', repository: ''}", "set registry shop a.test=b.test", "{registry: 'b.test', repository: ''}",
+		},
+		"entries that are objects": {entries, "env:\n  A:\n    value: a", "set env deployment/web A=c B=b", "env:\n  A:\n    value: c\n  B:\n    value: b"},
+		"the first such entry":     {entries, "env: {}", "set env deployment/web B=b", "env:\n  B:\n    value: b"},
+		"a list with a secret": {
+			"image: web\nenv: {{ toJson .Values.env }}", "env:\n- name: A\n  value: a\n" + password, "set env deployment/web A- B=b", "env:\n" + password + "\n- name: B\n  value: b",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := shopRepo(t, tc.container, tc.before, nil)
+			if tc.after == "" {
+				r.expect(t, tc.command, 1, "^Refused")
+				return
+			}
+			r.expect(t, tc.command+" --write --no-commit", 0, "^OK")
+			r.expect(t, tc.command, 0, "changes no object")
+			if got := r.read(t, "shop/values.yaml"); got != tc.after+"\n" {
+				t.Errorf("got\n%swant\n%s", got, tc.after)
+			}
+		})
+	}
+	shopRepo(t, threeKey, "{}", nil).expect(t, image+"shop:feature/x", 2, "name is invalid")
+}
