@@ -27,7 +27,7 @@ var ErrCrash = errors.New("the input crashes Kustomize; " + seeDetails)
 var schemaLock sync.RWMutex //nolint:gochecknoglobals // The library keeps one schema for the process.
 
 // UseLibrary runs a function that can use the library's schema. Those that use the built-in one run in parallel.
-func UseLibrary[T any](hasOwnSchema bool, use func() (T, error)) (_ T, err error) {
+func UseLibrary[T any](hasOwnSchema bool, use func() (T, error)) (T, error) {
 	if hasOwnSchema {
 		schemaLock.Lock()
 		defer schemaLock.Unlock()
@@ -38,6 +38,12 @@ func UseLibrary[T any](hasOwnSchema bool, use func() (T, error)) (_ T, err error
 		defer schemaLock.RUnlock()
 		openapi.Schema() // The library would parse it on first use, while others read it without a lock.
 	}
+	return UseAlone(use)
+}
+
+// UseAlone is UseLibrary for the built-in schema, in a process that runs nothing else. The library then parses that schema only
+// if it needs it, which takes ten times as long as a small build.
+func UseAlone[T any](use func() (T, error)) (_ T, err error) {
 	defer func() {
 		if recover() != nil {
 			err = ErrCrash

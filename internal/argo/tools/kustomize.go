@@ -30,6 +30,7 @@ func (t *Tools) Build(ctx context.Context, snapshot kustomize.Snapshot, dir stri
 	if err != nil {
 		return nil, err
 	}
+	b.IsAlone = t.pool != nil
 	a, err := t.run(ctx, job{Build: b})
 	switch {
 	case errors.Is(err, worker.ErrGaveUp):
@@ -50,6 +51,8 @@ type build struct {
 	Folders map[string]bool
 	// HasOwnSchema is true if a kustomization sets openapi.
 	HasOwnSchema bool
+	// IsAlone is true in a worker, which does one job at a time.
+	IsAlone bool
 	// Version is as in a snapshot.
 	Version string
 }
@@ -79,7 +82,13 @@ func isTooLong(image types.Image) bool {
 }
 
 func (b *build) run() ([]string, *failure) {
-	objects, err := kustomize.UseLibrary(b.HasOwnSchema, b.objects)
+	var objects []string
+	var err error
+	if b.IsAlone && !b.HasOwnSchema {
+		objects, err = kustomize.UseAlone(b.objects)
+	} else {
+		objects, err = kustomize.UseLibrary(b.HasOwnSchema, b.objects)
+	}
 	if err != nil {
 		return nil, &failure{Message: err.Error()}
 	}
