@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"github.com/distribution/reference"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 const dockerHub = "docker.io"
@@ -30,6 +32,9 @@ func ParseImage(text string) (image Image, isImage bool) {
 	}
 	return image, true
 }
+
+// String returns the image as a manifest has it.
+func (i Image) String() string { return phrase.Join("@", phrase.Join(":", i.Name, i.Tag), i.Digest) }
 
 // Repository returns the same text for each spelling of the image's name.
 func (i Image) Repository() string {

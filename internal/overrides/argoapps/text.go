@@ -4,11 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -21,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -118,7 +116,7 @@ func (e *editor) editField(place Place, document []byte, field values.Path, chan
 	if err != nil {
 		return nil, err
 	}
-	return withUnchangedLinesOf(document, edited), nil
+	return yamlblock.WithUnchangedLinesOf(document, edited), nil
 }
 
 // editValuesObject is editField for helm.valuesObject. If that hides helm.values, it stays as {} when it loses its last key,
@@ -138,29 +136,6 @@ func (e *editor) editValuesObject(parsed *values.Document, document []byte, fiel
 	}
 	return e.editValues(parsed.Name, edited, nil, []Change{{Key: field, Value: map[string]any{}}})
 }
-
-// invisible matches the spaces of a blank line, and the carriage return at the end of a line.
-var invisible = regexp.MustCompile(`(?m)^ *\r?$|\r$`)
-
-// withUnchangedLinesOf gives the lines that an edit has left alone their old bytes. A block scalar is written again as a
-// whole, and so loses the spaces of its blank lines, and any line ending that differs from the others.
-func withUnchangedLinesOf(before, edited []byte) []byte {
-	oldLines, newLines := bytes.SplitAfter(before, []byte("\n")), bytes.SplitAfter(edited, []byte("\n"))
-	old := invisible.ReplaceAllString(string(before), "")
-	var lines [][]byte
-	end := 0
-	for _, change := range udiff.Lines(old, invisible.ReplaceAllString(string(edited), "")) {
-		kept, removed, added := countLines(old[end:change.Start]), countLines(old[change.Start:change.End]), countLines(change.New)
-		lines = append(lines, oldLines[:kept]...)
-		lines = append(lines, newLines[kept:kept+added]...)
-		oldLines = oldLines[kept+removed:]
-		newLines = newLines[kept+added:]
-		end = change.End
-	}
-	return bytes.Join(append(lines, oldLines...), nil)
-}
-
-func countLines(text string) int { return len(slices.Collect(strings.Lines(text))) }
 
 // editValues returns a YAML document with changes of the values below a path.
 func (e *editor) editValues(name string, text []byte, below values.Path, changes []Change) ([]byte, error) {

@@ -1,0 +1,199 @@
+package linesearch
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/anchors"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// document is a YAML document of a file, or of a patch that stands in a string of another document.
+type document struct {
+	*values.Document
+	file string
+	// number counts the documents before it, and linesAbove the lines of the file.
+	number, linesAbove int
+	// holder is the string that has the document, or nil.
+	holder *place
+}
+
+// place is a path in a document, with an edit of the value there.
+type place struct {
+	*document
+	at values.Path
+	// edit is empty for a holder.
+	edit customedit.ItemEdit
+}
+
+// Package values reads only maps. So a list, as a JSON patch is, stands below listKey, and the lines of a file that is no YAML
+// are the items of linesKey.
+const listKey, linesKey = "operations", "lines"
+
+// documents returns those of all files that have one of some words. It leaves out Secrets and CRDs.
+func (s state) documents(words ...string) (found []*document) {
+	for _, file := range slices.Sorted(maps.Keys(s.Files)) {
+		text := string(s.text(file))
+		if !isVariableFile(file) {
+			found = append(found, documentsIn(document{file: file}, text, words)...)
+			continue
+		}
+		var lines []any
+		for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+			lines = append(lines, strings.TrimRight(line, "\r\n"))
+		}
+		found = append(found, &document{Document: &values.Document{Values: map[string]any{linesKey: lines}}, file: file})
+	}
+	return found
+}
+
+func isVariableFile(file string) bool {
+	return slices.Contains([]string{".env", ".properties"}, path.Ext(file)) || strings.HasPrefix(path.Base(file), ".env")
+}
+
+func documentsIn(blank document, text string, words []string) (found []*document) {
+	for number, part := range dryrun.Split(text) {
+		d := blank
+		d.number = number
+		blank.linesAbove += strings.Count(part, "\n") + 1
+		hasWord := slices.ContainsFunc(words, func(word string) bool { return strings.Contains(part, word) })
+		if !hasWord || strings.Contains(part, "\nkind: "+dryrun.DefinitionKind) {
+			continue
+		}
+		var prefix string
+		d.Document, prefix = parse(d.file, part)
+		if d.Document == nil || d.Values["kind"] == "Secret" {
+			continue
+		}
+		d.linesAbove -= strings.Count(prefix, "\n")
+		found = append(found, &d)
+		for _, leaf := range itempath.Leaves(d.Values, nil) {
+			if patch, isText := leaf.Value.(string); isText && d.holder == nil && holdsPatch(leaf.At) {
+				holder := &place{document: &d, at: leaf.At}
+				found = append(found, documentsIn(document{file: d.file, holder: holder, linesAbove: holder.describe().Line}, patch, words)...)
+			}
+		}
+	}
+	return found
+}
+
+func holdsPatch(at values.Path) bool {
+	return at[len(at)-1].Key == "patch" || at[0].Key == "patchesStrategicMerge"
+}
+
+// parse returns a map or a list as a document, and the text that it has put before a list. It returns nil for anything else.
+func parse(file, text string) (*values.Document, string) {
+	if doc, err := values.Parse(file, []byte(text)); err == nil {
+		return doc, ""
+	}
+	for _, prefix := range []string{listKey + ": ", listKey + ":\n"} {
+		if doc, err := values.Parse(file, []byte(prefix+text)); err == nil && !isScalar(doc.Values[listKey]) {
+			return doc, prefix
+		}
+	}
+	return nil, ""
+}
+
+func (p place) value() any { return tree.At(p.Values, p.at) }
+
+// set returns the place of a path with a new value. merge.Absent removes the key.
+func (d *document) set(at values.Path, value any) place {
+	edit := customedit.ItemEdit{Operation: customedit.Set, Path: itempath.Of(at), Value: value}
+	if merge.IsAbsent(value) {
+		edit.Operation = customedit.Delete
+	}
+	return place{document: d, at: at, edit: edit}
+}
+
+func (p place) describe() Place {
+	line, column := p.Position(p.at)
+	switch {
+	case isVariableFile(p.file):
+		line = p.at[1].Index + 1
+	case p.holder != nil:
+		column = 0
+		if !strings.Contains(fmt.Sprint(p.holder.value()), "\n") {
+			line = 0 // The patch is on the line of its key.
+		}
+	}
+	return Place{File: p.file, Line: p.linesAbove + line, Column: column, Path: itempath.ByIdentity(p.Values, itempath.Of(p.at)), Value: p.value()}
+}
+
+// write returns the text of the place's file with its edit. The text can have other edits since the place was found.
+func (p place) write(text []byte) ([]byte, error) {
+	if isVariableFile(p.file) {
+		lines := bytes.SplitAfter(text, []byte("\n"))
+		lines[p.at[1].Index] = bytes.Replace(lines[p.at[1].Index], fmt.Append(nil, p.value()), fmt.Append(nil, p.edit.Value), 1)
+		return bytes.Join(lines, nil), nil
+	}
+	own := func(map[string]any) (customedit.ItemEdit, error) { return p.edit, nil }
+	if p.holder == nil {
+		return p.revise(text, own)
+	}
+	revised, err := p.holder.revise(text, func(root map[string]any) (customedit.ItemEdit, error) {
+		patch, err := p.revise(fmt.Append(nil, tree.At(root, p.holder.at)), own)
+		return p.holder.set(p.holder.at, string(patch)).edit, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return yamlblock.WithUnchangedLinesOf(text, revised), nil
+}
+
+// revise makes an edit in this document of a text. The function gets the document's values.
+func (d *document) revise(text []byte, editOf func(map[string]any) (customedit.ItemEdit, error)) ([]byte, error) {
+	parts, start := dryrun.Split(string(text)), 0
+	for _, part := range parts[:d.number] {
+		start += len(part)
+		start += bytes.IndexByte(text[start:], '\n') + 1 // the separator
+	}
+	part := parts[d.number]
+	parsed, prefix := parse(d.file, part)
+	if parsed == nil {
+		return nil, fmt.Errorf("%s is no YAML after an earlier edit", d.file)
+	}
+	edit, err := editOf(parsed.Values)
+	if err != nil {
+		return nil, err
+	}
+	if strings.Contains(part, "\r\n") { // New lines end as the first one does.
+		prefix = strings.ReplaceAll(prefix, "\n", "\r\n")
+	}
+	revised, err := apply(parsed, []byte(prefix+part), edit)
+	if inDocument, hasLine := errors.AsType[*values.Error](err); hasLine {
+		inDocument.Line += d.linesAbove
+	}
+	return slices.Concat(text[:start], bytes.TrimPrefix(revised, []byte(prefix)), text[start+len(part):]), err
+}
+
+// apply returns the text of a document with an edit. A map or a list that loses its last entry goes too.
+func apply(doc *values.Document, text []byte, edit customedit.ItemEdit) ([]byte, error) {
+	want, err := edit.Apply(doc.Values)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", doc.Name, err)
+	}
+	at, _ := itempath.Resolve(doc.Values, edit.Path) // The edit has found it.
+	isRemoval := edit.Operation == customedit.Delete || edit.Operation == customedit.Remove
+	if at[len(at)-1].IsIndex {
+		at = at[:len(at)-1]
+	}
+	if isRemoval && tree.IsEmpty(tree.At(want, at)) {
+		if removed, err := rawvalues.Remove(doc, text, at); err == nil {
+			return removed, nil
+		}
+	}
+	text, _, err = anchors.Revise(doc.Name, text, want)
+	return text, err
+}

@@ -1,0 +1,260 @@
+// Package linesearch finds the lines of manifests, patches and kustomizations that give an object its fields, and edits them. It
+// has two rules. A field that exists is changed where it is set: the search tries the scalars that equal its value, the one with
+// the most similar path first. A field is added or removed in the manifest that declares its object. Only a render proves either.
+package linesearch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// MaxRenders limits the renders for one field.
+const MaxRenders = 20
+
+// Texts holds the content of files by their names.
+type Texts = map[string][]byte
+
+// App is the files of an app, with the way to render them.
+type App struct {
+	// Files holds those that can set a field. Objects is what they render to.
+	Files   Texts
+	Objects []manifest.Text
+	// Render returns the objects that the app has if some files have other texts.
+	Render func(ctx context.Context, edited Texts) ([]manifest.Text, error)
+	// Kustomization is the file that can get an entry in images or replicas, or "".
+	Kustomization string
+	// Access says whether a file may be edited. Only Find calls it.
+	Access func(file string) Access
+}
+
+// Access is the right to edit a file.
+type Access int
+
+// The kinds of access.
+const (
+	Own Access = iota
+	// Joint is for a file that other apps read, which are all edited too.
+	Joint
+	// Shared is for a file that further apps read. An entry of the kustomization may override it.
+	Shared
+	// Closed is for a file that is never written, such as an encrypted one.
+	Closed
+)
+
+// Place is a value in a file.
+type Place struct {
+	File         string
+	Line, Column int
+	// Path is that of the value in its document, and Value what stands there.
+	Path  merge.Path
+	Value any
+}
+
+// Result holds the edits for each wanted object that can get all its fields.
+type Result struct {
+	Edited Texts
+	Misses []Miss
+	// Others holds the further objects that change.
+	Others []manifest.ID
+}
+
+// Miss is a field that no edit was found for.
+type Miss struct {
+	Object manifest.ID
+	Field  merge.Path
+	// Blocked is a place that would give the field its value, but whose file may not be edited. It can be nil.
+	Blocked *Place
+	// Err says why the likeliest place could not be edited, or is ErrStopped. It can be nil.
+	Err error
+}
+
+// ErrStopped means that further places were left after MaxRenders.
+var ErrStopped = errors.New("the search has stopped")
+
+// state is an app after some edits. Nothing modifies a state.
+type state struct {
+	*App
+	edited  Texts
+	objects []manifest.Text
+}
+
+// way is one edit that may change a field.
+type way struct {
+	// places holds the values that it writes. The first is the one that a report names.
+	places []place
+	// isOverride is true if the way adds to a kustomization what another file has, and renames if it changes an image's name.
+	isOverride, renames bool
+	rank                int
+}
+
+// Find searches for the edits that give each object all its wanted fields. With eachField, it keeps those of an object that
+// misses others. Its error is that of the context.
+func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (Result, error) {
+	var result Result
+	current := state{App: &a, objects: a.Objects}
+	for _, want := range wants {
+		next, missed := current, len(result.Misses)
+		for _, change := range inOrder(want.Fields()) {
+			var miss *Miss
+			if next, miss = next.reach(ctx, want, change); miss != nil {
+				result.Misses = append(result.Misses, *miss)
+			}
+		}
+		if eachField || len(result.Misses) == missed {
+			current = next
+		}
+	}
+	result.Edited = current.edited
+	differences, _ := manifest.Compare(a.Objects, current.objects) // The preview reports a document that is no object.
+	for _, d := range differences {
+		isWanted := slices.ContainsFunc(wants, func(w keysearch.Want) bool { return w.ID == d.Object })
+		if !isWanted && !slices.Contains(result.Others, d.Object) {
+			result.Others = append(result.Others, d.Object)
+		}
+	}
+	return result, ctx.Err()
+}
+
+// inOrder puts the removals of keys last, so that a map that also gets a key is never empty, and keeps its place.
+func inOrder(changes []merge.Change) []merge.Change {
+	removesKey := func(c merge.Change) bool { return merge.IsAbsent(c.After) && c.Path[len(c.Path)-1].Key != "" }
+	return append(slices.DeleteFunc(slices.Clone(changes), removesKey), group.Where(changes, removesKey)...)
+}
+
+// reach returns the state with one more change of an object, or else the same state and the reason.
+func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (state, *Miss) {
+	want.Only = []merge.Change{c}
+	if want.Lacks(s.objects) == nil { // An earlier edit has set this field too.
+		return s, nil
+	}
+	object := s.object(want.ID)
+	miss := &Miss{Object: want.ID, Field: c.Path}
+	ways := s.waysFor(object, c)
+	// Another overlay may name the image of a joint base in its own images, so an override is safer for a new name.
+	isLastResort := func(w way) bool { return w.renames && s.Access(w.places[0].file) == Joint }
+	var lastResort *state
+	for i, w := range ways {
+		isFound := miss.Blocked != nil || lastResort != nil
+		mayOverride := lastResort != nil || (isFound && s.Access(miss.Blocked.File) == Shared)
+		switch {
+		case w.isOverride && !mayOverride, ctx.Err() != nil:
+			continue
+		case !w.isOverride && i >= MaxRenders:
+			miss.Err = ErrStopped
+			continue
+		case !w.isOverride && isFound && isScalar(c.Before): // Only one place sets it.
+			continue
+		}
+		next, err := s.try(ctx, w)
+		if i == 0 {
+			miss.Err = err
+		}
+		if err != nil || want.Lacks(next.objects) != nil || losesFields(object.Tree, next.object(want.ID).Tree, c) {
+			continue
+		}
+		switch blocked := slices.IndexFunc(w.places, func(p place) bool { return s.Access(p.file) >= Shared }); {
+		case blocked >= 0:
+			miss.Blocked = cmp.Or(miss.Blocked, new(w.places[blocked].describe()))
+		case isLastResort(w):
+			lastResort = &next
+		default:
+			return next, nil
+		}
+	}
+	if lastResort != nil {
+		return *lastResort, nil
+	}
+	return s, miss
+}
+
+// losesFields reports whether an addition takes something away, as a list in a patch does that replaces the one of its base.
+func losesFields(before, after map[string]any, c merge.Change) bool {
+	isRemoval := func(other merge.Change) bool { return !tree.IsEmpty(other.Before) }
+	return merge.IsAbsent(c.Before) && slices.ContainsFunc(merge.Changes(before, after), isRemoval)
+}
+
+// try makes the edits of a way, and renders the result.
+func (s state) try(ctx context.Context, w way) (next state, err error) {
+	next = state{App: s.App, edited: Texts{}}
+	maps.Copy(next.edited, s.edited)
+	for _, p := range w.places {
+		next.edited[p.file], err = p.write(next.text(p.file))
+		if err != nil {
+			return s, err
+		}
+	}
+	rendered, err := s.Render(ctx, next.edited)
+	next.objects = WithNamesOf(s.Objects, rendered)
+	return next, err
+}
+
+func (s state) text(file string) []byte {
+	if text, isEdited := s.edited[file]; isEdited {
+		return text
+	}
+	return s.Files[file]
+}
+
+// object returns the last copy of an object, which is the one that Argo CD applies. It has no tree if the app lacks it.
+func (s state) object(id manifest.ID) manifest.Object {
+	for _, o := range slices.Backward(objectsNamed(s.objects, id.Kind, id.Name)) {
+		if o.ID == id {
+			return manifest.Object{ID: id, Tree: tree.AsInFile(o.Tree)}
+		}
+	}
+	return manifest.Object{ID: id}
+}
+
+func objectsNamed(texts []manifest.Text, kind, name string) []manifest.Object {
+	hasWords := func(text manifest.Text) bool {
+		return strings.Contains(text.Content, name) && strings.Contains(text.Content, kind)
+	}
+	objects, _ := manifest.Objects(group.Where(texts, hasWords)) // The preview reports a document that is no object.
+	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind && o.ID.Name == name })
+}
+
+// hashedName matches the name of a ConfigMap that Kustomize has generated, and captures it with and without the hash.
+var hashedName = regexp.MustCompile(`(?m)^  name: ((\S+-)[245-9bcdfghkmt]{10})$`)
+
+// WithNamesOf returns a render in which each generated ConfigMap has the name that it has in an earlier one. The hash in that name
+// changes with the data, so the object could not be found otherwise.
+func WithNamesOf(earlier, later []manifest.Text) []manifest.Text {
+	namesIn := func(texts []manifest.Text) map[string]string {
+		names := map[string]string{}
+		for _, text := range texts {
+			if _, metadata, isConfigMap := strings.Cut(text.Content, "\nkind: ConfigMap\n"); isConfigMap {
+				for _, match := range hashedName.FindAllStringSubmatch(metadata, 1) {
+					names[match[2]] = match[1]
+				}
+			}
+		}
+		return names
+	}
+	old := namesIn(earlier)
+	later = slices.Clone(later)
+	for base, name := range namesIn(later) {
+		for i := range later {
+			later[i].Content = strings.ReplaceAll(later[i].Content, name, cmp.Or(old[base], name))
+		}
+	}
+	return later
+}
+
+func isScalar(value any) bool {
+	switch value.(type) {
+	case nil, merge.Absent, map[string]any, []any:
+		return false
+	}
+	return true
+}

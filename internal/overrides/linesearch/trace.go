@@ -1,0 +1,123 @@
+package linesearch
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Origin says where a scalar of an object comes from.
+type Origin struct {
+	// Places holds the one that sets it, or none. An image can have two: that of its version, and that of its name.
+	Places []Place
+	// Hides holds the same field in the object's other manifests and patches.
+	Hides []Place
+	// IsComplete is false if the search has stopped at MaxRenders.
+	IsComplete bool
+}
+
+// Trace finds the places that set a scalar of an object: those at which another value changes it.
+func (a App) Trace(ctx context.Context, id manifest.ID, field merge.Path) Origin {
+	s := state{App: &a, objects: a.Objects}
+	o := s.object(id)
+	origin := Origin{IsComplete: true}
+	isListed := func(p Place) bool {
+		return slices.ContainsFunc(origin.Places, func(other Place) bool { return other.File == p.File && other.Line == p.Line })
+	}
+	for _, p := range probesFor(field, merge.At(o.Tree, field)) {
+		ways := group.Where(s.waysFor(o, p.Change), func(w way) bool { return isScalar(w.places[0].value()) })
+		found := slices.IndexFunc(ways[:min(len(ways), MaxRenders)], func(w way) bool {
+			next, err := s.try(ctx, w)
+			return err == nil && strings.HasPrefix(fmt.Sprint(merge.At(next.object(id).Tree, field)), p.sign)
+		})
+		switch {
+		case found < 0:
+			origin.IsComplete = origin.IsComplete && len(ways) <= MaxRenders
+		case !isListed(ways[found].places[0].describe()):
+			origin.Places = append(origin.Places, ways[found].places[0].describe())
+		}
+	}
+	manifests := s.manifestsOf(id)
+	for _, m := range slices.Backward(manifests) {
+		p, hasItems := m.below(field)
+		hasField := hasItems && m.isBeside(manifests[0]) && isScalar(p.value())
+		if hasField && !isListed(p.describe()) {
+			origin.Hides = append(origin.Hides, p.describe())
+		}
+	}
+	return origin
+}
+
+// probe is a trial change of a field. The field begins with the sign if the change has reached it.
+type probe struct {
+	merge.Change
+	sign string
+}
+
+// probesFor returns a probe for a scalar, or one for each part of an image.
+func probesFor(field merge.Path, value any) (probes []probe) {
+	c := merge.Change{Path: field, Before: value, After: value}
+	add := func(other any, sign string) {
+		c.After = other
+		probes = append(probes, probe{c, sign})
+	}
+	change, isImage := imageChangeOf(c)
+	switch {
+	case !isScalar(value):
+	case isImage:
+		upgraded, renamed := change.before, change.before
+		upgraded.Tag += "1"
+		upgraded.Digest = ""
+		if versionOf(change.before) != "" {
+			add(upgraded.String(), upgraded.String())
+		}
+		renamed.Name += "1"
+		add(renamed.String(), renamed.Name) // An entry of images no longer fits that name, so the tag can change too.
+	default:
+		add(OtherValue(value), fmt.Sprint(OtherValue(value)))
+	}
+	return probes
+}
+
+// OtherValue returns another scalar of the same type.
+func OtherValue(scalar any) any {
+	switch value := scalar.(type) {
+	case string:
+		return "1" + value
+	case bool:
+		return !value
+	}
+	return json.Number("1" + strings.TrimPrefix(fmt.Sprint(scalar), "-"))
+}
+
+// Manifests returns the place of a field in each manifest and patch of an object, the declaring one first. Where the field is
+// missing, that is the place of the nearest map or list. It renders nothing.
+func (a App) Manifests(id manifest.ID, field merge.Path) (places []Place) {
+	manifests := state{App: &a}.manifestsOf(id)
+	for _, m := range group.Where(manifests, func(m place) bool { return m.isBeside(manifests[0]) }) {
+		p, hasItems := m.below(field)
+		if !hasItems {
+			p = m
+		}
+		places = append(places, p.describe())
+	}
+	return places
+}
+
+// IDOf returns the ID of a rendered object, and reports whether the app has it.
+func (a App) IDOf(object map[string]any) (manifest.ID, bool) {
+	metadata := func(o map[string]any, name string) string { return kube.NestedString(o, "metadata", name) }
+	for _, o := range objectsNamed(a.Objects, kube.NestedString(object, "kind"), metadata(object, "name")) {
+		if own := metadata(o.Tree, "namespace"); own == "" || own == metadata(object, "namespace") {
+			return o.ID, true
+		}
+	}
+	return manifest.ID{}, false
+}

@@ -1,0 +1,200 @@
+package linesearch
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// waysFor returns the edits that may make a change of an object, the likeliest first, and the overrides last.
+func (s state) waysFor(o manifest.Object, c merge.Change) (ways []way) {
+	if !isScalar(c.Before) || !isScalar(c.After) {
+		return append(s.inManifests(o, c), s.replicaOverrides(o, c)...)
+	}
+	if present := merge.At(o.Tree, c.Path); isScalar(present) && !c.Path[len(c.Path)-1].IsIndex { // An earlier edit can have changed it.
+		c.Before = present
+	}
+	if change, isImage := imageChangeOf(c); isImage {
+		return s.imageWays(o, c, change)
+	}
+	old := fmt.Sprint(c.Before)
+	ways = s.scalarWays(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old })
+	return append(byRank(ways), s.replicaOverrides(o, c)...)
+}
+
+// plainPart returns the start of a value that no quotes or line breaks can alter.
+func plainPart(value string) string { return value[:strings.IndexAny(value+" ", " \t\n\"'\\")] }
+
+func byRank(ways []way) []way {
+	slices.SortStableFunc(ways, func(a, b way) int { return b.rank - a.rank })
+	return ways
+}
+
+// scalarWays returns a way for each scalar that a function gives a new value. It also offers the function what follows NAME=, as
+// in a literal of a generator.
+func (s state) scalarWays(o manifest.Object, c merge.Change, documents []*document, replace func(text string) (any, bool)) (ways []way) {
+	const shortestDistinct = 6 // A shorter value, such as 1 or true, is a candidate only if its path is similar.
+	for _, d := range documents {
+		for _, leaf := range itempath.Leaves(d.Values, nil) {
+			if !isScalar(leaf.Value) || slices.Contains([]string{"secretGenerator", "helmCharts"}, leaf.At[0].Key) {
+				continue
+			}
+			text := fmt.Sprint(leaf.Value)
+			value, fits := replace(text)
+			if name, rest, isEntry := strings.Cut(text, "="); !fits && isEntry {
+				value, fits = replace(rest)
+				value = name + "=" + fmt.Sprint(value)
+				leaf.Path = merge.Path{{Key: name}}
+			}
+			if !fits {
+				continue
+			}
+			if shared := sharedSteps(d, leaf, c.Path); shared > 0 || len(text) >= shortestDistinct {
+				edited := d.set(leaf.At, typedLike(leaf.Value, value))
+				ways = append(ways, way{places: []place{edited}, rank: 2*shared + d.likeness(o.ID)})
+			}
+		}
+	}
+	return ways
+}
+
+// typedLike keeps an amount such as "cpu: 2" a number.
+func typedLike(old, value any) any {
+	read, _ := values.DecodeObject("", fmt.Append(nil, "a: ", value)) // Any other text stays as it is.
+	_, wasNumber := old.(json.Number)
+	if number, isNumber := read["a"].(json.Number); wasNumber && isNumber && number.String() == value {
+		return number
+	}
+	return value
+}
+
+// sharedSteps counts the last steps in which the path of a scalar equals that of a field.
+func sharedSteps(d *document, leaf itempath.Leaf, field merge.Path) (count int) {
+	parent := tree.At(d.Values, leaf.At[:len(leaf.At)-1])
+	name := field[len(field)-1].Key
+	isOperation := strings.HasSuffix(kube.NestedString(parent, "path"), "/"+strings.ReplaceAll(name, "/", "~1"))
+	if isOperation || (name == "replicas" && leaf.At[len(leaf.At)-1].Key == "count") {
+		return len(field)
+	}
+	for ; count < min(len(field), len(leaf.Path)); count++ {
+		own, other := leaf.Path[len(leaf.Path)-1-count], field[len(field)-1-count]
+		areItems := own.IsIndex && other.IsIndex
+		if !areItems && itempath.String(merge.Path{own}) != itempath.String(merge.Path{other}) {
+			break
+		}
+	}
+	return count
+}
+
+// likeness rates whether a document is about an object. It outweighs any likeness of paths.
+func (d *document) likeness(id manifest.ID) int {
+	const ofAnyObject, ofThisObject = 100, 101
+	switch {
+	case MayDeclare(d.Values, id.Kind, id.Name):
+		return ofThisObject
+	case d.Values["kind"] == id.Kind && d.holder == nil:
+		return 0
+	}
+	return ofAnyObject
+}
+
+// MayDeclare reports whether a manifest or a patch can be that of an object. Kustomize can add a prefix or a suffix to its name.
+func MayDeclare(written map[string]any, kind, name string) bool {
+	own := kube.NestedString(written, "metadata", "name")
+	return written["kind"] == kind && own != "" && strings.Contains(name, own)
+}
+
+// manifestsOf returns the manifests and patches that may be an object's, with the best name and namespace first. Of those, the one
+// with the most fields comes first, since that declares the object.
+func (s state) manifestsOf(id manifest.ID) (found []place) {
+	for _, d := range s.documents(id.Kind) {
+		found = append(found, place{document: d})
+		for i := range kube.Nested[[]any](d.Values, "items") {
+			found = append(found, place{document: d, at: tree.Path("items").Index(i)})
+		}
+	}
+	found = group.Where(found, func(p place) bool { return MayDeclare(p.object(), id.Kind, id.Name) })
+	rank := func(p place) []int {
+		namespaces := []string{"", id.Namespace}
+		return []int{len(p.metadata("name")), min(0, slices.Index(namespaces, p.metadata("namespace"))), len(itempath.Leaves(p.object(), nil))}
+	}
+	slices.SortStableFunc(found, func(a, b place) int { return slices.Compare(rank(b), rank(a)) })
+	return found
+}
+
+func (p place) object() map[string]any { return kube.NestedMap(p.value()) }
+
+func (p place) metadata(name string) string { return kube.NestedString(p.object(), "metadata", name) }
+
+// isBeside reports whether two manifests or patches can be for the same object.
+func (p place) isBeside(other place) bool {
+	a, b := p.metadata("namespace"), other.metadata("namespace")
+	return p.metadata("name") == other.metadata("name") && (a == "" || b == "" || a == b)
+}
+
+// below returns the place of a field of a manifest, and reports whether the manifest has the items that lead to it.
+func (p place) below(field merge.Path) (place, bool) {
+	at, err := itempath.Resolve(p.object(), field)
+	p.at = slices.Concat(p.at, at)
+	return p, err == nil
+}
+
+// inManifests returns the ways to add, remove or replace a field in the manifests of its object. A patch counts only if it has
+// the field's container already.
+func (s state) inManifests(o manifest.Object, c merge.Change) (ways []way) {
+	var fromAll way
+	manifests := s.manifestsOf(o.ID)
+	for _, m := range manifests {
+		edit, fits := customedit.EditFor(m.object(), o.Tree, c)
+		p, hasItems := m.below(edit.Path)
+		if !fits || !hasItems || edit.Operation == "" {
+			continue
+		}
+		if edited, err := edit.Apply(m.object()); err != nil || values.Equal(edited, m.object()) {
+			continue
+		}
+		p.edit = edit
+		p.edit.Path = itempath.Of(p.at)
+		ways = append(ways, way{places: []place{p}})
+		if m.isBeside(manifests[0]) {
+			fromAll.places = append(fromAll.places, p)
+		}
+	}
+	if merge.IsAbsent(c.After) && len(fromAll.places) > 1 { // The value of the base comes back when that of a patch goes.
+		ways = append(ways, fromAll)
+	}
+	return ways
+}
+
+// replicaOverrides returns the way to set the replicas of a workload by an entry of the kustomization.
+func (s state) replicaOverrides(o manifest.Object, c merge.Change) []way {
+	if itempath.String(c.Path) != "spec.replicas" || !isScalar(c.After) {
+		return nil
+	}
+	name := o.ID.Name
+	if manifests := s.manifestsOf(o.ID); len(manifests) > 0 {
+		name = manifests[0].metadata("name")
+	}
+	return s.newEntry("replicas", map[string]any{"name": name, "count": c.After})
+}
+
+// newEntry returns the way that adds an entry to a list of the app's kustomization, if it has one.
+func (s state) newEntry(list string, entry map[string]any) (ways []way) {
+	for _, d := range documentsIn(document{file: s.Kustomization}, string(s.text(s.Kustomization)), []string{":"}) {
+		if d.holder == nil && len(d.Values) > 0 {
+			p := d.set(tree.Path(list), append(slices.Clip(kube.Nested[[]any](d.Values, list)), entry))
+			return []way{{places: []place{p}, isOverride: true}}
+		}
+	}
+	return nil
+}
