@@ -99,3 +99,27 @@ func holdToKustomize(b *testing.B, r *platformRepo, overlays []string, bound flo
 		return sum
 	})
 }
+
+// BenchmarkSetOverlay compares the CPU time of set image --app for one of 200 overlays with that for one of 10.
+//
+//bench:bound
+func BenchmarkSetOverlay(b *testing.B) {
+	setAmong := func(count int) (timer func() time.Duration, overlay string) {
+		var names []string
+		for i := range count {
+			names = append(names, fmt.Sprint("site-", i))
+		}
+		r := &platformRepo{dir: b.TempDir()}
+		r.writeAll(b, overlayFiles(names...))
+		commitAll(b, r.dir)
+		addOrigin(b, r.dir, teamRepoURL)
+		return cpuTimer(b, "../bin/kubectl-apl", "set", "image", "deployment/web", "main=shop:v3", "--app", "site-3", "--repo", r.dir), r.path("site-3")
+	}
+	few, overlay := setAmong(10)
+	many, _ := setAmong(200)
+	b.Run("Growth", func(b *testing.B) { holdToRatio(b, 3, "x-10-apps", many, few) })
+	b.Run("Kustomize", func(b *testing.B) {
+		build := cpuTimer(b, "kustomize", "build", overlay)
+		holdToRatio(b, 99, "x-kustomize", few, func() time.Duration { return build() + build() })
+	})
+}

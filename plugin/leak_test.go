@@ -103,6 +103,10 @@ func TestNoCommandShowsASecret(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	t.Run("the edits of a kustomization", func(t *testing.T) {
+		t.Parallel()
+		searchOverlay(t, madeUpSecrets(1))
+	})
 	for name, p := range plantings() {
 		for layer, planted := range p.inPlainLayers() {
 			t.Run(name+" in "+layer, func(t *testing.T) {
@@ -282,4 +286,23 @@ func formatsOf(t *testing.T, command string) (formats []string) {
 	}
 	knownFormats.Store(command, formats)
 	return formats
+}
+
+// searchOverlay has secrets on the lines that an edit of a kustomization changes: a password, a value that a Secret has too, and
+// one that a patch hides.
+func searchOverlay(t *testing.T, secrets []string) {
+	t.Helper()
+	files := overlayFiles("prod")
+	const variables = "- {name: DB_PASSWORD, value: %s}\n        - name: LOGIN\n          value: %s\n        - {name: MODE, value: %s}\n        - name: LEVEL"
+	files["base/web.yaml"] = strings.Replace(plainWeb, "- name: LEVEL", fmt.Sprintf(variables, secrets[0], secrets[1], secrets[2]), 1)
+	files["prod/kustomization.yaml"] += "secretGenerator: [{name: db, literals: [LOGIN=" + secrets[1] + "]}]\npatches: [{path: a.json, target: {kind: Deployment}}]\n"
+	files["prod/a.json"] = `[{"op": "add", "path": "/spec/template/spec/containers/0/env/2/value", "value": "fast"}, {"op": "add", "path": "/spec/replicas", "value": 3}, ` +
+		`{"op": "add", "path": "/spec/template/spec/containers/0/env/0/value", "value": "x` + secrets[0] + `"}]`
+	r, apl := newRemoteRepo(t, files), newCommandRunner(t)
+	for _, command := range []string{
+		"why deployment/web env", "why deployment/web env[name=LOGIN].value", "set env deployment/web LOGIN=other", "set env deployment/web LOGIN-",
+		"set env deployment/web DB_PASSWORD-", "set env deployment/web API_TOKEN=" + secrets[2], "set replicas deployment/web 5", "validate",
+	} {
+		searchOutputs(t, apl, r.dir, command, secrets)
+	}
 }

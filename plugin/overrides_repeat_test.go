@@ -35,10 +35,16 @@ func TestRepeatedEdits(t *testing.T) {
 			`printf '      %s\n' 'ignoreMissingValueFiles: true' 'valueFiles: [/web.yaml]' >>app.yaml`,
 			"git add -A && git commit -qm Start",
 		},
+		"Kustomize": {
+			`mkdir web && echo 'resources: [web.yaml]' >web/kustomization.yaml && git remote add public https://git.example.test/core.git`,
+			`sed 's/{{ .Values.replicas }}/1/; s/args: .*/args: [--a], resources: {limits: {cpu: 1, memory: 1Gi}}}/' "$CHARTS/charts/web/templates/web.yaml" >web/web.yaml`,
+			`sed 's/v1$/main/; s/shop-web/web/; s,charts/,,; /helm:/,$d' "$INPUTS/live.yaml" >app.yaml`,
+			"git add -A && git commit -qm Start",
+		},
 	} {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
-			testRepeatedEdits(t, newEditSite(t, setup), kind == "values repo")
+			testRepeatedEdits(t, newEditSite(t, setup), notFor[kind])
 		})
 	}
 }
@@ -50,10 +56,13 @@ var movedSetup = []string{
 	"echo 'replicaz: 2' >>" + teamCustom + " && git commit -qam Scale",
 }
 
-// needsPlatform matches the commands that only a values repo takes.
-var needsPlatform = regexp.MustCompile(`--rename|--wait|undo`)
+// notFor matches the commands and flags that a kind of repository does not take.
+var notFor = map[string]*regexp.Regexp{
+	"plain repository": regexp.MustCompile(`--rename|--wait|undo`),
+	"Kustomize":        regexp.MustCompile(`values|--path|--wait|undo`),
+}
 
-func testRepeatedEdits(t *testing.T, site *editSite, isPlatform bool) {
+func testRepeatedEdits(t *testing.T, site *editSite, skipped *regexp.Regexp) {
 	const kill = `rm "$0"; kill -KILL $(cat "$SITE/pid"); exit 1`
 	failures := map[string]struct{ hook, script, flags string }{
 		"a kill before the commit": {hook: "values/.git/hooks/pre-commit", script: kill},
@@ -71,7 +80,7 @@ func testRepeatedEdits(t *testing.T, site *editSite, isPlatform bool) {
 		"edit web --path replicas",
 		"undo",
 	} {
-		if !isPlatform && needsPlatform.MatchString(line) {
+		if skipped != nil && skipped.MatchString(line) {
 			continue
 		}
 		t.Run(line, func(t *testing.T) {
@@ -83,7 +92,7 @@ func testRepeatedEdits(t *testing.T, site *editSite, isPlatform bool) {
 				t.Fatal("a good run has pushed no change")
 			}
 			for name, failure := range failures {
-				if !isPlatform && needsPlatform.MatchString(failure.flags) {
+				if skipped != nil && skipped.MatchString(failure.flags) {
 					continue
 				}
 				t.Run(name, func(t *testing.T) {
@@ -187,7 +196,7 @@ func newEditSite(t *testing.T, setup []string) *editSite {
 		s.mustType(line)
 	}
 	s.mustType("git push -qu origin main")
-	s.mustType("kubectl apl values web --set resources.limits.memory=2Gi --push")
+	s.mustType("kubectl apl set resources deployment/web --limits=memory=2Gi --push")
 	return s
 }
 

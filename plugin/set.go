@@ -26,8 +26,9 @@ func newCmdSet(streams Streams, env Env, connection *connection) *cobra.Command 
 		children = append(children, newCmdSetField(subcommand, newCommand(streams, env, connection)))
 	}
 	cmd := newParentCmd("set", "Change a workload's resources, variables, image or nodes", children...)
-	cmd.Long = `Finds the keys that change a workload, shows the effect, and commits them with
---write or --push. A target is KIND/NAME, KIND NAME, a pod, an app, or --all.`
+	cmd.Long = `Finds the keys or lines that change a workload, shows the effect, and commits
+with --write or --push. A target is KIND/NAME, KIND NAME, a pod, an app,
+or --all.`
 	cmd.Example = `  # Give more memory to the pod of an alert
   kubectl apl set resources wiki-6d5f7c9b8-x2x4q --limits=memory=2Gi --write
 

@@ -199,10 +199,7 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 		return err
 	}
 	e.Report = report
-	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.Hidden)}
-	for _, f := range e.files.furtherLayers() {
-		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.Hidden)})
-	}
+	e.listLines()
 	switch {
 	case e.NoPlace != nil: // No file has the new values.
 		e.Change.Refused = true
@@ -216,6 +213,14 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	}
 	e.Hidden.findings(e.Change.Findings)
 	return nil
+}
+
+// listLines gives the report the changed lines of each file.
+func (e *EditResult) listLines() {
+	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.Hidden)}
+	for _, f := range e.files.furtherLayers() {
+		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.Hidden)})
+	}
 }
 
 // reportValues returns a report of the values at the edited keys. The report lists a key as unknown only if the chart

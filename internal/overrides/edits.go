@@ -63,7 +63,11 @@ func FinishEdit(ctx context.Context, repo Repo, apps []string, request EditReque
 	request.Request = customedit.Request{Helm: request.Helm}
 	var each []AppEdit
 	for _, name := range apps {
-		each = append(each, AppEdit{App: name, Request: request.Request})
+		one := AppEdit{App: name, Request: request.Request}
+		if a, isFound := repo.appWithoutChart(ctx, name); isFound {
+			one.Loaded = &a
+		}
+		each = append(each, one)
 	}
 	edits, err := EditEach(ctx, repo, each, request)
 	if err != nil {
@@ -80,6 +84,8 @@ type AppEdit struct {
 	// Loaded is the app, if the caller has loaded it already.
 	Loaded  *App
 	Request customedit.Request
+	// Files takes the place of Request for an app without a chart. Such apps must come first.
+	Files FileEdit
 }
 
 // EditEach is like EditApps, but each app has its own edit. The request says how all are previewed and written. An app
@@ -88,7 +94,7 @@ func EditEach(ctx context.Context, repo Repo, named []AppEdit, request EditReque
 	var each []plannedEdit
 	for _, one := range named {
 		if one.Loaded != nil {
-			each = append(each, plannedEdit{app: *one.Loaded, request: one.Request})
+			each = append(each, plannedEdit{app: *one.Loaded, request: one.Request, files: one.Files})
 			continue
 		}
 		a, err := repo.appToEdit(ctx, one.App)
@@ -107,6 +113,7 @@ func EditEach(ctx context.Context, repo Repo, named []AppEdit, request EditReque
 type plannedEdit struct {
 	app     App
 	request customedit.Request
+	files   FileEdit
 }
 
 // batch holds the apps of one command, and the texts that the earlier ones have edited. Outside a values repo, several apps can
@@ -137,7 +144,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 		name := planned.app.Name
 		ownRequest := request
 		ownRequest.Request = planned.request
-		edited, err := r.editOne(ctx, planned.app, ownRequest, all)
+		edited, err := r.editOne(ctx, planned.app, planned.files, ownRequest, all)
 		switch {
 		case err != nil && hasSeveralApps:
 			return nil, fmt.Errorf("%s: %w", name, err)
@@ -170,7 +177,10 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 
 // editOne makes and checks the edit of one app. If the app waits for an upgrade to a new chart version, an edit with a
 // rename is checked against the new chart.
-func (r Repo) editOne(ctx context.Context, a App, request EditRequest, all batch) (_ *EditResult, err error) {
+func (r Repo) editOne(ctx context.Context, a App, files FileEdit, request EditRequest, all batch) (_ *EditResult, err error) {
+	if a.hasOnlyFiles() {
+		return editFiles(ctx, a, files, request.Reason, all)
+	}
 	awaited := r.awaitedVersion(a)
 	isForUpgrade := awaited != "" && len(request.Rename) > 0
 	if isForUpgrade {
@@ -223,7 +233,7 @@ func (e *Edits) MissesFields() bool { return e.Objects != nil && len(e.Objects.M
 // Changed returns the names of the apps whose files change.
 func (e *Edits) Changed() (names []string) {
 	for _, a := range e.Apps {
-		if a.Changes {
+		if a.Changes && !slices.Contains(names, a.App) { // A kustomization and its only chart have one name.
 			names = append(names, a.App)
 		}
 	}

@@ -83,7 +83,7 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 	for _, edited := range e.Apps {
 		layer := edited.files.editable()
 		switch {
-		case edited.before.Chart == nil:
+		case edited.before.Chart == nil && !edited.before.hasOnlyFiles():
 			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
 		case max(len(layer.before), len(layer.after)) > maxPreviewed:
 			const format = "%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"

@@ -109,6 +109,9 @@ func pathsOf(files []file) (paths []string) {
 
 // UserFiles returns the files in which the user keeps the values of the app.
 func (a App) UserFiles() []string {
+	if a.hasOnlyFiles() {
+		return a.Argo.Inputs()
+	}
 	a.Layers = a.withDefaults()
 	return pathsOf(filesOf(a, a).owned)
 }

@@ -2,7 +2,9 @@ package overrides
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/aymanbagabas/go-udiff"
 
@@ -58,6 +60,9 @@ func maskedLines(path string, text []byte, hidden Hider) func(number int) string
 	}
 }
 
+// plainEntry matches a line that has only a key and its value, and captures that value.
+var plainEntry = regexp.MustCompile(`^[ -]*"?[\w.-]+"?(?:: +|=)["']?(.*?)["']?,?\r?$`)
+
 // maskedLinesOfDocuments is like maskedLines for a file of several YAML documents, each of which is scanned by itself.
 func maskedLinesOfDocuments(path string, text []byte, hidden Hider) func(number int) string {
 	var firstLines []int
@@ -67,7 +72,12 @@ func maskedLinesOfDocuments(path string, text []byte, hidden Hider) func(number 
 		firstLines = append(firstLines, doc.Line)
 		lines = append(lines, maskedLines(path, bytes.Clone(doc.Text), hidden))
 	}
+	written := strings.Split(string(text), "\n")
 	return func(number int) string {
+		// The scan reads neither a JSON patch nor a file of variables, and would mask all their values.
+		if entry := plainEntry.FindStringSubmatch(written[number-1]); entry != nil && slices.Contains(hidden.shown, entry[1]) {
+			return hidden.Text(strings.TrimSuffix(entry[0], "\r"))
+		}
 		for i, first := range slices.Backward(firstLines) {
 			if first <= number {
 				return lines[i](number - first + 1)

@@ -24,6 +24,8 @@ type Hider struct {
 	detector *secret.Detector
 	// texts holds the secrets that no scan of the parsed files finds, such as a value that only a render shows to reach a Secret.
 	texts secret.Texts
+	// shown holds values that the report shows anyway, as fields of objects.
+	shown []string
 }
 
 // with returns a hider that also masks some texts.

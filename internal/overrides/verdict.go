@@ -48,7 +48,7 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 // the chart of a pending upgrade.
 func (e *Edits) warnOfIdleKeys(ctx context.Context, hasEarlierCommits bool) {
 	for _, edited := range e.Apps {
-		if !edited.isValid || edited.isForUpgrade {
+		if !edited.isValid || edited.isForUpgrade || edited.After.hasOnlyFiles() {
 			continue
 		}
 		// The preview includes earlier commits, so with those a changed object proves nothing about this edit.
@@ -71,6 +71,8 @@ func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmut
 	needsKeyOfProblem := entry != nil && hasProblem(*entry) // The preview does not say which key causes a problem.
 	usesUpcomingChart := edited.isForUpgrade                // The edit was checked against the chart of a pending upgrade.
 	switch {
+	case edited.After.hasOnlyFiles():
+		edited.judgeFiles(*cmp.Or(entry, &result.App{}), allowImmutable)
 	case usesUpcomingChart, mayBeLeftOut, needsKeyOfProblem:
 		edited.findProblems(ctx, allowImmutable)
 	case entry != nil:
@@ -171,7 +173,7 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 // It returns nil if .apl.yaml lowers the severity of render errors.
 func failedRender(a App, entry result.App) (found []finding.Finding) {
 	// If the cluster's APIs are unknown, the render may fail for lack of an API that the cluster does have.
-	mayLackAPI := len(a.Cluster.APIVersions) == 0 && len(a.Chart.APIVersions()) > 0
+	mayLackAPI := len(a.Cluster.APIVersions) == 0 && a.Chart != nil && len(a.Chart.APIVersions()) > 0
 	isNew := entry.Result == result.Failed && !entry.FailsInBase
 	if !isNew || mayLackAPI || isLowered(a.Config, ruleRender) {
 		return nil

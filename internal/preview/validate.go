@@ -98,7 +98,7 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	for _, a := range report.Apps {
 		// An app that is not selected has an entry if a selected one breaks it.
 		if isSelected[a.Name] || a.Result != result.NotCompared {
-			v.add(a, described[entryKey(a)+a.Application], selection)
+			v.add(ctx, a, described[entryKey(a)+a.Application], selection)
 		}
 	}
 	return v, nil
@@ -131,7 +131,7 @@ func readsAny(n *graph.Node, paths []string) bool {
 }
 
 // add records the entry of one app, whose description can be nil. A finding without a place gets that of the Application.
-func (v *Validation) add(a result.App, c *description, selection Selection) {
+func (v *Validation) add(ctx context.Context, a result.App, c *description, selection Selection) {
 	if c != nil {
 		a = withDoubtOfRepo(a, c.Pair.After)
 	}
@@ -140,7 +140,7 @@ func (v *Validation) add(a result.App, c *description, selection Selection) {
 		entry.Pair = c.Pair
 		entry.IsSelected = c.Pair.Interest == graph.Selected
 		entry.Hide = c.mask.Hide
-		entry.Findings = c.findingsWithSubjects(a)
+		entry.Findings = c.findingsWithSubjects(ctx, a)
 	}
 	if entry.IsChecked {
 		v.Checked = append(v.Checked, finding.Unit{App: a.Name, File: a.File})
@@ -172,11 +172,11 @@ func withDoubtOfRepo(a result.App, n *graph.Node) result.App {
 }
 
 // findingsWithSubjects returns the findings and the risks of the app's entry in the report, which has the masks of all apps.
-func (c *description) findingsWithSubjects(a result.App) (found []Finding) {
-	manifests := newManifestFinder(c)
+func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (found []Finding) {
+	manifests := &manifestFinder{node: c.After.Node}
 	add := func(subject Subject, findings ...finding.Finding) {
 		for _, f := range findings {
-			found = append(found, manifests.place(Finding{Finding: f, Subject: subject}))
+			found = append(found, manifests.place(ctx, Finding{Finding: f, Subject: subject}))
 		}
 	}
 	for i, f := range a.Findings {

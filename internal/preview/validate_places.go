@@ -1,24 +1,18 @@
 package preview
 
 import (
-	"bytes"
 	"cmp"
-	"fmt"
-	"path"
+	"context"
 	"slices"
-	"strings"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -33,56 +27,22 @@ type Subject struct {
 
 // Is reports whether the subject can be the object of a manifest. Kustomize can add a prefix or a suffix to its name.
 func (s Subject) Is(written map[string]any) bool {
-	name := kube.NestedString(written, "metadata", "name")
-	isSameKind := kube.NestedString(written, "kind") == kube.NestedString(s.Object, "kind")
-	return isSameKind && name != "" && strings.Contains(kube.NestedString(s.Object, "metadata", "name"), name)
+	return linesearch.MayDeclare(written, kube.NestedString(s.Object, "kind"), kube.NestedString(s.Object, "metadata", "name"))
 }
 
-// writtenObject is an object or a patch in a file of this repo.
-type writtenObject struct {
-	file string
-	item stream.Item
-	doc  stream.Document
-}
+// maxTraced limits the findings of an app whose places are proved by a render. The others stand at a manifest of their object.
+const maxTraced = 10
 
-// manifestFinder finds the manifests of an app's objects. It parses the app's files when it is first asked.
+// manifestFinder finds the lines of an app's findings, as kubectl apl why does.
 type manifestFinder struct {
-	node   *graph.Node
-	byKind func() map[string][]writtenObject
+	node *graph.Node
+	// sources holds those without Helm. It is nil until a finding needs it.
+	sources []linesearch.App
+	traced  int
 }
 
-func newManifestFinder(c *description) manifestFinder {
-	return manifestFinder{node: c.After.Node, byKind: sync.OnceValue(func() map[string][]writtenObject {
-		byKind := map[string][]writtenObject{}
-		for _, in := range c.After.AllInputs() {
-			if !c.After.Side.Own(in.RepoURL, in.TargetRevision) {
-				continue
-			}
-			for _, file := range slices.Concat(in.Manifests, in.Parts) {
-				addObjects(byKind, file)
-			}
-		}
-		return byKind
-	})}
-}
-
-// addObjects passes over each document that is no object, such as a JSON patch.
-func addObjects(byKind map[string][]writtenObject, file render.File) {
-	for doc, decoded := range changeset.DocumentsIn(file.Name, file.Text) {
-		doc.Text = bytes.Clone(doc.Text)
-		add := func(item stream.Item) error {
-			kind := kube.NestedString(item.Object, "kind")
-			item.At = slices.Clone(item.At)
-			byKind[kind] = append(byKind[kind], writtenObject{file: file.Name, item: item, doc: doc})
-			return nil
-		}
-		_ = doc.Objects(decoded, add, func(*values.Error) error { return nil }) // Neither callback fails.
-	}
-}
-
-// place points a warning or an error at the manifest or the patch that has its field with the same value. For a missing field, it takes
-// the first manifest of the object.
-func (m manifestFinder) place(f Finding) Finding {
+// place points a warning or an error at the line that sets its field. For a missing field, it takes the manifest of the object.
+func (m *manifestFinder) place(ctx context.Context, f Finding) Finding {
 	if f.Object == nil || f.File != "" || f.Severity == finding.Info {
 		return f
 	}
@@ -94,74 +54,43 @@ func (m manifestFinder) place(f Finding) Finding {
 		}
 		return f
 	}
-	candidates := m.manifestsOf(f.Subject)
-	if len(candidates) == 0 {
-		return f
-	}
-	best, at := candidates[0], f.Field
 	field := itempath.ByIdentity(f.Object, itempath.Of(f.Field)) // A patch lists only the items that it changes.
 	value, isSet := values.Lookup(f.Object, f.Field)
-	for _, written := range candidates {
-		own, err := itempath.Resolve(written.item.Object, field)
-		hasValue := isSet && err == nil && values.Equal(tree.At(written.item.Object, own), value)
-		if hasValue {
-			best, at = written, own
-			f.IsWritten = true
+	hasValue := func(p linesearch.Place) bool { return isSet && values.Equal(p.Value, value) }
+	for _, source := range slices.Backward(m.load(ctx)) { // Argo CD applies the last of two copies.
+		id, hasObject := source.IDOf(f.Object)
+		if !hasObject {
+			continue
 		}
-	}
-	if file, line := m.inKustomization(f.Field, value); isSet && !f.IsWritten && file != "" {
-		f.File, f.Line = file, line
-		return f
-	}
-	f.File, f.Line = best.file, best.item.Line
-	if _, parsed, _ := best.doc.Parse(); parsed != nil && len(at) > 0 {
-		line, column := parsed.Position(slices.Concat(best.item.At, at))
-		f.Line, f.Column = max(best.doc.Line+line-1, f.Line), column
+		manifests := source.Manifests(id, field)
+		written := group.Where(manifests, hasValue)
+		slices.Reverse(written)
+		if source.Kustomization != "" && len(field) > 0 && m.traced < maxTraced {
+			m.traced++
+			written = append(source.Trace(ctx, id, field).Places, written...)
+		}
+		if places := slices.Concat(written, manifests); len(places) > 0 {
+			f.File, f.Line, f.Column = places[0].File, places[0].Line, places[0].Column
+			f.IsWritten = len(written) > 0
+			return f
+		}
 	}
 	return f
 }
 
-// inKustomization returns the place of a scalar that no manifest has: the line of an inline patch or of a JSON patch, or else the
-// app's kustomization. The file is "" for another value, and for an app without Kustomize.
-func (m manifestFinder) inKustomization(field values.Path, value any) (file string, line int) {
-	switch value.(type) {
-	case nil, object, []any:
-		return "", 0
+func (m *manifestFinder) load(ctx context.Context) []linesearch.App {
+	if m.sources != nil {
+		return m.sources
 	}
-	for _, in := range group.Where(m.node.Inputs, func(in *graph.Input) bool { return in.Tool == render.ToolKustomize }) {
-		for _, name := range group.Where(in.Reads.Paths, changeset.IsData) {
-			text, _ := m.node.Side.Tree.ReadFile(name) // The app has been built from it.
-			isKustomization := render.IsKustomization(path.Base(name))
-			if !isKustomization && changeset.IsManifest(text) {
-				continue
-			}
-			for _, key := range []string{"value", field[len(field)-1].Key} {
-				if lines := yamlblock.LinesWith(string(text), key, fmt.Sprint(value)); len(lines) == 1 {
-					return name, lines[0]
-				}
-			}
-			if isKustomization {
-				file = cmp.Or(file, name)
-			}
+	m.sources = []linesearch.App{}
+	read := func(file string) ([]byte, error) {
+		text, err := m.node.Side.Tree.ReadFile(file)
+		return render.AsUTF8(text), err
+	}
+	for _, in := range m.node.Inputs {
+		if source, err := rendered.Lines(ctx, m.node, in, read, nil); err == nil && len(source.Files) > 0 { // The preview reports the error.
+			m.sources = append(m.sources, source)
 		}
 	}
-	return file, 0
-}
-
-// manifestsOf returns the manifests and patches whose name fits an object best, and of those the ones in its namespace if it has any.
-func (m manifestFinder) manifestsOf(s Subject) []writtenObject {
-	metadata := func(o object, name string) string { return kube.NestedString(o, "metadata", name) }
-	found := group.Where(m.byKind()[kube.NestedString(s.Object, "kind")], func(w writtenObject) bool { return s.Is(w.item.Object) })
-	longest := 0
-	for _, w := range found {
-		longest = max(longest, len(metadata(w.item.Object, "name")))
-	}
-	found = group.Where(found, func(w writtenObject) bool { return len(metadata(w.item.Object, "name")) == longest })
-	mayBeInNamespace := func(w writtenObject) bool {
-		return slices.Contains([]string{"", metadata(s.Object, "namespace")}, metadata(w.item.Object, "namespace"))
-	}
-	if slices.ContainsFunc(found, mayBeInNamespace) {
-		return group.Where(found, mayBeInNamespace)
-	}
-	return found
+	return m.sources
 }

@@ -228,6 +228,7 @@ func (w *kustomizeWalk) resource(ctx context.Context, from *kustomization, entry
 func (w *kustomizeWalk) noteParsed(from *kustomization, file *includedFile) {
 	w.noteInline(file.Name, file.Text)
 	if file.isDownloaded || from.repo.isRemote {
+		w.HasRemoteBase = true
 		return
 	}
 	w.Parts = append(w.Parts, file.File)

@@ -115,6 +115,8 @@ type Source struct {
 	ExternalVariables []string
 	// Parts holds the resources and patches that a kustomization takes from the repo of the source.
 	Parts []File
+	// HasRemoteBase is true if it takes others from elsewhere.
+	HasRemoteBase bool
 	// BuildOptions holds the flags of kustomize build that the source needs, such as --enable-helm. It is empty if the
 	// flags of Argo CD are known.
 	BuildOptions []string

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -36,25 +37,37 @@ func (x *Index) atHead(ctx context.Context, in Input) *Index {
 // committedPlaces returns HEAD's text of each uncommitted file that can take an edit. A file that an edit can create has none.
 func (x *Index) committedPlaces(in Input) map[string][]byte {
 	texts := map[string][]byte{}
-	for _, a := range ChartsAmong(x.Apps...) {
+	for _, a := range slices.Concat(ChartsAmong(x.Apps...), group.Where(x.Apps, func(a *App) bool { return !a.IsChart() })) {
 		if len(a.Uncommitted()) == 0 {
 			continue
 		}
-		for _, place := range a.places(a.inWorkTree()) {
-			if place.Obstacle != "" || !slices.Contains(x.uncommitted, place.File) {
+		for _, place := range a.uncommittedPlaces() {
+			if place.Obstacle != "" {
 				continue
 			}
 			inHead, isCommitted, errHead := in.Committed(place.File)
 			onDisk, errDisk := in.Read(place.File)
-			mayBeCreated := place.kind == valueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
+			isValueFile := a.IsChart() && place.kind == valueFile
+			mayBeCreated := isValueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
 			switch {
-			case errHead != nil, errDisk != nil, !isYAML(inHead), !isYAML(onDisk):
+			case errHead != nil, errDisk != nil, a.IsChart() && (!isYAML(inHead) || !isYAML(onDisk)):
 			case isCommitted, mayBeCreated:
 				texts[place.File] = inHead
 			}
 		}
 	}
 	return texts
+}
+
+func (a *App) uncommittedPlaces() (places []Place) {
+	isUncommitted := func(file string) bool { return slices.Contains(a.index.uncommitted, file) }
+	if a.IsChart() {
+		return group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })
+	}
+	for _, file := range group.Where(a.Files(), isUncommitted) {
+		places = append(places, a.PlaceOf(file))
+	}
+	return places
 }
 
 func isYAML(text []byte) bool {

@@ -32,6 +32,8 @@ type Listed struct {
 	Namespace string `json:"namespace,omitempty"`
 	// EditFile takes the edit of a key that no layer sets yet. It is "" if the app has no such file of its own.
 	EditFile string `json:"editFile,omitempty"`
+	// EditFolder is the folder of an app without a chart. An edit goes to the file that sets the field, which can be in a base.
+	EditFolder string `json:"editFolder,omitempty"`
 	// Problem says why the app cannot be rendered, as far as its files show that. Broken is true if Argo CD cannot either.
 	Problem string `json:"problem,omitempty"`
 	Broken  bool   `json:"broken,omitempty"`
@@ -44,7 +46,7 @@ func ListApps(apps []*App) *List {
 		n := a.Pair.After
 		item := Listed{
 			APIVersion: list.APIVersion, Kind: "Source", App: a.Name, File: n.File, Line: n.Line,
-			Cluster: argocd.RedactURL(n.Cluster()), Namespace: a.Namespace(),
+			Cluster: argocd.RedactURL(n.Cluster()), Namespace: a.Namespace(), EditFolder: a.editFolder(),
 		}
 		if in := a.Input; in != nil {
 			item.Tool, item.Path, item.Chart, item.Revision = in.Tool, in.Path, in.Chart, in.TargetRevision

@@ -117,7 +117,7 @@ func ApplicationNames(apps []*App) (names []string) {
 
 // WithoutValues says that an app is no chart, and where its objects come from instead.
 func (a *App) WithoutValues() string {
-	return fmt.Sprintf("%s has no Helm values, because its source is %s; edit the files there", a.Name, a.Source())
+	return fmt.Sprintf("%s has no Helm values, because its source is %s; use kubectl apl set, or kubectl apl edit KIND/NAME", a.Name, a.Source())
 }
 
 // Source describes the source of an app that has one, as in "the Kustomize folder overlays/prod".

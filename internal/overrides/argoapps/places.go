@@ -54,9 +54,10 @@ const (
 
 // The obstacles that callers tell apart.
 const (
-	isEncrypted = "it is encrypted"
-	isMissing   = "it does not exist yet"
-	isElsewhere = "it is in another repository or revision, or behind a symbolic link"
+	isEncrypted    = "it is encrypted"
+	isOverrideFile = "it overrides the Application, and tools such as Argo CD Image Updater write it"
+	isMissing      = "it does not exist yet"
+	isElsewhere    = "it is in another repository or revision, or behind a symbolic link"
 )
 
 // String returns the file, with the field if there is one.
@@ -163,24 +164,30 @@ func (a *App) placeOfFile(c rendered.Chart, file string, kind placeKind) Place {
 		place.Apps = a.index.readersOf(file, kind)
 		place.UnknownAppsOf = a.Pair.SetOfUnknownReaders(file)
 	}
-	info, err := c.Of.Side.Tree.Lstat(file)
-	text, _ := c.Of.Side.Tree.ReadFile(file) // Loading the app reports this error.
+	place.Obstacle = obstacleOf(c.Of, c.In, file, isOfWorkTree)
+	return place
+}
+
+// obstacleOf says why a file of a source is never written, or returns "".
+func obstacleOf(n *graph.Node, in *graph.Input, file string, isOfWorkTree bool) string {
+	info, err := n.Side.Tree.Lstat(file)
+	text, _ := n.Side.Tree.ReadFile(file) // Loading the app reports this error.
 	_, isWhollyEncrypted := valuesinput.Encrypted(file, text)
 	switch {
-	case slices.ContainsFunc(c.In.Encrypted, func(e render.EncryptedFile) bool { return e.Name == file }):
-		place.Obstacle = isEncrypted
+	case slices.ContainsFunc(in.Encrypted, func(e render.EncryptedFile) bool { return e.Name == file }):
+		return isEncrypted
 	case !isOfWorkTree:
-		place.Obstacle = isElsewhere
+		return isElsewhere
 	case err != nil:
-		place.Obstacle = isMissing
+		return isMissing
 	case info.Mode().Type() == fs.ModeSymlink:
-		place.Obstacle = "it is a symbolic link"
+		return "it is a symbolic link"
 	case isWhollyEncrypted:
-		place.Obstacle = isEncrypted
+		return isEncrypted
 	case isGenerated(text):
-		place.Obstacle = hasGeneratedHeader
+		return hasGeneratedHeader
 	}
-	return place
+	return ""
 }
 
 // readersOf returns the names of the apps that read a file. A broken Application or set counts if it may read the file once
@@ -241,7 +248,7 @@ func (a *App) placeOfField(field string, kind placeKind) Place {
 	switch override := overrideOf(a.Input, field); {
 	case override != "":
 		place.File = override
-		place.Obstacle = "it overrides the Application, and tools such as Argo CD Image Updater write it"
+		place.Obstacle = isOverrideFile
 	case a.Pair.HasSetAsOwner():
 		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.Owner.Name()
 		place.Apps = a.index.owned[a.Pair.Owner]

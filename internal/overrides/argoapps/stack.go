@@ -195,13 +195,18 @@ func (s *Stack) Text(file string) ([]byte, error) {
 	if text, isEdited := s.Edited[file]; isEdited {
 		return text, nil
 	}
-	if text, isReplaced := s.App.index.replaced[file]; isReplaced {
+	return s.App.Text(file)
+}
+
+// Text returns a file as an edit finds it, or nil if it does not exist yet.
+func (a *App) Text(file string) ([]byte, error) {
+	if text, isReplaced := a.index.replaced[file]; isReplaced {
 		return text, nil
 	}
-	if slices.Contains(s.App.Input.Reads.Missing, file) {
+	if slices.Contains(a.Input.Reads.Missing, file) {
 		return nil, nil
 	}
-	text, err := s.App.index.read(file)
+	text, err := a.index.read(file)
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", file, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -79,7 +80,7 @@ func plan(apps []*appChange, base customedit.Request) (each []overrides.AppEdit)
 	for _, a := range apps {
 		request := base
 		request.Add(a.edits...)
-		each = append(each, overrides.AppEdit{Loaded: &a.App, Request: request})
+		each = append(each, overrides.AppEdit{Loaded: &a.App, Request: request, Files: a.files})
 	}
 	return each
 }
@@ -87,7 +88,7 @@ func plan(apps []*appChange, base customedit.Request) (each []overrides.AppEdit)
 // resultOf returns the edit of an app, or nil.
 func resultOf(e *overrides.Edits, a overrides.App) *overrides.EditResult {
 	for _, edited := range e.Apps {
-		if edited.App == a.Name {
+		if edited.App == a.Name && edited.After.Argo == a.Argo {
 			return edited
 		}
 	}
@@ -123,6 +124,9 @@ func (a *appChange) prove(ctx context.Context, edits *overrides.Edits) error {
 
 // editedObjects returns the documents that the app has after an edit: those of the preview if it has kept them, or else a new render.
 func (a *appChange) editedObjects(ctx context.Context, edited *overrides.EditResult) ([]manifest.Text, error) {
+	if a.Chart == nil {
+		return linesearch.WithNamesOf(a.output.Texts, edited.Previewed), nil
+	}
 	if edited.Previewed == nil {
 		return a.rendererOf(edited.After)(ctx, edited.After.Supplied())
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -20,6 +21,8 @@ type appChange struct {
 	// reached holds the objects that get their wanted fields from the edits.
 	reached []wantedObject
 	edits   []customedit.ItemEdit
+	// files takes the place of edits for an app without a chart.
+	files   overrides.FileEdit
 	outcome overrides.ObjectChange
 	// atMirrors holds the objects of a platform's app that have an image at its mirror already. Its override may not follow yet.
 	atMirrors []wantedObject
@@ -39,17 +42,25 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 		}
 		byApp[w.app] = append(byApp[w.app], w)
 	}
-	failures := make([]error, len(apps))
-	err := concurrent.Each(ctx, apps, func(i int, a *appChange) { failures[i] = a.search(ctx, byApp[a.renderedApp]) })
+	withChart := group.Where(apps, func(a *appChange) bool { return a.Chart != nil })
+	withFiles := group.Where(apps, func(a *appChange) bool { return a.Chart == nil })
+	shared := newSharedFiles(withFiles)
+	for _, a := range withFiles { // Each starts from the edits of the earlier ones.
+		if err := a.search(ctx, byApp[a.renderedApp], shared); err != nil {
+			return nil, err
+		}
+	}
+	failures := make([]error, len(withChart))
+	err := concurrent.Each(ctx, withChart, func(i int, a *appChange) { failures[i] = a.search(ctx, byApp[a.renderedApp], nil) })
 	if err != nil {
 		return nil, err
 	}
-	return apps, cmp.Or(failures...)
+	return slices.Concat(withFiles, withChart), cmp.Or(failures...)
 }
 
 // search finds the edits that give the wanted objects of one app their fields, and stores the result in a. An object that
 // has its fields already is also passed to the search, so that no edit takes those fields away.
-func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
+func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
 	defer a.input.Engine.Parsed.Clear()
 	allowed, err := a.dropRefused(ctx, wanted)
 	if err != nil {
@@ -71,6 +82,9 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 	if changing == nil {
 		return nil
 	}
+	if a.Chart == nil {
+		return a.searchLines(ctx, changing, shared)
+	}
 	searcher, err := a.searcher()
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
@@ -91,7 +105,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject) error {
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
 		if a.Chart == nil {
-			w.refusal = a.Argo.WithoutValues()
+			w.refusal = cmp.Or(w.refusal, a.Argo.WhyNoFiles(), w.addedSecret())
 		}
 		if w.refusal != "" {
 			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, w.refusal))
@@ -146,5 +160,6 @@ func (a *appChange) giveUp(reason string) {
 	a.atMirrors = nil
 	a.reached = nil
 	a.edits = nil
+	a.files = overrides.FileEdit{}
 	a.outcome.Others = nil
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -51,15 +50,15 @@ func DraftObject(ctx context.Context, repo overrides.Repo, namespace, name strin
 	return draft, nil
 }
 
-// findObjectsToEdit is like findObjects, but returns an error for an object that no Helm values reach.
+// findObjectsToEdit is like findObjects, but returns an error for an object whose source is never edited.
 func findObjectsToEdit(ctx context.Context, repo overrides.Repo, namespace, name string) ([]Target, error) {
 	targets, err := findObjects(ctx, repo, namespace, name)
 	if err != nil {
 		return nil, err
 	}
 	for _, t := range targets {
-		if inChart, _ := t.inKustomizedChart(ctx); inChart.app.Chart == nil {
-			return nil, fmt.Errorf("%s: %s", t.Name(), t.app.Argo.WithoutValues())
+		if t.app.Chart == nil && t.app.Argo.WhyNoFiles() != "" {
+			return nil, fmt.Errorf("%s: %s", t.Name(), t.app.Argo.WhyNoFiles())
 		}
 	}
 	return targets, nil
@@ -73,7 +72,7 @@ func (t Target) changedLike(other wantedObject) wantedObject {
 	}
 	after := t.Object.Tree
 	for _, change := range other.want.Fields() {
-		edit, fits := editFor(after, other.Object.Tree, change)
+		edit, fits := customedit.EditFor(after, other.Object.Tree, change)
 		if !fits {
 			return refused
 		}
@@ -87,34 +86,6 @@ func (t Target) changedLike(other wantedObject) wantedObject {
 		}
 	}
 	return wantedObject{Target: t, want: t.wantAs(after)}
-}
-
-// editFor returns the edit that makes a change in an object, or no edit if the object needs none. The change was made to
-// another object. It does not fit if it names an item by its index, and the two lists differ.
-func editFor(object, other map[string]any, change merge.Change) (edit customedit.ItemEdit, fits bool) {
-	last := change.Path[len(change.Path)-1]
-	parent := change.Path[:len(change.Path)-1]
-	isThere := !merge.IsAbsent(merge.At(object, change.Path))
-	lacksNamedItem := last.Item != nil && !isThere
-	isNewItem := merge.IsAbsent(change.Before) && (last.IsIndex || lacksNamedItem)
-	switch {
-	case isNewItem:
-		return customedit.ItemEdit{Operation: customedit.Append, Path: parent, Value: change.After}, true
-	case last.IsIndex && merge.IsAbsent(change.After):
-		return customedit.ItemEdit{Operation: customedit.Remove, Path: parent, Value: change.Before}, true
-	}
-	for i, step := range change.Path {
-		if step.IsIndex && !values.Equal(merge.At(object, change.Path[:i+1]), merge.At(other, change.Path[:i+1])) {
-			return edit, false
-		}
-	}
-	switch {
-	case !merge.IsAbsent(change.After):
-		return customedit.ItemEdit{Operation: customedit.Set, Path: change.Path, Value: change.After}, true
-	case isThere:
-		return customedit.ItemEdit{Operation: customedit.Delete, Path: change.Path}, true
-	}
-	return edit, true
 }
 
 // text returns the object as a user edits it.

@@ -2,7 +2,6 @@ package objects
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -82,12 +82,8 @@ func (t Target) followsChart(ctx context.Context, inChart Target, field merge.Pa
 	switch value := merge.At(t.Object.Tree, field).(type) {
 	case nil, merge.Absent, map[string]any, []any:
 		return true
-	case string:
-		other.Value = value + "1"
-	case bool:
-		other.Value = !value
 	default:
-		other.Value = json.Number("1" + strings.TrimPrefix(fmt.Sprint(value), "-"))
+		other.Value = linesearch.OtherValue(value)
 	}
 	rewrite := func(text []byte) []byte { return withEditedObject(text, inChart.Object.ID, other) }
 	documents, _ := t.app.Argo.Input.Render(ctx, render.Options{Rewrite: rewrite}) // An error shows that the value matters.
@@ -117,7 +113,8 @@ func withEditedObject(text []byte, id manifest.ID, edit customedit.ItemEdit) []b
 	return documents
 }
 
-// ofChart returns the same changes of the object as its kustomization's chart renders it. It returns any other object as it is.
+// ofChart returns the same changes of the object as its kustomization's chart renders it. It returns any other object as it is,
+// and also one in which Kustomize changes a wanted field afterwards.
 func (w wantedObject) ofChart(ctx context.Context) wantedObject {
 	inChart, isOfChart := w.inKustomizedChart(ctx)
 	if !isOfChart {
@@ -128,9 +125,8 @@ func (w wantedObject) ofChart(ctx context.Context) wantedObject {
 		return w
 	}
 	for _, field := range w.want.Fields() {
-		if !w.agreesAt(inChart, field.Path) {
-			const format = "Kustomize changes %s after the chart has rendered it; edit that in %s"
-			return wantedObject{Target: inChart, refusal: fmt.Sprintf(format, inChart.app.shownPath(field.Path), w.app.Argo.Source())}
+		if !w.followsChart(ctx, inChart, field.Path) {
+			return w
 		}
 	}
 	moved := inChart.changedLike(w)

@@ -18,11 +18,11 @@ import (
 
 // masked returns a copy of an object with a mask in place of each secret of its own app, and of each random field.
 func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string]any, error) {
-	if r.Chart == nil {
-		return r.maskedAsExported(ctx, o)
-	}
 	if tree := r.maskedObjects[o.ID]; tree != nil {
 		return tree, nil
+	}
+	if r.Chart == nil {
+		return r.maskedAsExported(ctx, o)
 	}
 	release, err := r.markers()
 	if err != nil {
@@ -57,6 +57,7 @@ func (r *renderedApp) maskedAsExported(ctx context.Context, o manifest.Object) (
 	if !isExported || !isMap {
 		return nil, fmt.Errorf("a %s of %s may have secrets that cannot be found; see why with kubectl apl render %s", o.ID.Kind, r.Name, r.Argo.Pair.Name())
 	}
+	r.maskedObjects[o.ID] = masked
 	return masked, nil
 }
 

@@ -61,7 +61,7 @@ func renderApp(ctx context.Context, repo overrides.Repo, a overrides.App) (*rend
 
 // renderWithoutChart returns the objects of an app that Kustomize, Jsonnet or plain manifests yield.
 func renderWithoutChart(ctx context.Context, repo overrides.Repo, a overrides.App) (*renderedApp, error) {
-	rendered := &renderedApp{App: a, repo: repo}
+	rendered := &renderedApp{App: a, repo: repo, maskedObjects: map[manifest.ID]map[string]any{}}
 	rendered.input.Namespace = a.Argo.Namespace()
 	rendered.input.Engine.Parsed = &engine.Parsed{}
 	var err error

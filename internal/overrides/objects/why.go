@@ -27,7 +27,7 @@ type FieldOrigin struct {
 	Hint  string `json:"-"`
 	// Template is the chart's file that renders the object.
 	Template string `json:"template"`
-	// Source describes the source of an app that is no chart, and so has no keys.
+	// Source describes the source of an app that is no chart. Its Keys are paths in manifests, patches and kustomizations.
 	Source string `json:"source,omitempty"`
 	// Place names the line of the template that has the field, with the keys that it reads there. IsConstant is true if
 	// the line has the field's value itself.
@@ -105,7 +105,7 @@ func (t Target) why(ctx context.Context, field merge.Path) (*FieldOrigin, error)
 	}
 	if t.app.Chart == nil {
 		result.Source = t.app.Argo.Source()
-		return result, nil
+		return result, t.addLines(ctx, result, field, masked)
 	}
 	searcher, err := t.app.searcher()
 	if err != nil {

@@ -61,7 +61,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		}
 	}
 	compared := make([]*rendered.Comparison, len(selected))
-	err := concurrent.Each(ctx, selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p) })
+	err := concurrent.Each(ctx, selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p, o.Object != manifest.ID{}) })
 	if err != nil {
 		return nil, err
 	}

@@ -76,10 +76,14 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 }
 
 // AsNew renders the work tree's side of a pair, and lists its objects as added. It leaves CRDs out of the differences,
-// because parsing them takes longer than all else.
-func AsNew(ctx context.Context, p *graph.Pair) *Comparison {
+// because parsing them takes longer than all else. With mayLackSources, it leaves out a source that is not available.
+func AsNew(ctx context.Context, p *graph.Pair, mayLackSources bool) *Comparison {
 	c := &Comparison{Pair: &graph.Pair{After: p.After, Owner: p.Owner, Interest: p.Interest}, After: Side{Node: p.After}}
-	c.renderSide(ctx, &c.After, nil)
+	var unchanged *graph.Node
+	if mayLackSources {
+		unchanged = p.After
+	}
+	c.renderSide(ctx, &c.After, unchanged)
 	if c.HasObjects() {
 		c.Differences, c.After.Failed = Differences(nil, c.After.WithoutCRDs())
 	}

@@ -243,7 +243,7 @@ func TestCompareAMoveToAnotherBranch(t *testing.T) {
 func TestAsNewLeavesOutTheCRDsOfAChart(t *testing.T) {
 	const crd = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: monitors.example.test}\n"
 	base := join(chart("web", "", configMap("web", "1")), files{"app.yaml": app("web", "path: web"), "web/crds/monitor.yaml": crd})
-	checkOutcome(t, outcome{Differences: []string{"added web"}}, rendered.AsNew(t.Context(), web(t, open(t, base, nil))))
+	checkOutcome(t, outcome{Differences: []string{"added web"}}, rendered.AsNew(t.Context(), web(t, open(t, base, nil)), false))
 }
 
 func TestPairCharts(t *testing.T) {

@@ -20,7 +20,7 @@ func releaseWith(t *testing.T, helmOptions string, others files) *rendered.Relea
 	source := "  source:\n    repoURL: " + previewtest.URL + "\n    path: web\n    helm:\n      "
 	application := head + source + strings.ReplaceAll(helmOptions, "\n", "\n      ")
 	base := join(chart("web", "{size: 0, colour: red}", configMap("web", "{{ .Values.size }}")), files{"app.yaml": application}, others)
-	comparison := rendered.AsNew(t.Context(), web(t, open(t, base, nil)))
+	comparison := rendered.AsNew(t.Context(), web(t, open(t, base, nil)), false)
 	fixture.Check(t, comparison.After.Failed)
 	return comparison.After.Releases[0]
 }

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,7 +22,7 @@ const maxDownload = 32 << 20
 // BuildOptions returns the options with which Argo CD runs Kustomize: those of the user, or else those that the files
 // of the side set. A repo can hold several installations, so an option counts if one of them has it.
 func (r *Reader) BuildOptions() kustomize.Flags {
-	side := r.side
+	side := cmp.Or(r.side.original, r.side) // A trial edit is not worth reading all files again.
 	return side.buildOptions.Get(struct{}{}, func() kustomize.Flags {
 		flags := side.repo.options.Kustomize
 		if flags.From != "" {

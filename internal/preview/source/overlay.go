@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 )
 
@@ -29,5 +30,5 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 
 // With returns a side that is like s, but in which the given files have the given content.
 func (s *Side) With(files map[string][]byte) *Side {
-	return &Side{Tree: s.Tree.With(files), repo: s.repo, revision: s.revision}
+	return &Side{Tree: s.Tree.With(files), repo: s.repo, revision: s.revision, original: cmp.Or(s.original, s)}
 }

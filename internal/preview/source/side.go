@@ -25,6 +25,9 @@ type Side struct {
 	// revision is the commit that Argo CD sees for Tree.
 	revision string
 
+	// original is the side that With was called on, or nil.
+	original *Side
+
 	located      concurrent.Cache[string, *located]
 	buildOptions concurrent.Cache[struct{}, kustomize.Flags]
 }

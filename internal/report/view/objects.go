@@ -99,8 +99,10 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 	summary := "It is " + v.pick(phrase.Cut(value, maxFieldValue), value) + ", in the app " + o.App + "."
 	r := &report.Report{Doubtful: o.Incomplete, Summary: summary}
 	switch {
+	case o.Source != "" && len(set) > 0:
+		r.Verdict = subject + " comes from " + v.list(report.Distinct(set, func(k objects.FieldKey) string { return v.Origin(*k.Origin) })) + "."
 	case o.Source != "" && o.Value != nil:
-		r.Verdict = subject + " comes from " + o.Template + ", and from no Helm value."
+		r.Verdict = "No line was found that sets " + subject + "; " + o.Place + "."
 		r.Summary += " Its source is " + o.Source + "."
 	case o.Source != "":
 		r.Verdict = fmt.Sprintf("%s has no field %s%s", o.Object, o.Field, cmp.Or(o.Hint, "."))

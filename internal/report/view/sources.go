@@ -14,7 +14,7 @@ import (
 
 // Sources lists the apps of an Argo CD repository that is no values repo.
 func (v View) Sources(list *argoapps.List) *report.Report {
-	editable := group.Where(list.Items, func(a argoapps.Listed) bool { return a.EditFile != "" })
+	editable := group.Where(list.Items, func(a argoapps.Listed) bool { return editPlace(a) != "" })
 	verdict := fmt.Sprintf("%s, %d with a file for edits.", finding.Count(len(list.Items), "app"), len(editable))
 	r := &report.Report{Verdict: verdict, Next: []string{"kubectl apl values APP --search TEXT"}}
 	r.Add(v.SourceTable(list))
@@ -38,11 +38,19 @@ func (v View) SourceTable(list *argoapps.List) report.Group {
 		if a.RepoURL != "" {
 			source = phrase.Join(" ", source, argo.ShortRevision(a.Revision))
 		}
-		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(a.EditFile)}
+		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(editPlace(a))}
 		if v.Wide {
 			row = append(row, orDash(a.RepoURL), finding.Finding{File: a.File, Line: a.Line}.Place())
 		}
 		table.Row(row...)
 	}
 	return table
+}
+
+// editPlace returns the file that takes an app's new keys, or the folder of an app without a chart, or "".
+func editPlace(a argoapps.Listed) string {
+	if a.EditFile == "" && a.EditFolder != "" {
+		return a.EditFolder + "/"
+	}
+	return a.EditFile
 }

@@ -36,7 +36,10 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 		"git remote add origin " + url + "; git push -qu origin main")
 	f.Install(t, f.read(filepath.Join(dir, "root.txt")))
 	want := map[string]deployed{}
-	for name, replicas := range map[string]string{"by-ref": "2", "object": "2", "text": "2", "parameter": "3", "wrapper": "1", "bare": "1", "north": "2", "south": "2"} {
+	for name, replicas := range map[string]string{
+		"by-ref": "2", "object": "2", "text": "2", "parameter": "3", "wrapper": "1", "bare": "1", "north": "2", "south": "2",
+		"plain": "1", "patched-web": "1", "tagged-web": "1",
+	} {
 		want[name] = deployed{Replicas: replicas, CPU: "200m", Image: "web:1", Generation: 1}
 	}
 	f.eventually(func() error { return f.hasDeployments(want) })
@@ -68,6 +71,14 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 		f.pushEdit("replicas deployment/"+edit.app+" 7", "OK", edit.file)
 		want[edit.app] = want[edit.app].after(func(d *deployed) { d.Replicas = "7" })
 	}
+	// These apps have no chart.
+	f.pushEdit("resources deployment/plain --limits=cpu=0", "OK", "plain/web.yaml")
+	want["plain"] = want["plain"].after(func(d *deployed) { d.CPU = "" })
+	f.pushEdit("replicas deployment/patched-web 7", "OK", "patched/size.yaml")
+	want["patched-web"] = want["patched-web"].after(func(d *deployed) { d.Replicas = "7" })
+	f.pushEdit("image deployment/tagged-web web=web:1.10", "OK", "tagged/kustomization.yaml")
+	want["tagged-web"] = want["tagged-web"].after(func(d *deployed) { d.Image = "web:1.10" })
+
 	// Once each app has compared the last commit, none has a change left to apply.
 	last := strings.TrimSpace(f.run("git -C deploy.git rev-parse main"))
 	f.eventually(func() error {

@@ -1,0 +1,163 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file has the search of an app without a chart, whose fields come from lines and not from keys.
+
+// sharedFiles holds the apps without a chart that one command edits, and the files that they have edited so far.
+type sharedFiles struct {
+	apps  []string
+	texts linesearch.Texts
+}
+
+func newSharedFiles(apps []*appChange) *sharedFiles {
+	shared := &sharedFiles{texts: linesearch.Texts{}}
+	for _, a := range apps {
+		shared.apps = append(shared.apps, a.Name)
+	}
+	return shared
+}
+
+// searchLines finds the edits of the app's files for some objects, and stores the result in a.
+func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
+	lines, err := a.Argo.Lines(ctx, shared.texts)
+	if err != nil {
+		return fmt.Errorf("%s: %w", a.Name, err)
+	}
+	if named := a.repo.File; named != "" && lines.Files[named] == nil {
+		return fmt.Errorf("--file %s is no file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
+	}
+	lines.Access = func(file string) linesearch.Access { return a.Argo.AccessTo(file, a.repo.File, shared.apps) }
+	var wants []keysearch.Want
+	for _, w := range wanted {
+		wants = append(wants, w.want)
+		secrets, err := w.maskedTexts(ctx)
+		if err != nil {
+			return err
+		}
+		a.files.Secrets = append(a.files.Secrets, secrets...)
+	}
+	result, err := lines.Find(ctx, wants, wanted[0].mirrors != nil)
+	if err != nil {
+		return err
+	}
+	maps.Copy(shared.texts, result.Edited)
+	a.files.Texts = result.Edited
+	for _, w := range wanted {
+		var missed []merge.Path
+		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
+			a.outcome.Missed = append(a.outcome.Missed, w.missed(miss.Field, a.files.Secrets.Hide(a.whyNoLine(miss))))
+			missed = append(missed, miss.Field)
+		}
+		if rest, isWanted := w.without(missed); isWanted {
+			a.reached = append(a.reached, rest)
+			a.describeFields(rest)
+		}
+	}
+	for _, id := range result.Others {
+		a.outcome.Others = append(a.outcome.Others, overrides.ObjectName{App: a.Name, Object: a.objectName(id)})
+	}
+	return nil
+}
+
+// describeFields names the changed fields for the report, and for the commit message, as in "set image in deployment/web".
+func (a *appChange) describeFields(w wantedObject) {
+	for _, c := range w.want.Fields() {
+		field := c.Path
+		for i, step := range c.Path[:len(c.Path)-1] {
+			isContainer := step.Item != nil && strings.HasSuffix(c.Path[i-1].Key, "ontainers")
+			if step.Key == "spec" || isContainer {
+				field = c.Path[i+1:]
+			}
+		}
+		if isPlain(c.Path, c.Before) && isPlain(c.Path, c.After) {
+			a.files.Shown = append(a.files.Shown, fmt.Sprint(c.Before), fmt.Sprint(c.After))
+		}
+		verb := customedit.Set
+		if merge.IsAbsent(c.After) {
+			verb = customedit.Delete
+		}
+		a.files.Clauses.Add(string(verb), a.files.Secrets.Hide(a.shownPath(field)+" in "+w.Name()))
+	}
+}
+
+func (a *appChange) whyNoLine(miss linesearch.Miss) string {
+	switch {
+	case miss.Blocked != nil:
+		return fmt.Sprintf("it belongs in %s:%d, but %s", miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
+	case errors.Is(miss.Err, linesearch.ErrStopped):
+		return fmt.Sprintf("the search stopped after %d renders; edit %s by hand", linesearch.MaxRenders, a.Argo.Source())
+	case miss.Err != nil:
+		return miss.Err.Error()
+	}
+	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
+}
+
+func (a *appChange) whyNotWritten(file string) string {
+	withFile := "add --file " + phrase.ShellQuote(file)
+	switch place := a.Argo.PlaceOf(file); {
+	case place.Obstacle != "":
+		return place.Obstacle
+	case a.repo.File != "":
+		return "--file names another file"
+	case place.UnknownAppsOf != "":
+		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file for each cluster; to change them all, " + withFile
+	default:
+		return phrase.List(place.Apps, maxKeysRead) + " read that file; to change them all, " + withFile
+	}
+}
+
+// maskedTexts returns the values of the object that kubectl apl render does not show.
+func (t Target) maskedTexts(ctx context.Context) (texts secret.Texts, err error) {
+	masked, err := t.app.masked(ctx, t.Object)
+	if err != nil {
+		return nil, err
+	}
+	for _, leaf := range itempath.Leaves(t.Object.Tree, nil) {
+		shown, _ := values.Lookup(masked, leaf.At)
+		if values.Equal(shown, leaf.Value) {
+			continue
+		}
+		for line := range strings.Lines(fmt.Sprint(leaf.Value)) {
+			if line = strings.TrimSpace(line); !strings.Contains(fmt.Sprint(shown), line) {
+				texts = append(texts, line)
+			}
+		}
+	}
+	return texts, nil
+}
+
+// addedSecret returns a refusal if the wanted object has a secret that the rendered one lacks, or else "".
+func (w wantedObject) addedSecret() string {
+	detector := w.app.Detector
+	known := detector.Texts(w.want.Before)
+	added := slices.DeleteFunc(detector.Texts(w.want.After), func(text string) bool { return slices.Contains(known, text) })
+	for _, hit := range detector.Scan(w.want.After) {
+		field := itempath.ByIdentity(w.want.After, itempath.Of(hit.Path))
+		value := merge.At(w.want.After, field)
+		isOld := phrase.JSON(value) == phrase.JSON(merge.At(w.want.Before, field)) || known.In(value)
+		if hit.Finding().Severity == finding.Error && (!isOld || added.In(value)) {
+			return w.app.shownPath(field) + " seems to be a secret, which git would hold in plaintext; refer to a Secret instead"
+		}
+	}
+	return ""
+}

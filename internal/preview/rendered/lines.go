@@ -1,0 +1,84 @@
+package rendered
+
+import (
+	"context"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// FilesOf returns the files of this repo that can set a field of a source's objects without Helm: its manifests or all that its
+// kustomization reads, and the Application if that has options for Kustomize.
+func FilesOf(n *graph.Node, in *graph.Input) (files []string) {
+	if in.Tool == render.ToolHelm {
+		return nil
+	}
+	ofCharts := changeset.Paths{}
+	for _, c := range in.Charts {
+		for _, slot := range c.Slots {
+			ofCharts[slot.Name] = true
+		}
+	}
+	for _, file := range in.Reads.Paths {
+		if info, err := n.Side.Tree.Lstat(file); err == nil && info.Mode().IsRegular() && !ofCharts[file] {
+			files = append(files, file)
+		}
+	}
+	if written, _ := n.Written(); written != nil && HasKustomizeOptions(n, in) {
+		files = append(files, n.File)
+	}
+	slices.Sort(files)
+	return slices.Compact(files)
+}
+
+// HasKustomizeOptions reports whether an Application has the field kustomize in a source.
+func HasKustomizeOptions(n *graph.Node, in *graph.Input) bool {
+	source, _ := values.Lookup(n.Tree, graph.PathOf(in.Source.Source))
+	return kube.NestedMap(source, render.ToolKustomize) != nil
+}
+
+// Lines returns the input of a search for the lines of a source. The function reads a file. The edited files replace those of the
+// node's side, and can be nil.
+func Lines(ctx context.Context, n *graph.Node, in *graph.Input, read func(string) ([]byte, error), edited linesearch.Texts) (linesearch.App, error) {
+	a := linesearch.App{Files: linesearch.Texts{}}
+	earlier := linesearch.Texts{}
+	for _, file := range FilesOf(n, in) {
+		text, err := read(file)
+		if err != nil {
+			return a, err
+		}
+		if edited[file] != nil {
+			text = edited[file]
+			earlier[file] = text
+		}
+		a.Files[file] = text
+		if render.IsKustomization(path.Base(file)) && path.Dir(file) == path.Clean(in.Path) {
+			a.Kustomization = file
+		}
+	}
+	a.Render = func(ctx context.Context, more linesearch.Texts) ([]manifest.Text, error) {
+		all := maps.Clone(earlier)
+		maps.Copy(all, more)
+		other := n.WithFiles(ctx, all)
+		if other.Broken != nil {
+			return nil, other.Broken
+		}
+		return other.Inputs[slices.Index(n.Inputs, in)].Objects(ctx)
+	}
+	var err error
+	a.Objects, err = in.Objects(ctx)
+	if err != nil || len(earlier) == 0 {
+		return a, err
+	}
+	objects, err := a.Render(ctx, nil)
+	a.Objects = linesearch.WithNamesOf(a.Objects, objects)
+	return a, err
+}

@@ -1,0 +1,220 @@
+package plugin_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/plugin"
+)
+
+const plainWeb = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: main
+        image: shop:v2
+        env:
+        - name: LEVEL
+          value: "2"
+        resources:
+          limits:
+            memory: 2Gi
+`
+
+// overlayFiles returns a base, and an app with an overlay for each name.
+func overlayFiles(names ...string) map[string]string {
+	files := map[string]string{"base/web.yaml": plainWeb, "base/kustomization.yaml": "resources: [web.yaml]\n"}
+	for _, name := range names {
+		files["apps/"+name+".yaml"] = teamApplication(name, folderSource(name))
+		files[name+"/kustomization.yaml"] = "namespace: " + name + "\nresources: [../base]\n"
+	}
+	return files
+}
+
+// addRandomLayer lets the kustomization of a folder set some fields, often to the values that they have already.
+func addRandomLayer(random *rand.Rand, files map[string]string, dir string) {
+	const merging = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n      - name: main\n        "
+	const operation = "- op: replace\n  path: /spec/%s\n  value: %s"
+	withNumber := func(text string) string { return strings.ReplaceAll(text, "#", fmt.Sprint(2+random.IntN(2))) }
+	text := "patches:\n"
+	for i, patch := range []string{
+		merging + "image: shop:v#", merging + "resources: {limits: {memory: #Gi}}", merging + "env: [{name: LEVEL, value: '#'}]",
+		fmt.Sprintf(operation, "replicas", "#"), fmt.Sprintf(operation, "template/spec/containers/0/resources/limits/memory", "#Gi"),
+	} {
+		const target = "- target: {kind: Deployment, name: web}\n"
+		switch random.IntN(7) {
+		case 0:
+			files[fmt.Sprintf("%s/%d.yaml", dir, i)] = withNumber(patch) + "\n"
+			text += fmt.Sprintf(target+"  path: %d.yaml\n", i)
+		case 1:
+			text += target + "  patch: |-\n    " + strings.ReplaceAll(withNumber(patch), "\n", "\n    ") + "\n"
+		}
+	}
+	for _, entry := range []string{"images:\n- name: shop\n  newTag: v#\n", "replicas:\n- name: web\n  count: #\n"} {
+		if random.IntN(3) == 0 {
+			text += withNumber(entry)
+		}
+	}
+	files[dir+"/kustomization.yaml"] += text
+}
+
+// build returns the Deployment that Kustomize itself builds from a folder.
+func (r *remoteRepo) build(t *testing.T, dir string) manifest.Object {
+	t.Helper()
+	texts, err := kustomize.UseLibrary(false, func() ([]string, error) {
+		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), r.path(dir))
+		if err != nil {
+			return nil, err
+		}
+		return []string{built.Resources()[0].MustYaml()}, nil
+	})
+	fixture.Check(t, err)
+	return fixture.Must(manifest.Objects([]manifest.Text{{Content: texts[0]}}))[0]
+}
+
+// After set, Kustomize gives the wanted field, all else is as before, and why names the changed line. Or nothing was written.
+func TestSetInGeneratedOverlays(t *testing.T) {
+	const container = "spec.template.spec.containers[name=main]."
+	edits := []struct{ command, argument, field, want string }{
+		{"image", "main=shop:1.70", container + "image", "shop:1.70"},
+		{"replicas", "70", "spec.replicas", "70"},
+		{"resources", "--limits=memory=7048Mi", container + "resources.limits.memory", "7048Mi"},
+		{"resources", "--limits=cpu=7000m", container + "resources.limits.cpu", "7000m"},
+		{"env", "LEVEL=70", container + "env[name=LEVEL].value", "70"},
+	}
+	for seed := range 40 {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			random, edit := rand.New(rand.NewPCG(98, uint64(seed))), edits[seed%len(edits)]
+			overlays := []string{"prod", "test", "dev"}[:1+random.IntN(3)]
+			files := overlayFiles(overlays...)
+			files["part/kustomization.yaml"] = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\ncommonAnnotations: {part: '2'}\n"
+			for _, dir := range overlays {
+				files[dir+"/kustomization.yaml"] += []string{"", "components: [../part]\n"}[random.IntN(2)] + []string{"", "namePrefix: a-\n"}[random.IntN(2)]
+			}
+			for _, dir := range append([]string{"base", "part"}, overlays...) {
+				addRandomLayer(random, files, dir)
+			}
+			r := newRemoteRepo(t, files)
+			before := map[string]manifest.Object{}
+			for _, dir := range overlays {
+				before[dir] = r.build(t, dir)
+			}
+			target := "deployment/" + before["prod"].ID.Name
+			code, out, errOut := runMain(t, "set", edit.command, target, edit.argument, "--app", "prod", "--repo", r.dir, "--write", "--no-commit")
+			if code != plugin.ExitDone {
+				hasPlace := len(overlays) == 1 || edit.command == "image" || edit.command == "replicas"
+				if changed := (gittest.Repo{Dir: r.dir}).Git(t, "status", "--porcelain"); changed != "" || hasPlace || !strings.Contains(out, "--file") {
+					t.Errorf("exit code %d, with the changes %q:\n%s%s", code, changed, out, errOut)
+				}
+				return
+			}
+			var changes []string
+			for _, dir := range overlays {
+				for _, c := range merge.Changes(before[dir].Tree, r.build(t, dir).Tree) {
+					changes = append(changes, fmt.Sprint(dir, " ", itempath.String(c.Path), " ", c.After))
+				}
+			}
+			fixture.Same(t, "the changes", changes, []string{"prod " + edit.field + " " + edit.want})
+
+			var why objects.FieldOrigin
+			_, out, _ = runMain(t, "why", target, edit.field, "--app", "prod", "--repo", r.dir, "-o", "json")
+			fixture.Check(t, json.Unmarshal([]byte(out), &why))
+			if len(why.Keys) == 0 || !strings.Contains(strings.Split(r.read(t, why.Keys[0].Origin.File), "\n")[why.Keys[0].Origin.Line-1], "70") {
+				t.Errorf("why does not name the changed line:\n%s", out)
+			}
+		})
+	}
+}
+
+func TestSetWithoutAChart(t *testing.T) {
+	type files = map[string]string
+	const memory, image = "set resources deployment/web --limits=memory=3Gi --app prod", "set image deployment/web main=shop:v3 --app prod"
+	prodWith := func(sources ...string) files { return files{"apps/prod.yaml": teamApplication("prod", sources...)} }
+	other := &platformRepo{dir: t.TempDir()}
+	other.writeAll(t, overlayFiles())
+	commitAll(t, other.dir)
+	for name, tc := range map[string]struct {
+		files                  files
+		command, want, changed string
+	}{
+		"a shared base":        {nil, memory, "^Refused.*base/web.yaml:19, but prod, test read that file.*--file base/web.yaml", ""},
+		"with all its apps":    {nil, memory + " --app test", "^OK.* 2 apps", "base/web.yaml"},
+		"with its file":        {nil, memory + " --file base/web.yaml", "^OK.* 2 apps", "base/web.yaml"},
+		"an item for all apps": {nil, "set toleration --all pool=web:NoSchedule", "^OK.* 2 apps", "base/web.yaml"},
+		"a mirror for all":     {nil, "set registry --all docker.io=a.test/hub", "^OK.*a.test/hub/library/shop:v2", "prod/kustomization.yaml test/kustomization.yaml"},
+		"a secret":             {nil, "set pod-annotation --all url=postgres://shop:Xk29fjq7Lm3pQw8z@db/shop", "^Refused.*seems to be a secret", ""},
+		"a refused object":     {nil, "set resources --all --requests=memory=3Gi", "^Refused.*the sync fails", ""},
+		"the Application":      {prodWith(folderSource("prod, kustomize: {images: [shop=shop:v1]}")), image, "^OK: this changes 1 object", "apps/prod.yaml"},
+		"a missing source": {
+			prodWith(folderSource("prod"), "{repoURL: 'https://charts.example.test', chart: db, targetRevision: 1.0.0}"), image, "^OK", "prod/kustomization.yaml",
+		},
+		"a generated ConfigMap": {
+			files{
+				"base/web.yaml": plainWeb + "        envFrom: [configMapRef: {name: web}]\n", "prod/web.env": "MODE=slow\n",
+				"prod/kustomization.yaml": "resources: [../base]\nconfigMapGenerator: [{name: web, envs: [web.env]}]\n",
+			},
+			"set env deployment/web MODE=fast --app prod", "^OK.*restarts 1 workload.*data.MODE: .fast", "prod/web.env",
+		},
+		"a JSON patch": {
+			files{
+				"prod/kustomization.yaml": "resources: [../base]\npatches: [{path: a.yaml, target: {kind: Deployment}}]\n",
+				"prod/a.yaml":             "- op: add\n  path: /spec/replicas\n  value: 3\n",
+			},
+			"set replicas prod 5", "^OK.*value: 5", "prod/a.yaml",
+		},
+		"a generated file": {files{"base/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, image, "^Refused.*it is generated", ""},
+		"an encrypted file": {
+			files{"base/web.yaml": plainWeb + "sops: {mac: 'ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]', version: 3.9.0}\n"}, image, "^Refused.*it is encrypted", "",
+		},
+		"a plugin": {prodWith(folderSource("prod, plugin: {}")), image, "^Refused.*a plugin", ""},
+		"Jsonnet": {
+			files{"apps/prod.yaml": teamApplication("prod", folderSource("code")), "code/a.jsonnet": fmt.Sprintf("std.parseYaml(%q)", plainWeb)}, image, "^Refused.*from Jsonnet", "",
+		},
+		"a remote base": {
+			files{"prod/kustomization.yaml": "resources: ['https://git.example.test/other.git//base?ref=main']\n"},
+			image + " --repo-map https://git.example.test/other.git=" + other.dir, "^Refused.*a remote base", "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			all := overlayFiles("prod", "test")
+			maps.Copy(all, tc.files)
+			r := newRemoteRepo(t, all)
+			r.expect(t, tc.command+" --write --no-commit", map[bool]int{true: plugin.ExitFinding}[tc.changed == ""], tc.want)
+			fixture.Same(t, "the changed files", strings.Join(strings.Fields(gittest.Repo{Dir: r.dir}.Git(t, "diff", "--name-only")), " "), tc.changed)
+			if tc.changed != "" {
+				r.expect(t, tc.command, plugin.ExitDone, "changes no object")
+			}
+		})
+	}
+}
+
+// validate puts a finding on the line that why names.
+func TestWhyAndValidateNameOneLine(t *testing.T) {
+	files := overlayFiles("prod")
+	files["prod/kustomization.yaml"] += "replicas:\n- name: web\n  count: -1\n"
+	r := newRemoteRepo(t, files)
+	r.expect(t, "why deployment/web replicas", 0, `comes from prod/kustomization.yaml:5\..*Ada.*It hides 2 of base/web.yaml:6`)
+	r.expect(t, "validate", 1, "prod/kustomization.yaml:5:")
+	r.expect(t, "get", 0, "prod kustomize "+strings.Repeat("prod ", 2)+"prod/")
+}
