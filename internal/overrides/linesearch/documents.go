@@ -2,6 +2,7 @@ package linesearch
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -136,6 +137,9 @@ func (p place) write(text []byte) ([]byte, error) {
 	if isVariableFile(p.file) {
 		lines := bytes.SplitAfter(text, []byte("\n"))
 		lines[p.at[1].Index] = bytes.Replace(lines[p.at[1].Index], fmt.Append(nil, p.value()), fmt.Append(nil, p.edit.Value), 1)
+		if p.edit.Operation == customedit.Delete {
+			lines[p.at[1].Index] = nil
+		}
 		return bytes.Join(lines, nil), nil
 	}
 	own := func(map[string]any) (customedit.ItemEdit, error) { return p.edit, nil }
@@ -143,7 +147,11 @@ func (p place) write(text []byte) ([]byte, error) {
 		return p.revise(text, own)
 	}
 	revised, err := p.holder.revise(text, func(root map[string]any) (customedit.ItemEdit, error) {
-		patch, err := p.revise(fmt.Append(nil, tree.At(root, p.holder.at)), own)
+		old := fmt.Sprint(tree.At(root, p.holder.at))
+		patch, err := p.revise([]byte(old), own)
+		if !strings.HasSuffix(old, "\n") { // The block keeps its indicator, as in "patch: |-".
+			patch = bytes.TrimSuffix(patch, []byte("\n"))
+		}
 		return p.holder.set(p.holder.at, string(patch)).edit, err
 	})
 	if err != nil {
@@ -172,10 +180,14 @@ func (d *document) revise(text []byte, editOf func(map[string]any) (customedit.I
 		prefix = strings.ReplaceAll(prefix, "\n", "\r\n")
 	}
 	revised, err := apply(parsed, []byte(prefix+part), edit)
+	revised = bytes.TrimPrefix(revised, []byte(prefix))
+	if json.Valid([]byte(part)) && !json.Valid(revised) {
+		return nil, fmt.Errorf("%s has it in JSON, where only existing values are changed; edit that file by hand", d.file)
+	}
 	if inDocument, hasLine := errors.AsType[*values.Error](err); hasLine {
 		inDocument.Line += d.linesAbove
 	}
-	return slices.Concat(text[:start], bytes.TrimPrefix(revised, []byte(prefix)), text[start+len(part):]), err
+	return slices.Concat(text[:start], revised, text[start+len(part):]), err
 }
 
 // apply returns the text of a document with an edit. A map or a list that loses its last entry goes too.

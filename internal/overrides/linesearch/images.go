@@ -96,23 +96,23 @@ func (s state) imageWays(o manifest.Object, c merge.Change, image imageChange) [
 			}
 		}
 	}
-	scalars := byRank(s.scalarWays(o, c, s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest)), image.inText))
+	scalars := byRank(scalarWays(o, c, s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest)), image.inText))
 	ways := slices.Concat(setting, scalars)
 	for i := range ways {
 		ways[i].renames = image.renames()
 	}
-	entry := image.inEntry(nil)
-	entry["name"] = image.before.Name
-	return slices.Concat(ways, others, s.newEntry("images", entry))
+	return slices.Concat(ways, others, s.newEntry("images", image.before.Name, image.inEntry(nil)))
 }
 
-// entryWay returns the way that gives an entry some fields. It begins with those that the entry has, newTag first.
+// entryWay returns the way that gives an entry some fields. It begins with those that the entry has.
 func (d *document) entryWay(entry values.Path, fields map[string]any) way {
 	var present, added []place
-	for _, name := range slices.Backward(values.Keys(fields, nil)) {
-		if p := d.set(entry.Key(name), fields[name]); merge.IsAbsent(p.value()) {
+	for _, name := range []string{"newName", "newTag", "digest", "count"} {
+		switch p := d.set(entry.Key(name), fields[name]); {
+		case fields[name] == nil:
+		case merge.IsAbsent(p.value()):
 			added = append(added, p)
-		} else {
+		default:
 			present = append(present, p)
 		}
 	}

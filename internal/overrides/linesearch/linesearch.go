@@ -8,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -105,7 +104,7 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 	current := state{App: &a, objects: a.Objects}
 	for _, want := range wants {
 		next, missed := current, len(result.Misses)
-		for _, change := range inOrder(want.Fields()) {
+		for _, change := range stepsOf(want) {
 			var miss *Miss
 			if next, miss = next.reach(ctx, want, change); miss != nil {
 				result.Misses = append(result.Misses, *miss)
@@ -126,12 +125,6 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 	return result, ctx.Err()
 }
 
-// inOrder puts the removals of keys last, so that a map that also gets a key is never empty, and keeps its place.
-func inOrder(changes []merge.Change) []merge.Change {
-	removesKey := func(c merge.Change) bool { return merge.IsAbsent(c.After) && c.Path[len(c.Path)-1].Key != "" }
-	return append(slices.DeleteFunc(slices.Clone(changes), removesKey), group.Where(changes, removesKey)...)
-}
-
 // reach returns the state with one more change of an object, or else the same state and the reason.
 func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (state, *Miss) {
 	want.Only = []merge.Change{c}
@@ -140,7 +133,7 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 	}
 	object := s.object(want.ID)
 	miss := &Miss{Object: want.ID, Field: c.Path}
-	ways := s.waysFor(object, c)
+	ways := s.waysFor(object, c, want.After)
 	// Another overlay may name the image of a joint base in its own images, so an override is safer for a new name.
 	isLastResort := func(w way) bool { return w.renames && s.Access(w.places[0].file) == Joint }
 	var lastResort *state
@@ -160,7 +153,11 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 		if i == 0 {
 			miss.Err = err
 		}
-		if err != nil || want.Lacks(next.objects) != nil || losesFields(object.Tree, next.object(want.ID).Tree, c) {
+		if err != nil || want.Lacks(next.objects) != nil {
+			continue
+		}
+		if err := checkRest(want, c, object.Tree, next.object(want.ID).Tree); err != nil {
+			miss.Err = err
 			continue
 		}
 		switch blocked := slices.IndexFunc(w.places, func(p place) bool { return s.Access(p.file) >= Shared }); {
@@ -176,12 +173,6 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 		return *lastResort, nil
 	}
 	return s, miss
-}
-
-// losesFields reports whether an addition takes something away, as a list in a patch does that replaces the one of its base.
-func losesFields(before, after map[string]any, c merge.Change) bool {
-	isRemoval := func(other merge.Change) bool { return !tree.IsEmpty(other.Before) }
-	return merge.IsAbsent(c.Before) && slices.ContainsFunc(merge.Changes(before, after), isRemoval)
 }
 
 // try makes the edits of a way, and renders the result.
@@ -222,33 +213,6 @@ func objectsNamed(texts []manifest.Text, kind, name string) []manifest.Object {
 	}
 	objects, _ := manifest.Objects(group.Where(texts, hasWords)) // The preview reports a document that is no object.
 	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind && o.ID.Name == name })
-}
-
-// hashedName matches the name of a ConfigMap that Kustomize has generated, and captures it with and without the hash.
-var hashedName = regexp.MustCompile(`(?m)^  name: ((\S+-)[245-9bcdfghkmt]{10})$`)
-
-// WithNamesOf returns a render in which each generated ConfigMap has the name that it has in an earlier one. The hash in that name
-// changes with the data, so the object could not be found otherwise.
-func WithNamesOf(earlier, later []manifest.Text) []manifest.Text {
-	namesIn := func(texts []manifest.Text) map[string]string {
-		names := map[string]string{}
-		for _, text := range texts {
-			if _, metadata, isConfigMap := strings.Cut(text.Content, "\nkind: ConfigMap\n"); isConfigMap {
-				for _, match := range hashedName.FindAllStringSubmatch(metadata, 1) {
-					names[match[2]] = match[1]
-				}
-			}
-		}
-		return names
-	}
-	old := namesIn(earlier)
-	later = slices.Clone(later)
-	for base, name := range namesIn(later) {
-		for i := range later {
-			later[i].Content = strings.ReplaceAll(later[i].Content, name, cmp.Or(old[base], name))
-		}
-	}
-	return later
 }
 
 func isScalar(value any) bool {

@@ -159,7 +159,7 @@ func TestFind(t *testing.T) {
 			base: linesearch.Shared, lines: entry + "  newName: other\n", field: image, value: "other:v2", want: replaced{overlay: {"other\n", "other\n  newTag: v2\n"}}, said: "api",
 		},
 		"shared replicas": {
-			base: linesearch.Shared, lines: "nameSuffix: -p\n", field: "spec.replicas", value: "5", want: replaced{overlay: {"-p\n", "-p\nreplicas:\n- count: 5\n  name: web\n"}},
+			base: linesearch.Shared, lines: "nameSuffix: -p\n", field: "spec.replicas", value: "5", want: replaced{overlay: {"-p\n", "-p\nreplicas:\n- name: web\n  count: 5\n"}},
 		},
 		"a shared limit": {base: linesearch.Shared, field: memory, value: "2Gi", said: base + ":19"},
 		"a closed image": {base: linesearch.Closed, field: image, value: "shop:2", said: base + ":11"},
@@ -182,6 +182,20 @@ func TestFind(t *testing.T) {
 		"a literal":       {lines: "configMapGenerator:\n- name: web\n  literals: [A=on, B=on]\n", field: "data.B", value: "x", want: replaced{overlay: {"B=on", "B=x"}}},
 		"a file of variables": {
 			lines: "configMapGenerator:\n- name: web\n  envs: [a.env]\n", files: files{"prod/a.env": "A=on\nB=on\n"}, field: "data.B", value: "x", want: replaced{"prod/a.env": {"B=on", "B=x"}},
+		},
+		"a quoted literal":    {lines: "configMapGenerator:\n- name: web\n  literals:\n  - B=\"a b\"\n", field: "data.B", value: "x", want: replaced{overlay: {"a b", "x"}}},
+		"a literal goes":      {lines: "configMapGenerator:\n- name: web\n  literals: [A=on, B=on]\n", field: "data.B", value: "-", want: replaced{overlay: {", B=on", ""}}},
+		"a renamed container": {field: container + "name", value: "shop", want: replaced{base: {"name: main", "name: shop"}}},
+		"a new first item": {
+			field: container + "env", value: "[{name: B}, {name: A, value: a}]", want: replaced{base: {"- name: A", "- name: B\n        - name: A"}},
+		},
+		"an item before a patched index": {
+			lines: target + "  path: patch.yaml\n", files: files{patchFile: "- {op: add, path: /spec/template/spec/containers/0/env/0/value, value: x}\n"},
+			field: container + "env", value: "[{name: B}, {name: A, value: x}]", said: "other fields would change with it",
+		},
+		"a new field in JSON": {
+			files: files{base: `{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {}}`},
+			field: "spec.paused", value: "true", said: base + " has it in JSON",
 		},
 		"too many places": {files: files{"a/unused.yaml": strings.Repeat(web+"---\n", linesearch.MaxRenders)}, field: memory, value: "2Gi", said: linesearch.ErrStopped.Error()},
 	} {
@@ -212,7 +226,8 @@ func summary(result linesearch.Result) (text string) {
 	}
 	for _, miss := range result.Misses {
 		if miss.Blocked == nil {
-			return fmt.Sprint(miss.Err)
+			cause, _, _ := strings.Cut(fmt.Sprint(miss.Err), ",")
+			return cause
 		}
 		text += linesOf(*miss.Blocked)
 	}

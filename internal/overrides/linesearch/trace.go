@@ -32,7 +32,7 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field merge.Path) Origin
 		return slices.ContainsFunc(origin.Places, func(other Place) bool { return other.File == p.File && other.Line == p.Line })
 	}
 	for _, p := range probesFor(field, merge.At(o.Tree, field)) {
-		ways := group.Where(s.waysFor(o, p.Change), func(w way) bool { return isScalar(w.places[0].value()) })
+		ways := group.Where(s.waysFor(o, p.Change, nil), func(w way) bool { return isScalar(w.places[0].value()) })
 		found := slices.IndexFunc(ways[:min(len(ways), MaxRenders)], func(w way) bool {
 			next, err := s.try(ctx, w)
 			return err == nil && strings.HasPrefix(fmt.Sprint(merge.At(next.object(id).Tree, field)), p.sign)

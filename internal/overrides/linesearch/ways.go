@@ -17,9 +17,10 @@ import (
 )
 
 // waysFor returns the edits that may make a change of an object, the likeliest first, and the overrides last.
-func (s state) waysFor(o manifest.Object, c merge.Change) (ways []way) {
+// The wanted object gives a new item its place.
+func (s state) waysFor(o manifest.Object, c merge.Change, wanted map[string]any) []way {
 	if !isScalar(c.Before) || !isScalar(c.After) {
-		return append(s.inManifests(o, c), s.replicaOverrides(o, c)...)
+		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c), s.replicaOverrides(o, c))
 	}
 	if present := merge.At(o.Tree, c.Path); isScalar(present) && !c.Path[len(c.Path)-1].IsIndex { // An earlier edit can have changed it.
 		c.Before = present
@@ -27,9 +28,22 @@ func (s state) waysFor(o manifest.Object, c merge.Change) (ways []way) {
 	if change, isImage := imageChangeOf(c); isImage {
 		return s.imageWays(o, c, change)
 	}
+	return append(s.byValue(o, c), s.replicaOverrides(o, c)...)
+}
+
+func (s state) byValue(o manifest.Object, c merge.Change) []way {
 	old := fmt.Sprint(c.Before)
-	ways = s.scalarWays(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old })
-	return append(byRank(ways), s.replicaOverrides(o, c)...)
+	return byRank(scalarWays(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old }))
+}
+
+// removalsInKustomizations returns the ways to remove a scalar that no manifest has, such as a literal or a common annotation.
+func (s state) removalsInKustomizations(o manifest.Object, c merge.Change) []way {
+	if !isScalar(c.Before) || !merge.IsAbsent(c.After) {
+		return nil
+	}
+	return group.Where(s.byValue(o, c), func(w way) bool {
+		return slices.Contains([]string{linesKey, "configMapGenerator", "commonAnnotations"}, w.places[0].at[0].Key)
+	})
 }
 
 // plainPart returns the start of a value that no quotes or line breaks can alter.
@@ -42,7 +56,7 @@ func byRank(ways []way) []way {
 
 // scalarWays returns a way for each scalar that a function gives a new value. It also offers the function what follows NAME=, as
 // in a literal of a generator.
-func (s state) scalarWays(o manifest.Object, c merge.Change, documents []*document, replace func(text string) (any, bool)) (ways []way) {
+func scalarWays(o manifest.Object, c merge.Change, documents []*document, replace func(text string) (any, bool)) (ways []way) {
 	const shortestDistinct = 6 // A shorter value, such as 1 or true, is a candidate only if its path is similar.
 	for _, d := range documents {
 		for _, leaf := range itempath.Leaves(d.Values, nil) {
@@ -52,8 +66,7 @@ func (s state) scalarWays(o manifest.Object, c merge.Change, documents []*docume
 			text := fmt.Sprint(leaf.Value)
 			value, fits := replace(text)
 			if name, rest, isEntry := strings.Cut(text, "="); !fits && isEntry {
-				value, fits = replace(rest)
-				value = name + "=" + fmt.Sprint(value)
+				value, fits = replaceInEntry(name, rest, replace)
 				leaf.Path = merge.Path{{Key: name}}
 			}
 			if !fits {
@@ -66,6 +79,19 @@ func (s state) scalarWays(o manifest.Object, c merge.Change, documents []*docume
 		}
 	}
 	return ways
+}
+
+// replaceInEntry gives the entry NAME=TEXT a new value, within the quotes that Kustomize takes off a literal.
+func replaceInEntry(name, text string, replace func(string) (any, bool)) (any, bool) {
+	for _, quote := range []string{"", `"`, "'"} {
+		switch value, fits := replace(strings.Trim(text, quote)); {
+		case fits && merge.IsAbsent(value):
+			return value, true
+		case fits:
+			return name + "=" + quote + fmt.Sprint(value) + quote, true
+		}
+	}
+	return nil, false
 }
 
 // typedLike keeps an amount such as "cpu: 2" a number.
@@ -151,7 +177,7 @@ func (p place) below(field merge.Path) (place, bool) {
 
 // inManifests returns the ways to add, remove or replace a field in the manifests of its object. A patch counts only if it has
 // the field's container already.
-func (s state) inManifests(o manifest.Object, c merge.Change) (ways []way) {
+func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]any) (ways []way) {
 	var fromAll way
 	manifests := s.manifestsOf(o.ID)
 	for _, m := range manifests {
@@ -159,6 +185,10 @@ func (s state) inManifests(o manifest.Object, c merge.Change) (ways []way) {
 		p, hasItems := m.below(edit.Path)
 		if !fits || !hasItems || edit.Operation == "" {
 			continue
+		}
+		if edit.Operation == customedit.Append {
+			edit.Operation = customedit.Set
+			edit.Value = withItem(listAround(m.object(), c.Path), c, wanted)
 		}
 		if edited, err := edit.Apply(m.object()); err != nil || values.Equal(edited, m.object()) {
 			continue
@@ -185,15 +215,17 @@ func (s state) replicaOverrides(o manifest.Object, c merge.Change) []way {
 	if manifests := s.manifestsOf(o.ID); len(manifests) > 0 {
 		name = manifests[0].metadata("name")
 	}
-	return s.newEntry("replicas", map[string]any{"name": name, "count": c.After})
+	return s.newEntry("replicas", name, map[string]any{"count": c.After})
 }
 
 // newEntry returns the way that adds an entry to a list of the app's kustomization, if it has one.
-func (s state) newEntry(list string, entry map[string]any) (ways []way) {
+func (s state) newEntry(list, name string, fields map[string]any) []way {
 	for _, d := range documentsIn(document{file: s.Kustomization}, string(s.text(s.Kustomization)), []string{":"}) {
 		if d.holder == nil && len(d.Values) > 0 {
-			p := d.set(tree.Path(list), append(slices.Clip(kube.Nested[[]any](d.Values, list)), entry))
-			return []way{{places: []place{p}, isOverride: true}}
+			entries := slices.Clip(kube.Nested[[]any](d.Values, list))
+			named := d.set(tree.Path(list), append(entries, map[string]any{"name": name})) // People write the name first.
+			rest := d.entryWay(tree.Path(list).Index(len(entries)), fields)
+			return []way{{places: append([]place{named}, rest.places...), isOverride: true}}
 		}
 	}
 	return nil

@@ -1,0 +1,37 @@
+package linesearch
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// hashedName matches the name of a ConfigMap that Kustomize has generated, and captures it with and without the hash.
+var hashedName = regexp.MustCompile(`(?m)^  name: ((\S+-)[245-9bcdfghkmt]{10})$`)
+
+// WithNamesOf returns a render in which each generated ConfigMap has the name that it has in an earlier one. The hash in that name
+// changes with the data, so the object could not be found otherwise.
+func WithNamesOf(earlier, later []manifest.Text) []manifest.Text {
+	namesIn := func(texts []manifest.Text) map[string]string {
+		names := map[string]string{}
+		for _, text := range texts {
+			if _, metadata, isConfigMap := strings.Cut(text.Content, "\nkind: ConfigMap\n"); isConfigMap {
+				for _, match := range hashedName.FindAllStringSubmatch(metadata, 1) {
+					names[match[2]] = match[1]
+				}
+			}
+		}
+		return names
+	}
+	old := namesIn(earlier)
+	later = slices.Clone(later)
+	for base, name := range namesIn(later) {
+		for i := range later {
+			later[i].Content = strings.ReplaceAll(later[i].Content, name, cmp.Or(old[base], name))
+		}
+	}
+	return later
+}
