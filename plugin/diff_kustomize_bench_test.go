@@ -120,6 +120,6 @@ func BenchmarkSetOverlay(b *testing.B) {
 	b.Run("Growth", func(b *testing.B) { holdToRatio(b, 3, "x-10-apps", many, few) })
 	b.Run("Kustomize", func(b *testing.B) {
 		build := cpuTimer(b, "kustomize", "build", overlay)
-		holdToRatio(b, 99, "x-kustomize", few, func() time.Duration { return build() + build() })
+		holdToRatio(b, 13.3, "x-kustomize", few, func() time.Duration { return build() + build() })
 	})
 }
