@@ -22,11 +22,13 @@ func TakesVariablesFrom(o manifest.Object, configMap string) bool {
 // Inherited is a variable of set env that a container takes from a ConfigMap.
 type Inherited struct {
 	Variable, ConfigMap, Key string
+	// IsHidden is true if the container lists the variable too, until the change removes it there.
+	IsHidden bool
 	// MayBeOverridden is true if a later source of envFrom has keys that are not known, as a Secret has.
 	MayBeOverridden bool
 }
 
-// Inherited returns the variables of the change that its one container does not list, and takes from envFrom. The function
+// Inherited returns the variables of the change that its one container takes from envFrom, or will then. The function
 // returns the data of a ConfigMap, or nil.
 func (c Change) Inherited(o manifest.Object, dataOf func(configMap string) map[string]any) (found []Inherited) {
 	layout, hasPods := LayoutOf(o, "")
@@ -39,10 +41,11 @@ func (c Change) Inherited(o manifest.Object, dataOf func(configMap string) map[s
 	}
 	for _, e := range c.edits {
 		isListed := slices.ContainsFunc(listOf("env"), func(item any) bool { return kube.NestedString(item, "name") == e.variable })
-		if e.variable == "" || isListed {
+		_, isSet := c.Literals[e.variable]
+		if e.variable == "" || (isListed && isSet) {
 			continue
 		}
-		variable := Inherited{Variable: e.variable}
+		variable := Inherited{Variable: e.variable, IsHidden: isListed}
 		for _, source := range slices.Backward(listOf("envFrom")) {
 			var hasPrefix bool
 			variable.ConfigMap = kube.NestedString(source, "configMapRef", "name")

@@ -46,7 +46,7 @@ func inConfigMaps(change workload.Change, workloads []wantedObject) (wanted []wa
 	for _, w := range workloads {
 		rest, edited := change, map[string]map[string]any{}
 		for _, v := range w.inherited(change) {
-			if w.refusal != "" || !w.isOnlyReaderOf(v.ConfigMap) {
+			if w.refusal != "" || v.IsHidden || !w.isOnlyReaderOf(v.ConfigMap) {
 				continue
 			}
 			if edited[v.ConfigMap] == nil {
@@ -75,7 +75,7 @@ func inConfigMaps(change workload.Change, workloads []wantedObject) (wanted []wa
 // refuseInheritedRemoval refuses a workload that is to lose a variable which it does not list, and would go on inheriting.
 func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject {
 	for _, v := range w.inherited(change) {
-		if _, isSet := change.Literals[v.Variable]; !isSet {
+		if _, isSet := change.Literals[v.Variable]; !isSet && !v.IsHidden {
 			w.refusal = w.app.hide(fmt.Sprintf("it takes %s from a ConfigMap; remove it there, with kubectl apl edit configmap/%s", v.Variable, v.ConfigMap))
 		}
 	}
@@ -87,6 +87,9 @@ func inheritedNotes(change workload.Change, workloads []wantedObject) (notes []s
 	for _, w := range workloads {
 		for _, v := range w.inherited(change) {
 			clauses := []string{fmt.Sprintf("%s takes %s from configmap/%s", w.Name(), v.Variable, v.ConfigMap)}
+			if v.IsHidden {
+				clauses[0] += " from now on"
+			}
 			if !w.isOnlyReaderOf(v.ConfigMap) {
 				clauses = append(clauses, "which others read too")
 			}
