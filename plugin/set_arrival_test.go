@@ -132,6 +132,10 @@ func TestValuesThatSetWrites(t *testing.T) {
 			"image: {{ .Values.name }}:{{ .Values.tag | default .Chart.AppVersion }}{{ with .Values.sha }}@sha256:{{ . }}{{ end }}",
 			"{name: web, tag: '', sha: ''}", image + "web:v2", "{name: web, tag: 'v2', sha: ''}",
 		},
+		"an empty tag before a suffix": {
+			"image: {{ .Values.all | default .Values.name }}:{{ .Values.tag | default .Chart.AppVersion }}{{ with .Values.flavour }}-{{ . }}{{ end }}",
+			"{all: '', name: my-web, tag: '', flavour: ''}", image + "my-web:v2", "{all: '', name: my-web, tag: 'v2', flavour: ''}",
+		},
 		"a digest": {
 			"image: {{ .Values.name }}{{ with .Values.tag }}:{{ . }}{{ end }}{{ with .Values.digest }}@{{ . }}{{ end }}",
 			"{name: web, tag: 'v1', digest: ''}", image + "web@" + digest, "{name: web, tag: '', digest: '" + digest + "'}",

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -199,7 +200,7 @@ func TestSetRegistryOnARealPlatform(t *testing.T) {
 	}
 }
 
-// A new tag for any container is written to one key, and leaves the rest of the image alone. A miss has no key that holds the tag.
+// A new tag for any container is written to one key, and leaves the rest of the image alone. After a miss, the tag is a constant.
 func TestSetImageOnARealPlatform(t *testing.T) {
 	r, run := realPlatform(t)
 	var list objects.ContainerList
@@ -218,7 +219,7 @@ func TestSetImageOnARealPlatform(t *testing.T) {
 		code, out, _ := runMain(t, "set", "image", c.Workload, c.Container+"="+image, "--app", c.App, "--write", "--no-commit", "--repo", r.dir, "--charts", r.charts)
 		added := git.Git(t, "diff", "-U0")
 		switch {
-		case code != plugin.ExitDone && strings.Contains(out, "no key was found"):
+		case code != plugin.ExitDone && !hasConstant(t, r, out, ":"+before.Tag) && !hasConstant(t, r, out, ":{{ .Chart.AppVersion }}"):
 			t.Errorf("%s %s %s:\n%s", c.App, c.Workload, c.Container, out)
 		case code != plugin.ExitDone:
 			t.Logf("missed: %s %s %s: %.300s", c.App, c.Workload, c.Container, strings.Join(strings.Fields(out), " "))
@@ -242,4 +243,15 @@ func renderedImage(t *testing.T, r *platformRepo, c objects.ListedContainer) str
 		}
 	}
 	return ""
+}
+
+// hasConstant reports whether the line of a template that a report names has a text.
+func hasConstant(t *testing.T, r *platformRepo, report, text string) bool {
+	t.Helper()
+	place := regexp.MustCompile(`(\S+/templates/\S+):(\d+)`).FindStringSubmatch(report)
+	if place == nil {
+		return false
+	}
+	lines := strings.Split((&platformRepo{dir: r.charts}).read(t, "charts/"+place[1]), "\n")
+	return strings.Contains(lines[fixture.Must(strconv.Atoi(place[2]))-1], text)
 }

@@ -144,6 +144,7 @@ func (p pattern) unusedIn(line string) (indexes []int, isExplained bool) {
 			subsets = append(subsets, append(slices.Clip(subset), i))
 		}
 	}
+	slices.Reverse(subsets) // A later key is likelier to be optional, as the suffix of a tag is.
 	slices.SortStableFunc(subsets, func(a, b []int) int { return len(a) - len(b) })
 	for _, subset := range subsets {
 		if p.without(subset...).gives(line) {
