@@ -229,6 +229,10 @@ func incomplete(c *chart.Chart) error {
 	case errors.Is(err, chart.ErrNotFound) && !errors.Is(err, fetch.ErrUnknownAlias): // The server has answered.
 		_, cause, _ := strings.Cut(err.Error(), "; ")
 		return fmt.Errorf("a dependency does not exist: %s; correct its name or version in %s", cause, chartFile)
+	case errors.Is(err, chart.ErrUnreachable):
+		_, cause, _ := strings.Cut(err.Error(), "; ")
+		cause, next, _ := strings.Cut(cause, "; ")
+		return fmt.Errorf("a dependency is %w: %s; %s", ErrUnavailable, cause, cmp.Or(next, "check its repository in "+chartFile+", and try again"))
 	default:
 		return fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)
 	}
