@@ -37,7 +37,7 @@ const maxTraced = 10
 type manifestFinder struct {
 	node *graph.Node
 	// sources holds those without Helm. It is nil until a finding needs it.
-	sources []linesearch.App
+	sources []*linesearch.Index
 	traced  int
 }
 
@@ -78,18 +78,18 @@ func (m *manifestFinder) place(ctx context.Context, f Finding) Finding {
 	return f
 }
 
-func (m *manifestFinder) load(ctx context.Context) []linesearch.App {
+func (m *manifestFinder) load(ctx context.Context) []*linesearch.Index {
 	if m.sources != nil {
 		return m.sources
 	}
-	m.sources = []linesearch.App{}
+	m.sources = []*linesearch.Index{}
 	read := func(file string) ([]byte, error) {
 		text, err := m.node.Side.Tree.ReadFile(file)
 		return render.AsUTF8(text), err
 	}
-	for _, in := range m.node.Inputs {
+	for _, in := range group.Where(m.node.Inputs, func(in *graph.Input) bool { return in.Tool != render.ToolHelm }) {
 		if source, err := rendered.Lines(ctx, m.node, in, read, nil); err == nil && len(source.Files) > 0 { // The preview reports the error.
-			m.sources = append(m.sources, source)
+			m.sources = append(m.sources, &linesearch.Index{App: source})
 		}
 	}
 	return m.sources

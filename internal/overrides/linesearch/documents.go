@@ -142,13 +142,12 @@ func (p place) write(text []byte) ([]byte, error) {
 		}
 		return bytes.Join(lines, nil), nil
 	}
-	own := func(map[string]any) (customedit.ItemEdit, error) { return p.edit, nil }
 	if p.holder == nil {
-		return p.revise(text, own)
+		return p.writeOwn(text)
 	}
 	revised, err := p.holder.revise(text, func(root map[string]any) (customedit.ItemEdit, error) {
 		old := fmt.Sprint(tree.At(root, p.holder.at))
-		patch, err := p.revise([]byte(old), own)
+		patch, err := p.writeOwn([]byte(old))
 		if !strings.HasSuffix(old, "\n") { // The block keeps its indicator, as in "patch: |-".
 			patch = bytes.TrimSuffix(patch, []byte("\n"))
 		}
@@ -158,6 +157,11 @@ func (p place) write(text []byte) ([]byte, error) {
 		return nil, err
 	}
 	return yamlblock.WithUnchangedLinesOf(text, revised), nil
+}
+
+// writeOwn makes the edit in the text that holds the place's document directly: a file, or an inline patch.
+func (p place) writeOwn(text []byte) ([]byte, error) {
+	return p.revise(text, func(map[string]any) (customedit.ItemEdit, error) { return p.edit, nil })
 }
 
 // revise makes an edit in this document of a text. The function gets the document's values.

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -20,6 +21,9 @@ import (
 
 // MaxRenders limits the renders for one field.
 const MaxRenders = 20
+
+// MaxFields limits the fields of one search, since each takes a render of the whole app.
+const MaxFields = 300
 
 // Texts holds the content of files by their names.
 type Texts = map[string][]byte
@@ -98,8 +102,15 @@ type way struct {
 }
 
 // Find searches for the edits that give each object all its wanted fields. With eachField, it keeps those of an object that
-// misses others. Its error is that of the context.
+// misses others. It fails for more than MaxFields, and with the context.
 func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (Result, error) {
+	fields := 0
+	for _, want := range wants {
+		fields += len(want.Fields())
+	}
+	if fields > MaxFields {
+		return Result{}, fmt.Errorf("the command changes %d of its fields, and the limit is %d; name fewer objects at once", fields, MaxFields)
+	}
 	var result Result
 	current := state{App: &a, objects: a.Objects}
 	for _, want := range wants {

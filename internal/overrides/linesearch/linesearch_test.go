@@ -257,3 +257,14 @@ func TestTrace(t *testing.T) {
 		fixture.Same(t, name, []string{linesOf(got.Places...), linesOf(got.Hides...)}, []string{tc.want, tc.hides})
 	}
 }
+
+func TestTooManyFieldsAreRefusedWithoutARender(t *testing.T) {
+	var wants []keysearch.Want
+	for range linesearch.MaxFields + 1 {
+		wants = append(wants, keysearch.Want{Before: map[string]any{"a": "old"}, After: map[string]any{"a": "new"}})
+	}
+	_, err := linesearch.App{}.Find(t.Context(), wants, false)
+	if err == nil || !strings.Contains(err.Error(), "301 of its fields, and the limit is 300") {
+		t.Errorf("the error is %v", err)
+	}
+}

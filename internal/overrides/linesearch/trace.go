@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -95,29 +94,4 @@ func OtherValue(scalar any) any {
 		return !value
 	}
 	return json.Number("1" + strings.TrimPrefix(fmt.Sprint(scalar), "-"))
-}
-
-// Manifests returns the place of a field in each manifest and patch of an object, the declaring one first. Where the field is
-// missing, that is the place of the nearest map or list. It renders nothing.
-func (a App) Manifests(id manifest.ID, field merge.Path) (places []Place) {
-	manifests := state{App: &a}.manifestsOf(id)
-	for _, m := range group.Where(manifests, func(m place) bool { return m.isBeside(manifests[0]) }) {
-		p, hasItems := m.below(field)
-		if !hasItems {
-			p = m
-		}
-		places = append(places, p.describe())
-	}
-	return places
-}
-
-// IDOf returns the ID of a rendered object, and reports whether the app has it.
-func (a App) IDOf(object map[string]any) (manifest.ID, bool) {
-	metadata := func(o map[string]any, name string) string { return kube.NestedString(o, "metadata", name) }
-	for _, o := range objectsNamed(a.Objects, kube.NestedString(object, "kind"), metadata(object, "name")) {
-		if own := metadata(o.Tree, "namespace"); own == "" || own == metadata(object, "namespace") {
-			return o.ID, true
-		}
-	}
-	return manifest.ID{}, false
 }

@@ -142,14 +142,23 @@ func MayDeclare(written map[string]any, kind, name string) bool {
 
 // manifestsOf returns the manifests and patches that may be an object's, with the best name and namespace first. Of those, the one
 // with the most fields comes first, since that declares the object.
-func (s state) manifestsOf(id manifest.ID) (found []place) {
-	for _, d := range s.documents(id.Kind) {
+func (s state) manifestsOf(id manifest.ID) []place {
+	return manifestsAmong(s.manifestsWith(id.Kind), id)
+}
+
+// manifestsWith returns the documents that have a word, and the items of those that are lists.
+func (s state) manifestsWith(word string) (found []place) {
+	for _, d := range s.documents(word) {
 		found = append(found, place{document: d})
 		for i := range kube.Nested[[]any](d.Values, "items") {
 			found = append(found, place{document: d, at: tree.Path("items").Index(i)})
 		}
 	}
-	found = group.Where(found, func(p place) bool { return MayDeclare(p.object(), id.Kind, id.Name) })
+	return found
+}
+
+func manifestsAmong(candidates []place, id manifest.ID) []place {
+	found := group.Where(candidates, func(p place) bool { return MayDeclare(p.object(), id.Kind, id.Name) })
 	rank := func(p place) []int {
 		namespaces := []string{"", id.Namespace}
 		return []int{len(p.metadata("name")), min(0, slices.Index(namespaces, p.metadata("namespace"))), len(itempath.Leaves(p.object(), nil))}

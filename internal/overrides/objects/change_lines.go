@@ -58,7 +58,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	}
 	result, err := lines.Find(ctx, wants, wanted[0].mirrors != nil)
 	if err != nil {
-		return err
+		return fmt.Errorf("%s: %w", a.Name, err)
 	}
 	maps.Copy(shared.texts, result.Edited)
 	a.files.Texts = result.Edited
