@@ -54,6 +54,7 @@ linters:
             - "!**/{internal/platform/valuesrepo,internal/text/plainyaml,pkg/config,pkg/secret,pkg/values}/*.go"
             - "!**/internal/{argo/appset/functions,argo/kustomize/parse,argo/render/directory}.go"
             - "!**/internal/{helm/engine/functions,limit/yaml,overrides/anchors/anchors,overrides/merge/structure}.go"
+            - "!**/pkg/manifest/split.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}
             - {pkg: k8s.io/apimachinery/pkg/util/yaml, desc: *confined}
@@ -74,7 +75,7 @@ linters:
           files: ["**/pkg/secret/*.go", "!$test"]
           deny: [{pkg: github.com/zricethezav/gitleaks/v8/detect, desc: "only tests run the engine; see docs/design/secrets.md"}]
         gitops-engine:
-          files: [*all, "!**/{internal/argo/syncrules,pkg/manifest}/*.go"]
+          files: [*all, "!**/pkg/manifest/*.go"]
           deny: [{pkg: github.com/argoproj/gitops-engine, desc: *confined}]
         oci:
           files: [*all, "!**/pkg/chart/*.go"]

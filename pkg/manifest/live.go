@@ -4,9 +4,9 @@ import (
 	"errors"
 
 	"github.com/argoproj/gitops-engine/pkg/diff"
-	"github.com/argoproj/gitops-engine/pkg/sync/hook"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -29,7 +29,7 @@ func Objects(texts []Text) ([]Object, error) {
 	var out []Object
 	at := map[ID]int{}
 	for _, o := range parsed {
-		next := Object{ID: o.id, Tree: o.tree.Object, Hook: hook.IsHook(o.tree) || hook.Skip(o.tree)}
+		next := Object{ID: o.id, Tree: o.tree.Object, Hook: syncrules.IsHook(o.tree.Object) || !syncrules.Applied(o.tree.Object)}
 		if i, twice := at[o.id]; twice {
 			out[i] = next
 			continue

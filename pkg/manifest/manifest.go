@@ -8,14 +8,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
-	"github.com/argoproj/gitops-engine/pkg/utils/kube"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
 )
 
 // ErrObject is wrapped by the errors for documents that are not valid Kubernetes objects, or that are too large or too
@@ -95,41 +92,6 @@ func parse(t Text) ([]object, error) {
 		}
 	}
 	return out, nil
-}
-
-// split is like kube.SplitYAML, which converts each document to JSON and then parses the JSON as YAML again. That
-// second pass changes only JSON that was written by hand, and characters that YAML folds or refuses.
-func split(content string) ([]*unstructured.Unstructured, error) {
-	if tree, ok := singleObject(content); ok {
-		return []*unstructured.Unstructured{tree}, nil
-	}
-	documents, err := kube.SplitYAMLToString([]byte(content))
-	if err != nil {
-		return nil, err
-	}
-	isJSON := strings.HasPrefix(strings.TrimSpace(content), "{")
-	special := func(r rune) bool { return !unicode.IsGraphic(r) }
-	trees := make([]*unstructured.Unstructured, len(documents))
-	for i, document := range documents {
-		trees[i] = &unstructured.Unstructured{}
-		if isJSON || strings.ContainsFunc(document, special) || trees[i].UnmarshalJSON([]byte(document)) != nil {
-			return kube.SplitYAML([]byte(content))
-		}
-	}
-	return trees, nil
-}
-
-// singleObject reads a text without JSON, if it is one plain YAML document with a kind.
-func singleObject(content string) (*unstructured.Unstructured, bool) {
-	isJSON := strings.HasPrefix(strings.TrimSpace(content), "{")
-	hasSeparator := strings.HasPrefix(content, "---") || strings.Contains(content, "\n---")
-	if isJSON || hasSeparator || strings.Contains(content, "\r") {
-		return nil, false
-	}
-	// Argo CD ends each line with a newline, which a last block scalar keeps.
-	tree, ok := plainyaml.ReadMap([]byte(strings.TrimSuffix(content, "\n")+"\n"), plainyaml.IntOrFloat)
-	object := &unstructured.Unstructured{Object: tree}
-	return object, ok && object.GroupVersionKind().Kind != "" && plainyaml.SurvivesJSON(tree)
 }
 
 // isNullList reports whether tree is a List with "items: null", which a template renders for an empty list. Argo CD

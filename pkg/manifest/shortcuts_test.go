@@ -4,28 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"github.com/argoproj/gitops-engine/pkg/utils/kube"
-	"github.com/google/go-cmp/cmp"
 )
-
-func TestSplitAgreesWithArgoCD(t *testing.T) {
-	for _, value := range []string{
-		"1", "1.0", "-0.0", "0.1", "1e3", "1e20", "1e21", "1e-7", "9223372036854775807", "9223372036854775808", "0o17", ".inf", "null", "yes",
-		`"1e3"`, "2001-02-03", `"<&>"`, `"é 😀"`, `"a\u0085b"`, `"a\u007fb"`, `"a\u2028b"`, `"a\ufeffb"`, `"a\u00a0b"`, `"a\tb\u0000"`,
-		`{"<<": {"a": 1}}`, "{1: 2}", "!!binary /w==", "[", "|\n  a", "|+\n  a\n", "|\r\n  a\r\n", "a\n...\nb: 1", "a\n--- b",
-		"a\napiVersion: a/b/c", "1\nitems: []",
-	} {
-		for _, form := range []string{"kind: A\nv: %s\n", "kind: A\nv: %s", "v: %s", `{"kind": "A", "v": %s}`, "kind: A\n---\nv: %s\n", "%s"} {
-			text := fmt.Sprintf(form, value)
-			want, wantErr := kube.SplitYAML([]byte(text))
-			got, err := split(text)
-			if diff := cmp.Diff(want, got); len(want)+len(got) > 0 && diff != "" || (err == nil) != (wantErr == nil) {
-				t.Errorf("%q: %v, want %v (-want +got)\n%s", text, err, wantErr, diff)
-			}
-		}
-	}
-}
 
 func TestEqualPropertiesHideNoChange(t *testing.T) {
 	const version = `{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {properties: {same: {type: string},

@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -25,23 +26,27 @@ func HasOption(tree object, option string) bool {
 	return annotated(tree, argocd.SyncOptionsAnnotation, option)
 }
 
-// RunsOnDeletion reports whether an object is a hook that Argo CD runs when it deletes the object's Application. It adds a
-// finalizer for that, so the hook runs even if the deletion keeps all objects.
-func RunsOnDeletion(tree object, version argoversion.Version) bool {
-	if annotated(tree, argoHook, "PostDelete") || annotated(tree, helmHook, "post-delete") {
-		return true
-	}
-	isPreDelete := annotated(tree, argoHook, "PreDelete") || annotated(tree, helmHook, "pre-delete")
-	return isPreDelete && version.Has(argoversion.PreDeleteHooks)
-}
-
 // KeptByHelm reports whether an object has Helm's annotation against deletion.
 func KeptByHelm(tree object) bool { return annotated(tree, "helm.sh/resource-policy", "keep") }
 
 // annotated reports whether an annotation's comma-separated list has an option.
 func annotated(tree object, key, option string) bool {
-	list := strings.Split(kube.NestedString(tree, "metadata", "annotations", key), ",")
-	return slices.ContainsFunc(list, func(item string) bool { return strings.TrimSpace(item) == option })
+	return hasAny(kube.NestedString(tree, "metadata", "annotations", key), option)
+}
+
+// hasAny reports whether a comma-separated list has one of the items.
+func hasAny(list string, items ...string) bool {
+	for item := range strings.SplitSeq(list, ",") {
+		if slices.Contains(items, strings.TrimSpace(item)) {
+			return true
+		}
+	}
+	return false
+}
+
+// annotationsOf returns an object's annotations as a sync reads them: none at all, if one of them is not a string.
+func annotationsOf(tree object) map[string]string {
+	return (&unstructured.Unstructured{Object: tree}).GetAnnotations()
 }
 
 // The sync options with which Argo CD deletes an object in order to change it.
@@ -50,31 +55,13 @@ const (
 	ReplaceOption = "Replace=true"
 )
 
-// The annotations that make an object a hook.
+// The sync options that decide how an object is sent.
 const (
-	argoHook = "argocd.argoproj.io/hook"
-	helmHook = "helm.sh/hook"
+	serverSideApply   = "ServerSideApply=true"
+	noServerSideApply = "ServerSideApply=false"
+	noValidation      = "Validate=false"
+	skipMissingKinds  = "SkipDryRunOnMissingResource=true"
 )
-
-// HasSkipHook reports whether an object has the hook Skip, with which Argo CD does not apply it.
-func HasSkipHook(tree object) bool { return annotated(tree, argoHook, "Skip") }
-
-// IsRecreatedHook reports whether a sync deletes an object and creates it again as a hook.
-func IsRecreatedHook(tree object) bool {
-	annotations := kube.NestedMap(tree, "metadata", "annotations")
-	return (annotations[argoHook] != nil || annotations[helmHook] != nil) && !HasSkipHook(tree)
-}
-
-// RunsInSync reports whether an object is a hook of a sync. Argo CD's own annotation overrides Helm's.
-func RunsInSync(tree object) bool {
-	key := argoHook
-	phases := []string{"PreSync", "Sync", "PostSync"}
-	if !slices.ContainsFunc(append(phases, "Skip", "SyncFail", "PostDelete"), func(phase string) bool { return annotated(tree, key, phase) }) {
-		key = helmHook
-		phases = []string{"pre-install", "pre-upgrade", "post-install", "post-upgrade"}
-	}
-	return slices.ContainsFunc(phases, func(phase string) bool { return annotated(tree, key, phase) })
-}
 
 // InvalidAnnotation returns the first annotation that is no string, and reports whether there is one. The repo server then
 // cannot add its tracking annotation, and fails the whole app. It does not track CRDs.

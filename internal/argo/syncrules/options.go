@@ -1,11 +1,6 @@
 package syncrules
 
 import (
-	"github.com/argoproj/gitops-engine/pkg/sync/common"
-	"github.com/argoproj/gitops-engine/pkg/sync/hook"
-	"github.com/argoproj/gitops-engine/pkg/sync/resource"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -37,15 +32,15 @@ func OptionsWith(app *argocd.Application, serverSideDiff bool) Options {
 		return Options{}
 	}
 	compares := func(option string) bool {
-		return resource.HasAnnotationOption(&unstructured.Unstructured{Object: app.Object()}, "argocd.argoproj.io/compare-options", option)
+		return hasAny(annotationsOf(app.Object())["argocd.argoproj.io/compare-options"], option)
 	}
 	destination := kube.NestedMap(app.Object(), "spec", "destination")
 	return Options{
-		ServerSideApply:   app.HasSyncOption(common.SyncOptionServerSideApply),
-		Replace:           app.HasSyncOption(common.SyncOptionReplace),
+		ServerSideApply:   app.HasSyncOption(serverSideApply),
+		Replace:           app.HasSyncOption(ReplaceOption),
 		ServerSideDiff:    (serverSideDiff || compares("ServerSideDiff=true")) && !compares("ServerSideDiff=false"),
-		NoValidation:      app.HasSyncOption(common.SyncOptionsDisableValidation),
-		SkipsMissingKinds: app.HasSyncOption(common.SyncOptionSkipDryRunOnMissingResource),
+		NoValidation:      app.HasSyncOption(noValidation),
+		SkipsMissingKinds: app.HasSyncOption(skipMissingKinds),
 		NoNamespace:       destination != nil && kube.NestedString(destination, "namespace") == "",
 	}
 }
@@ -87,7 +82,7 @@ func (o Options) MayBePartial(object map[string]any) bool {
 
 // MayLackKind reports whether a sync starts although the cluster does not serve the object's kind yet.
 func (o Options) MayLackKind(object map[string]any) bool {
-	return o.SkipsMissingKinds || HasOption(object, common.SyncOptionSkipDryRunOnMissingResource)
+	return o.SkipsMissingKinds || HasOption(object, skipMissingKinds)
 }
 
 // Rebinds reports whether a sync runs kubectl auth reconcile for the object, which gives a binding another role by
@@ -97,22 +92,17 @@ func (o Options) Rebinds(object map[string]any) bool {
 	return object["apiVersion"] == "rbac.authorization.k8s.io/v1" && !isSkipped
 }
 
-// IsHook reports whether the object is created only during a phase of a sync or a deletion.
-func IsHook(object map[string]any) bool {
-	return hook.IsHook(&unstructured.Unstructured{Object: object})
-}
-
 // ServerSide reports whether a sync uses server-side apply for the object.
 func (o Options) ServerSide(object map[string]any) bool {
-	if o.Replaces(object) || HasOption(object, common.SyncOptionDisableServerSideApply) {
+	if o.Replaces(object) || HasOption(object, noServerSideApply) {
 		return false
 	}
-	return o.ServerSideApply || HasOption(object, common.SyncOptionServerSideApply)
+	return o.ServerSideApply || HasOption(object, serverSideApply)
 }
 
 // Replaces reports whether a sync uses kubectl replace or create for the object, and no apply.
 func (o Options) Replaces(object map[string]any) bool {
-	return o.Replace || HasOption(object, common.SyncOptionReplace)
+	return o.Replace || HasOption(object, ReplaceOption)
 }
 
 // AlwaysRecreates reports whether each sync of the object deletes it first. Argo CD only updates a CRD or a Namespace.

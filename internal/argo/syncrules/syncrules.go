@@ -1,20 +1,5 @@
-// Package syncrules describes how a sync of Argo CD sends a manifest to the API server. It follows gitops-engine.
+// Package syncrules describes how a sync of Argo CD sends a manifest to the API server.
 package syncrules
-
-import (
-	"slices"
-
-	"github.com/argoproj/gitops-engine/pkg/sync/common"
-	"github.com/argoproj/gitops-engine/pkg/sync/hook"
-	"github.com/argoproj/gitops-engine/pkg/sync/ignore"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-)
-
-// Applied reports whether a sync applies the object at all. It does not apply a Helm test or a pre-delete hook.
-func Applied(object map[string]any) bool {
-	o := &unstructured.Unstructured{Object: object}
-	return !hook.Skip(o) && !ignore.Ignore(o)
-}
 
 // Updated reports whether a sync updates the old object in place, and does not create it again.
 func Updated(before, after map[string]any) bool {
@@ -33,18 +18,11 @@ func updated(before, after map[string]any, isForced bool) bool {
 
 // survives reports whether a sync applies the object, and no policy for hooks has deleted the old one by then.
 func survives(before, after map[string]any) bool {
-	old := &unstructured.Unstructured{Object: before}
-	next := &unstructured.Unstructured{Object: after}
-	return Applied(after) && !deletes(next, common.HookDeletePolicyBeforeHookCreation) && !deletes(old, common.HookDeletePolicyHookSucceeded)
-}
-
-// deletes reports whether the object is a hook with the policy. A hook without a name is a new one in each sync.
-func deletes(o *unstructured.Unstructured, policy common.HookDeletePolicy) bool {
-	return hook.IsHook(o) && (o.GetName() == "" || slices.Contains(hook.DeletePolicies(o), policy))
+	return Applied(after) && !deletes(after, beforeCreation) && !deletes(before, afterSuccess)
 }
 
 // Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of
 // an existing object.
 func Partial(object map[string]any) bool {
-	return HasOption(object, common.SyncOptionsDisableValidation)
+	return HasOption(object, noValidation)
 }
