@@ -309,12 +309,14 @@ lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run --allow-serial-runners ./...
 
 # apidiff exits 0 whatever it finds. Flags, scripts and stored data of the releases are held by tests (testdata/compat).
+# The constant HelmVersion names the Helm 3 that is built in, so its value follows go.mod.
 .PHONY: check-api
 check-api: $(APIDIFF) $(RELEASED_APIS) ## Fail when an exported name of a release is gone or has changed, or a new one names an internal type
 	@$(GO) run ./hack/api testdata/compat/ab18f23a/internal-types.txt
 	@now=$$(mktemp) && trap 'rm -f "$$now" "$$now.log"' EXIT && $(APIDIFF) -m -w "$$now" $(MODULE) && \
 	for api in $(RELEASED_APIS); do \
-		changes=$$($(APIDIFF) -m -incompatible $$api "$$now" 2>"$$now.log") && test -z "$$changes" || \
+		changes=$$($(APIDIFF) -m -incompatible $$api "$$now" 2>"$$now.log") && \
+			changes=$$(echo "$$changes" | sed '\|^- ./pkg/chart.HelmVersion: value changed from "v3\..*" to "v3\.|d') && test -z "$$changes" || \
 			{ grep -v '^Ignoring internal' "$$now.log"; echo "$$changes"; echo "the Go API differs from release $${api##*/}; keep the old name, and mark it Deprecated"; exit 1; }; \
 	done
 

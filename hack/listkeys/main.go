@@ -49,23 +49,27 @@ func newTable() apicheck.ListKeys {
 }
 
 // addType adds a type to the table and returns its name there. If the type has no list with keys at any depth, addType
-// adds nothing and returns "". The recursion ends because no built-in type contains itself.
+// adds nothing and returns "".
 func addType(table apicheck.ListKeys, all *schema.Schema, ref schema.TypeRef) string {
 	atom, _ := all.Resolve(ref)
 	if atom.Map == nil || ref.NamedType == nil {
 		return ""
 	}
+	name := strings.TrimPrefix(*ref.NamedType, "io.k8s.")
+	if _, isKnown := table.Types[name]; isKnown {
+		return name
+	}
 	fields := map[string]apicheck.ListField{}
+	table.Types[name] = fields // A type can contain itself, as the template of a CompositePodGroup does.
 	for _, declared := range atom.Map.Fields {
 		if field := fieldOf(table, all, declared.Type); field.Type != "" || field.IsUnique {
 			fields[declared.Name] = field
 		}
 	}
 	if len(fields) == 0 {
+		delete(table.Types, name)
 		return ""
 	}
-	name := strings.TrimPrefix(*ref.NamedType, "io.k8s.")
-	table.Types[name] = fields
 	return name
 }
 

@@ -36,9 +36,9 @@ func (m Major) Is4() bool { return m == V4 || m == Both }
 // Version returns the version of the library that is built in.
 func (m Major) Version() string {
 	if m.Is4() {
-		return "v4.2.4"
+		return "v4.3.3"
 	}
-	return "v3.21.4"
+	return "v3.22.2"
 }
 
 // Parse reads a values file as this version of Helm does.

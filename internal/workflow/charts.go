@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// BuiltInKubernetes is the Kubernetes version to render for without a cluster. Its API types are compiled in.
+// BuiltInKubernetes is the Kubernetes version to render for without a cluster.
 const BuiltInKubernetes = helmtemplate.Kubernetes
 
 // ClusterFacts returns the flags, completed by the cluster. If that cannot be read, it warns and returns only the flags.

@@ -15,7 +15,7 @@ func BuiltIn() map[GroupKind]bool {
 		{"authorization.k8s.io", "LocalSubjectAccessReview", "SelfSubjectAccessReview SelfSubjectRulesReview SubjectAccessReview"},
 		{"autoscaling", "HorizontalPodAutoscaler", ""},
 		{"batch", "CronJob Job", ""},
-		{"certificates.k8s.io", "", "CertificateSigningRequest"},
+		{"certificates.k8s.io", "PodCertificateRequest", "CertificateSigningRequest ClusterTrustBundle"},
 		{"coordination.k8s.io", "Lease", ""},
 		{"discovery.k8s.io", "EndpointSlice", ""},
 		{"events.k8s.io", "Event", ""},
@@ -24,8 +24,9 @@ func BuiltIn() map[GroupKind]bool {
 		{"node.k8s.io", "", "RuntimeClass"},
 		{"policy", "PodDisruptionBudget", ""},
 		{"rbac.authorization.k8s.io", "Role RoleBinding", "ClusterRole ClusterRoleBinding"},
-		{"resource.k8s.io", "ResourceClaim ResourceClaimTemplate", "DeviceClass ResourceSlice"},
+		{"resource.k8s.io", "ResourceClaim ResourceClaimTemplate", "DeviceClass DeviceTaintRule ResourceSlice"},
 		{"scheduling.k8s.io", "", "PriorityClass"},
 		{"storage.k8s.io", "CSIStorageCapacity", "CSIDriver CSINode StorageClass VolumeAttachment VolumeAttributesClass"},
+		{"storagemigration.k8s.io", "", "StorageVersionMigration"},
 	})
 }

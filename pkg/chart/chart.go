@@ -20,7 +20,7 @@ import (
 )
 
 // HelmVersion is the version of the Helm 3 library, which is used unless Chart.For selects Helm 4.
-const HelmVersion = "v3.21.4"
+const HelmVersion = "v3.22.2"
 
 // ErrNotFound means that there is no chart at the given location.
 var ErrNotFound = errors.New("no chart")

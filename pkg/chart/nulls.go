@@ -12,7 +12,7 @@ import (
 //
 // The results come from running TestNulls on 3.19.5 and on the versions that Argo CD bundles (3.10.3 to 3.19.4, 4.2.1
 // and 4.3.1). Coalescing changed in helm/helm#31919 and helm/helm#32093. Judging by Helm's coalesce.go and
-// dependencies.go, 3.20.0 behaves like 3.19.5, while 3.20.1, 3.20.2, 3.21.0 and 3.22.0 behave like HelmVersion. Other
+// dependencies.go, 3.20.0 behaves like 3.19.5, while 3.20.1, 3.20.2, 3.21 and 3.22 behave like HelmVersion. Other
 // 4.x and later versions are untested and are reported as different.
 func NullsOf(version string) (differs string, charts bool) {
 	const (

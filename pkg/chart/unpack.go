@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	maxUnpacked = 100 << 20 // bytes, the same as Helm's limit
+	maxUnpacked = 100 << 20 // bytes, the limit of the Helm that Argo CD 3.4 runs
 	maxFiles    = 20_000
 )
 

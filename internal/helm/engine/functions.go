@@ -63,6 +63,7 @@ func helmFunctions(major helm.Major, read *yamlMaps) template.FuncMap {
 	if major.Is4() {
 		functions["mustToYaml"] = ToYAML
 		functions["mustToToml"] = toTOML
+		maps.Copy(functions, durationFunctions())
 	}
 	return functions
 }

@@ -10,7 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// Kubernetes is the version to render for without a cluster. Its API types are compiled in.
+// Kubernetes is the version to render for without a cluster. It can be older than the API types that are compiled in,
+// because a newer one changes what charts render.
 const Kubernetes = "1.36.0"
 
 // UnknownAPIs returns the API versions that the chart's templates test the cluster for. It returns nil if in.APIVersions

@@ -20,8 +20,9 @@ const (
 	maxPlaces       = 5 // in one error
 )
 
-// Prepare returns the input for Chart.Render. Helm would fetch a schema's remote $ref, so for such a chart Prepare sets
-// SkipSchema and validates the values itself. The warning names a schema that it could not apply, and the next step.
+// Prepare returns the input for Chart.Render. Argo CD's Helm fetches a schema's remote $ref and ours refuses it, so for
+// such a chart Prepare sets SkipSchema and validates the values itself.
+// The warning names a schema that it could not apply, and the next step.
 // The error wraps chart.ErrRender, and never quotes a value.
 func (in Input) Prepare() (r chart.Rendering, warning string, err error) {
 	r, err = in.Checked(func(f finding.Finding) { warning = f.Message + "; " + f.Next })

@@ -168,3 +168,21 @@ func TestFunctionsAreHelms(t *testing.T) {
 		})
 	}
 }
+
+func TestDurationsAreHelms(t *testing.T) {
+	calls := []string{"mustToDuration %s", `durationRoundTo %s "1m"`, `durationRoundTo "100m" %s`, "durationTruncateTo %s 7", "durationTruncateTo 100 %s"}
+	for _, unit := range []string{"Nanoseconds", "Microseconds", "Milliseconds", "Seconds", "Minutes", "Hours", "Days", "Weeks"} {
+		calls = append(calls, "duration"+unit+" %s")
+	}
+	for _, operand := range []string{
+		`" 1h30m31s "`, `"-1.5"`, `"1e3"`, `"NaN"`, `"-Inf"`, `"1d"`, `""`, "90", "-9223372035", "9223372037", "0.0000015", "1e10", "true", "nil",
+		".Values.number", ".Values.list", `(mustToDuration "2s")`, `(semver "7.0.0").Major`,
+	} {
+		for _, call := range calls {
+			text := "{{ " + fmt.Sprintf(call, operand) + ` | printf "%T %[1]v" }}`
+			if !bothWays(t, helm4{}, text) && !strings.HasPrefix(call, "must") {
+				t.Errorf("%s does not render", text)
+			}
+		}
+	}
+}

@@ -19,7 +19,7 @@ type Helm interface {
 	Process(c *chart.Chart, user map[string]any) error
 	// Coalesce returns the values that templates see.
 	Coalesce(c *chart.Chart, user map[string]any) (map[string]any, error)
-	// Validate checks coalesced values against the schemas. It fetches remote references.
+	// Validate checks coalesced values against the schemas. It refuses remote references.
 	Validate(c *chart.Chart, coalesced map[string]any) error
 	// Render runs the templates. It returns the errors of engine.Render.
 	Render(ctx context.Context, c *chart.Chart, coalesced map[string]any, release Release) (Rendered, error)

@@ -100,6 +100,7 @@ func TestUnchecked(t *testing.T) {
 	const hpa = "spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}, maxReplicas: 2, minReplicas: 0, " +
 		"metrics: [{type: External, external: {metric: {name: a}, target: {type: Value, value: 1}}}]}"
 	const policy = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, " + named + "spec: {egress: [{to: [{ipBlock: {cidr: 10.0.0.1/8}}]}]}"
+	const mount = "apiVersion: v1, kind: Pod, " + named + "spec: {securityContext: {seLinuxChangePolicy: MountOption}, containers: [{name: a, image: a}]}"
 	const flowSchema = "apiVersion: flowcontrol.apiserver.k8s.io/v1beta3, kind: FlowSchema, metadata: {name: a}"
 	const application = "apiVersion: argoproj.io/v1alpha1, kind: Application, " + named + "spec: {project: a, destination: {}, source: {repoURL: a, helm: {skipCrds: x}}}"
 	const webhook = "apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: a}, " +
@@ -112,6 +113,7 @@ func TestUnchecked(t *testing.T) {
 		"LabelOfAny":   {strings.Replace(cache, "default", "default, labels: {a: b c}", 1), "", "no CRD", "metadata.labels.a"},
 		"Application":  {application, "", "", "spec.source.helm.skipCrds"},
 		"ScaleToZero":  {autoscaler + hpa, "", "depends on a feature gate", ""},
+		"SELinuxMount": {mount, "", "depends on a feature gate", ""},
 		"LooseCIDR":    {policy, "", "depends on a feature gate", ""},
 		"MaybeServed":  {flowSchema, "", "no rules for the kind", ""},
 		"StillServed":  {flowSchema, "v1.31.4+lke1", "no rules for the kind", ""},

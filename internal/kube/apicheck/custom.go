@@ -159,7 +159,7 @@ func (k *customKind) validate(resource customResource, old map[string]any) field
 		resource.errs,
 		apivalidation.ValidateObjectMetaAccessor(resource, k.namespaced, apivalidation.NameIsDNSSubdomain, field.NewPath("metadata")),
 		validation.ValidateCustomResource(nil, resource.Object, k.openAPI),
-		objectmeta.Validate(nil, resource.Object, k.structural, false),
+		objectmeta.Validate(k.ctx, nil, resource.Object, k.structural, false),
 		listtype.ValidateListSetsAndMaps(nil, k.structural, resource.Object),
 	)
 	// CEL rules rely on a valid object.

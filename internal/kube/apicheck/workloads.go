@@ -4,6 +4,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	jobutil "k8s.io/kubernetes/pkg/api/job"
 	podutil "k8s.io/kubernetes/pkg/api/pod"
 	"k8s.io/kubernetes/pkg/apis/apps"
 	appsvalidation "k8s.io/kubernetes/pkg/apis/apps/validation"
@@ -20,17 +21,25 @@ func prepareTemplate(template, old *core.PodTemplateSpec) corevalidation.PodVali
 		podutil.DropDisabledTemplateFields(old, nil)
 	}
 	podutil.DropDisabledTemplateFields(template, old)
-	return podutil.GetValidationOptionsFromPodTemplate(template, old)
+	return asOlderClusters(podutil.GetValidationOptionsFromPodTemplate(template, old))
+}
+
+// asOlderClusters refuses what needs a feature gate before Kubernetes 1.37, so that it counts as not checked.
+func asOlderClusters(options corevalidation.PodValidationOptions) corevalidation.PodValidationOptions {
+	options.AllowOnlyRecursiveSELinuxChangePolicy = true
+	return options
 }
 
 func validatePod(pod, old *core.Pod) field.ErrorList {
 	podutil.DropDisabledPodFields(pod, nil)
-	options := podutil.GetValidationOptionsFromPodSpecAndMeta(&pod.Spec, nil, &pod.ObjectMeta, nil)
+	podutil.DefaultPodLevelResources(pod)
+	options := asOlderClusters(podutil.GetValidationOptionsFromPodSpecAndMeta(&pod.Spec, nil, &pod.ObjectMeta, nil))
 	options.ResourceIsPod = true
 	if old == nil {
 		return corevalidation.ValidatePodCreate(pod, options)
 	}
 	podutil.DropDisabledPodFields(old, nil)
+	podutil.DefaultPodLevelResources(old)
 	return corevalidation.ValidatePodUpdate(pod, old, options)
 }
 
@@ -53,10 +62,15 @@ func validateStatefulSet(set, old *apps.StatefulSet) field.ErrorList {
 	if set.Spec.UpdateStrategy.RollingUpdate != nil {
 		set.Spec.UpdateStrategy.RollingUpdate.MaxUnavailable = nil
 	}
+	// The strategy Recreate stays refused. It is a common mistake, and only an alpha gate of 1.37 allows it.
+	var options appsvalidation.StatefulSetValidationOptions
 	if old == nil {
-		return appsvalidation.ValidateStatefulSet(set, prepareTemplate(&set.Spec.Template, nil))
+		return appsvalidation.ValidateStatefulSet(set, options, prepareTemplate(&set.Spec.Template, nil))
 	}
-	return appsvalidation.ValidateStatefulSetUpdate(set, old, prepareTemplate(&set.Spec.Template, &old.Spec.Template))
+	// These fields are immutable, so an update tolerates what an older API server has accepted.
+	options.AllowInvalidServiceName = true
+	options.SkipValidateVolumeClaimTemplates = true
+	return appsvalidation.ValidateStatefulSetUpdate(set, old, options, prepareTemplate(&set.Spec.Template, &old.Spec.Template))
 }
 
 func validateDaemonSet(set, old *apps.DaemonSet) field.ErrorList {
@@ -72,6 +86,7 @@ func validateDaemonSet(set, old *apps.DaemonSet) field.ErrorList {
 }
 
 func validateCronJob(job, old *batch.CronJob) field.ErrorList {
+	jobutil.DropDisabledFields(&job.Spec.JobTemplate.Spec, nil)
 	template := &job.Spec.JobTemplate.Spec.Template
 	if old == nil {
 		return batchvalidation.ValidateCronJobCreate(job, prepareTemplate(template, nil))
@@ -80,13 +95,14 @@ func validateCronJob(job, old *batch.CronJob) field.ErrorList {
 }
 
 func validateJob(job, old *batch.Job) field.ErrorList {
+	jobutil.DropDisabledFields(&job.Spec, nil)
 	options := batchvalidation.JobValidationOptions{RequirePrefixedLabels: true}
 	if old == nil {
 		if !isTrue(job.Spec.ManualSelector) {
 			generateSelector(job)
 		}
 		options.PodValidationOptions = prepareTemplate(&job.Spec.Template, nil)
-		return batchvalidation.ValidateJob(job, options)
+		return batchvalidation.ValidateJobCreate(job, options)
 	}
 	// An apply keeps the selector and the labels that the API server has generated.
 	options.RequirePrefixedLabels = !isTrue(old.Spec.ManualSelector)
@@ -97,7 +113,7 @@ func validateJob(job, old *batch.Job) field.ErrorList {
 	options.PodValidationOptions = prepareTemplate(&job.Spec.Template, &old.Spec.Template)
 	options.AllowMutableSchedulingDirectives = isTrue(old.Spec.Suspend)
 	options.AllowMutablePodResources = isTrue(old.Spec.Suspend)
-	return append(batchvalidation.ValidateJob(job, options), batchvalidation.ValidateJobUpdate(job, old, options)...)
+	return batchvalidation.ValidateJobUpdate(job, old, options)
 }
 
 // generateSelector ties a Job to its pods. Labels that the manifest has win.

@@ -312,7 +312,7 @@ rules:
     longer served, an unknown or missing field, or an invalid value. A custom resource is checked against the CRD that
     the repo holds or renders. With server-side diff, one rejected resource stops its whole directory from syncing.
   fix: >-
-    Fix the field. The known fields are those of Kubernetes 1.36. If your cluster has newer ones, lower the rule's
+    Fix the field. The known fields are those of Kubernetes 1.37. If your cluster has newer ones, lower the rule's
     severity in `.apl.yaml`. If the manifest has only some fields of an existing object, give it the sync option
     `Validate=false`: then only names and types are checked.
   example: |-
@@ -667,7 +667,7 @@ rules:
     finding is then an error.
   fix: >-
     Check the field's spelling and indentation; `kubectl explain` lists the fields. The known fields are those of
-    Kubernetes 1.36 and of the repo's CRDs. If your cluster has newer ones, lower the rule's severity in `.apl.yaml`.
+    Kubernetes 1.37 and of the repo's CRDs. If your cluster has newer ones, lower the rule's severity in `.apl.yaml`.
   example: |-
     resources:
       limit:   # the field is limits
