@@ -28,10 +28,7 @@ type budget struct {
 type overspent struct{}
 
 // Compile attaches the budget to every subschema, whatever its keywords.
-func (b *budget) Compile(_ jsonschema.CompilerContext, m map[string]any) (jsonschema.ExtSchema, error) {
-	if m["uniqueItems"] == true {
-		return unique{b}, nil
-	}
+func (b *budget) Compile(jsonschema.CompilerContext, map[string]any) (jsonschema.ExtSchema, error) {
 	return b, nil
 }
 

@@ -98,10 +98,9 @@ func drawKeyword(t *rapid.T, word string, depth int) any {
 	return sub()
 }
 
-// drawConstant draws what values are compared with: scalars, and collections without texts that look like numbers, which
-// Helm's library takes for these (docs/design/charts.md).
+// drawConstant draws what values are compared with.
 func drawConstant(t *rapid.T) any {
-	return rapid.SampledFrom([]any{drawValue(t, 0), drawValue(t, 0), []any{}, []any{"x", 1}, map[string]any{}, map[string]any{"a": nil},
+	return rapid.SampledFrom([]any{drawValue(t, 0), drawValue(t, 0), []any{}, []any{"x", 1}, []any{"1"}, map[string]any{}, map[string]any{"a": nil},
 		map[string]any{"a": []any{1.5, true}}}).Draw(t, "constant")
 }
 

@@ -84,8 +84,7 @@ func isEmail(s string) bool {
 		return false
 	}
 	local, domain := s[:at], s[at+1:]
-	if len(local) > 1 && local[0] == '"' {
-		// Helm's version of jsonschema checks only the opening quote.
+	if len(local) > 1 && strings.HasPrefix(local, `"`) && strings.HasSuffix(local, `"`) {
 		if strings.ContainsAny(local[1:len(local)-1], `\"`) {
 			return false
 		}

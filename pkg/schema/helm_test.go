@@ -56,7 +56,7 @@ func agree(t interface {
 // TestVerdicts holds what the two versions of the library read differently to Helm's reading.
 func TestVerdicts(t *testing.T) {
 	quietHelm(t)
-	nowhere := httptest.NewServer(http.NotFoundHandler()) // Helm fetches a draft that it does not know
+	nowhere := httptest.NewServer(http.NotFoundHandler()) // An older Helm fetches a draft that it does not know.
 	defer nowhere.Close()
 	const d4, d6, d7 = `"$schema":"http://json-schema.org/draft-04/schema#",`, `"$schema":"http://json-schema.org/draft-06/schema#",`,
 		`"$schema":"http://json-schema.org/draft-07/schema#",`
@@ -75,7 +75,8 @@ func TestVerdicts(t *testing.T) {
 		"empty enum 7":      {"the metaschema forbids it", `{` + d7 + `"properties":{"a":{"enum":[]}}}`, []string{"a: x", "b: x"}},
 		"empty enum":        {"nothing is in it", `{` + d20 + `"properties":{"a":{"enum":[]}}}`, []string{"a: x", "b: y"}},
 		"enum beside ref":   {"the metaschema compares as values are compared", `{` + d6 + `"definitions":{"x":{},"y":{"$ref":"#/definitions/x","enum":["1",1]}}}`, []string{"a: 1"}},
-		"enum of both":      {"a number is like a text, not a text like a number", `{"properties":{"a":{"enum":["1",2]},"b":{"const":"1"}}}`, []string{"a: 1", "a: '2'", "a: '1'", "b: 1", "b: 1.0", "b: 2"}},
+		"quoted address":    {"it needs both quotes", `{` + d7 + `"properties":{"a":{"format":"email"}}}`, []string{`a: '"a b"@c'`, `a: '"a b@c'`}},
+		"enum of both":      {"a number never equals a text", `{"properties":{"a":{"enum":["1",2]},"b":{"const":"1"}}}`, []string{"a: 1", "a: '2'", "a: '1'", "b: 1", "b: 1.0", "b: 2"}},
 		"content":           {"content is not asserted", `{` + d7 + `"properties":{"a":{"contentEncoding":"base64","contentMediaType":"application/json"}}}`, []string{"a: '%'", "a: e30="}},
 		"content schema":    {"what it refers to is not asked for", `{` + d20 + `"properties":{"a":{"contentMediaType":"application/json","contentSchema":{"$ref":"#/nowhere"}}}}`, []string{"a: x"}},
 		"huge bound":        {"9223372036854775807 is a bound, not -1", `{` + d7 + `"properties":{"a":{"maxLength":9223372036854775807,"minLength":0}}}`, []string{"a: x"}},
@@ -106,7 +107,7 @@ func TestVerdicts(t *testing.T) {
 		"dependent":         {"both kinds", `{` + d20 + `"dependentRequired":{"a":["b"]},"dependentSchemas":{"c":{"required":["d"]}}}`, []string{"a: 1", "{a: 1, b: 1}", "c: 1", "{c: 1, d: 1}"}},
 		"if":                {"then and else", `{` + d7 + `"if":{"properties":{"a":{"const":1}},"required":["a"]},"then":{"required":["b"]},"else":{"required":["c"]}}`, []string{"a: 1", "{a: 1.0, b: 1}", "c: 1", ""}},
 		"numbers":           {"by value", `{` + d7 + `"properties":{"a":{"type":"integer","multipleOf":0.5,"maximum":18446744073709551616},"e":{"enum":[1,1e2]}}}`, []string{"a: 1.0", "a: 1.5", "a: 18446744073709551616", "a: 18446744073709551617", "a: 1e6", "e: 100", "e: 1.0", "e: '1'"}},
-		"unique":            {"long lists too", `{` + d7 + `"properties":{"l":{"uniqueItems":true}}}`, []string{"l: [1, 1.0]", "l: [1, '1']", "l: [0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,5.0]"}},
+		"unique":            {"long lists too", `{` + d7 + `"properties":{"l":{"uniqueItems":true}}}`, []string{"l: [1, 1.0]", "l: [1, '1']", "l: ['1', 1]", "l: [0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,5.0]"}},
 		"property names":    {"from draft 6", `{` + d6 + `"propertyNames":{"pattern":"^[a-c]$"}}`, []string{"a: 1", "x: 1"}},
 		"recursive":         {"$recursiveRef", `{` + d19 + `"$recursiveAnchor":true,"properties":{"a":{"$recursiveRef":"#"},"n":{"type":"integer"}},"unevaluatedProperties":false}`, []string{"a: {a: {n: 1}}", "a: {a: {n: x}}", "a: {b: 1}"}},
 		"dynamic":           {"$dynamicRef", `{` + d20 + `"$dynamicAnchor":"node","properties":{"a":{"$dynamicRef":"#node"},"n":{"type":"integer"}},"unevaluatedProperties":false}`, []string{"a: {a: {n: 1}}", "a: {a: {n: x}}", "a: {b: 1}"}},

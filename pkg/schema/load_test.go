@@ -1,16 +1,16 @@
 package schema_test
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
+	jsonschema6 "github.com/santhosh-tekuri/jsonschema/v6"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -31,19 +31,33 @@ func served() map[string]string {
 	}
 }
 
-// TestMirrorAgreesWithHelm holds schemas with local copies to Helm, which fetches the documents from a server.
+const serverURL = "http://schemas.example.test:8080"
+
+// servedLoader stands in for the loader with which Argo CD's Helm fetches documents. The Helms that we link have none.
+type servedLoader struct{}
+
+func (servedLoader) Load(address string) (any, error) {
+	return jsonschema6.UnmarshalJSON(strings.NewReader(served()[strings.TrimPrefix(address, serverURL)]))
+}
+
+// validateWithServed validates values as Helm does, with its library.
+func validateWithServed(text []byte, tree map[string]any) error {
+	const name = "file:///values.schema.json"
+	compiler := jsonschema6.NewCompiler()
+	compiler.UseLoader(servedLoader{})
+	if err := compiler.AddResource(name, fixture.Must(jsonschema6.UnmarshalJSON(bytes.NewReader(text)))); err != nil {
+		return err
+	}
+	compiled, err := compiler.Compile(name)
+	if err != nil {
+		return err
+	}
+	return compiled.Validate(tree)
+}
+
+// TestMirrorAgreesWithHelm holds schemas with local copies to a Helm that fetches the documents.
 func TestMirrorAgreesWithHelm(t *testing.T) {
-	quietHelm(t)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		text, ok := served()[r.URL.EscapedPath()]
-		if !ok {
-			http.NotFound(w, r)
-			return
-		}
-		fmt.Fprint(w, text)
-	}))
-	t.Cleanup(server.Close)
-	host := strings.ReplaceAll(strings.TrimPrefix(server.URL, "http://"), ":", "_")
+	const host = "schemas.example.test_8080"
 	copies := fstest.MapFS{}
 	for path, text := range served() {
 		plain, err := url.PathUnescape(path)
@@ -61,7 +75,7 @@ func TestMirrorAgreesWithHelm(t *testing.T) {
 		"further":           {"that refers to a third, of another draft", `{"properties":{"a":{"$ref":"URL/pod.json#/definitions/name"}}}`, []string{"a: web", "a: ''", "a: website", "a: 1"}},
 		"twice":             {"one document is read once", `{"properties":{"a":{"$ref":"URL/pod.json#/definitions/port"},"b":{"$ref":"URL/pod.json#/definitions/port"}}}`, []string{"{a: 1, b: 2}", "{a: 1, b: 70000}"}},
 		"a name of its own": {"references in it are by its $id", `{"properties":{"a":{"$ref":"URL/named.json"}}}`, []string{"a: {a: '1'}", "a: {a: 1}", "a: {a: 2}", "a: {b: 1}"}},
-		"no draft":          {"it is of the latest, whatever refers to it: formats are not asserted, texts are like numbers", `{"$schema":"http://json-schema.org/draft-07/schema#","properties":{"a":{"$ref":"URL/plain.json"}}}`, []string{"a: x", "a: 1.2.3.4", "a: 7", "a: y"}},
+		"no draft":          {"it is of the latest, whatever refers to it: formats are not asserted", `{"$schema":"http://json-schema.org/draft-07/schema#","properties":{"a":{"$ref":"URL/plain.json"}}}`, []string{"a: x", "a: 1.2.3.4", "a: 7", "a: y"}},
 		"a loop":            {"documents may be recursive", `{"properties":{"a":{"$ref":"URL/loop.json"}}}`, []string{"a: {again: {again: {num: 1}}}", "a: {again: {again: {num: x}}}", "a: {b: 1}"}},
 		"wrong":             {"a document that is no schema is no schema", `{"properties":{"a":{"$ref":"URL/wrong.json"}}}`, []string{"a: 1", "b: 1"}},
 		"no JSON":           {"nor is one that is no JSON", `{"properties":{"a":{"$ref":"URL/no.json"}}}`, []string{"a: 1"}},
@@ -73,11 +87,13 @@ func TestMirrorAgreesWithHelm(t *testing.T) {
 		"a base":            {"an $id is what relative names are resolved by", `{"$id":"URL/here.json","properties":{"a":{"$ref":"pod.json#/definitions/port"}}}`, []string{"a: 5", "a: x"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			text := []byte(strings.ReplaceAll(c.schema, "URL", server.URL))
+			text := []byte(strings.ReplaceAll(c.schema, "URL", serverURL))
 			s, err := schema.Compile("chart", text, schema.WithDocuments(copies))
 			for _, v := range c.values {
-				t.Log(c.reason, v)
-				agree(t, text, s, err, fixture.Values(t, v))
+				isValid, report := ours(s, err, fixture.Values(t, v))
+				if want := validateWithServed(text, fixture.Values(t, v)); isValid != (want == nil) {
+					t.Errorf("%s: %s gives %v, and in Helm %v", c.reason, v, report, want)
+				}
 			}
 		})
 	}

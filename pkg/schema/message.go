@@ -215,3 +215,8 @@ func quoteAll(list []any) string {
 	}
 	return shorten(strings.Join(words, ", "))
 }
+
+func isNumber(v any) bool {
+	_, ok := v.(json.Number)
+	return ok
+}

@@ -31,9 +31,7 @@ func (r *rewriter) refSiblings(m map[string]any) any {
 	never["\x00$ref"] = rest
 	parts := []any{map[string]any{"$ref": m["$ref"]}, map[string]any{"properties": never}}
 	if ok {
-		constant := map[string]any{"const": want}
-		r.constants(constant)
-		parts = append(parts, constant)
+		parts = append(parts, map[string]any{"const": want})
 	}
 	both["allOf"] = parts
 	return both

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -68,12 +69,9 @@ func (r *rewriter) schema(v any) any {
 		clampInteger(m, key)
 	}
 	if _, ref := m["$ref"].(string); ref && (r.draft == 6 || r.draft == 7) {
-		if list, ok := m["enum"].([]any); ok {
-			m["enum"] = r.enum(list) // an enum next to $ref is ignored, but still checked for duplicates
-		}
 		return r.refSiblings(m)
 	}
-	r.constants(m)
+	r.emptyEnum(m)
 	return m
 }
 
@@ -114,4 +112,26 @@ func clampInteger(m map[string]any, key string) {
 	if ok && r.IsInt() && r.Num().IsInt64() && r.Num().Int64() > maxInteger {
 		m[key] = json.Number("9007199254740992")
 	}
+}
+
+// emptyEnum makes an empty enum allow nothing, which the library would ignore. Up to draft 7, such a schema is invalid.
+func (r *rewriter) emptyEnum(m map[string]any) {
+	list, isList := m["enum"].([]any)
+	if !isList || len(list) > 0 || r.draft != 0 {
+		return
+	}
+	if addAllOf(m, map[string]any{"not": map[string]any{}}) {
+		delete(m, "enum")
+	}
+}
+
+// addAllOf appends a subschema to a schema's allOf list. It returns false if the existing allOf is invalid.
+func addAllOf(m, sub map[string]any) bool {
+	v, has := m["allOf"]
+	list, ok := v.([]any)
+	if has && (!ok || len(list) == 0) {
+		return false
+	}
+	m["allOf"] = append(slices.Clip(list), sub)
+	return true
 }
