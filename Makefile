@@ -52,8 +52,7 @@ CONTROLPLANE := .cache/controlplane/kubernetes-$(CONTROLPLANE_VERSION)-$(CONTROL
 ASSETS := KUBEBUILDER_ASSETS='$(CURDIR)/$(CONTROLPLANE)'
 
 # A real Argo CD for test-e2e, with the Helm that it runs and a kube-controller-manager.
-ARGOCD_MODULE := hack/argocd
-ARGOCD_SUM := $(shell cd $(ARGOCD_MODULE) && cat go.mod go.sum build.sh | git hash-object --stdin | cut -c 1-12)
+ARGOCD_SUM := $(shell cat hack/argocd.sh hack/tools.sh | git hash-object --stdin | cut -c 1-12)
 ARGOCD := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
 
 CONTROLLER_GEN_VERSION := v0.21.0
@@ -231,7 +230,7 @@ argocd: build controlplane $(ARGOCD)/argocd
 
 # Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
 .PHONY: test-argocd
-test-argocd: argocd ## Run the move, the controller and a short judge on a real Argo CD, which is built on first use
+test-argocd: argocd ## Run the move, the controller and a short judge on a real Argo CD, which is installed on first use
 	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m ./internal/test/e2e
 
 .PHONY: test-e2e
@@ -320,7 +319,7 @@ check-api: $(APIDIFF) $(RELEASED_APIS) ## Fail when an exported name of a releas
 			{ grep -v '^Ignoring internal' "$$now.log"; echo "$$changes"; echo "the Go API differs from release $${api##*/}; keep the old name, and mark it Deprecated"; exit 1; }; \
 	done
 
-# A replace directive would break `go install`. hack/argocd needs them, and is never installed.
+# A replace directive would break `go install`.
 .PHONY: check-mod
 check-mod: ## Fail when go.mod is not tidy or replaces a module
 	@for dir in . $(CONTROLPLANE_MODULE) $(KUBECTL_MODULE); do \
@@ -423,8 +422,8 @@ $(CONTROLPLANE)/kube-apiserver:
 	GO='$(GO)' $(CONTROLPLANE_MODULE)/build.sh '$(@D)'
 
 $(ARGOCD)/argocd:
-	@echo "building Argo CD, once; this takes some minutes"
-	GO='$(GO)' $(ARGOCD_MODULE)/build.sh '$(@D)'
+	@echo "installing Argo CD and building kube-controller-manager, once; this takes some minutes"
+	GO='$(GO)' hack/argocd.sh '$(@D)'
 
 $(ENGINES): | $(CONTROLLER_GEN)
 	GO='$(GO)' hack/engines/crds.sh '$(CURDIR)/$(@D)' '$(CURDIR)/$(CONTROLLER_GEN)'

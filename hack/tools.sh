@@ -4,7 +4,8 @@
 set -eu
 cache=$(cd .cache && pwd -P)
 
-# The one place that names the versions of these programs, as packages of conda-forge.
+# The one place that names the versions of these programs, as packages of conda-forge. The prefix platform- keeps
+# your own argocd or helm from being taken for the platform's.
 package() {
 	case $1 in
 	actionlint) echo actionlint=1.7.12 ;;
@@ -12,7 +13,9 @@ package() {
 	gitea) echo gitea=1.25.5 ;;
 	goreleaser) echo goreleaser=2.11.2 ;;
 	helm) echo kubernetes-helm=4.2.0 ;;
-	kustomize) echo kustomize=5.7.1 ;; # Argo CD 3.2 ships 5.7
+	kustomize) echo kustomize=5.8.1 ;; # as in Argo CD 3.4
+	platform-argocd) echo argocd-cli=3.4.3 ;; # as in App Platform v6.0; the program has the servers too
+	platform-helm) echo kubernetes-helm=3.19.0 ;; # Argo CD 3.4 ships 3.19.4, which treats values alike
 	pre-commit) echo pre-commit=4.7.0 ;;
 	shellcheck) echo shellcheck=0.11.0 ;;
 	syft) echo syft=1.44.0 ;;
@@ -33,7 +36,10 @@ unpack_promtool() (
 )
 
 for program; do
-	command -v "$program" >/dev/null && continue
+	case $(command -v "$program" || true) in
+	'' | */bin/tools/"$program") ;; # Our own link can lead to an earlier version.
+	*) continue ;;
+	esac
 	spec=$(package "$program")
 	dir=$cache/programs/$(echo "${spec:-$program}" | tr '=' -)
 	if [ ! -e "$dir/.complete" ]; then
@@ -48,5 +54,5 @@ for program; do
 		touch "$dir/.complete"
 	fi
 	mkdir -p bin/tools
-	ln -sf "$dir/bin/$program" bin/tools/
+	ln -sf "$dir/bin/${program#platform-}" "bin/tools/$program"
 done
