@@ -29,6 +29,9 @@ comma := ,
 GOLANGCI_VERSION := v2.15.0
 GOLANGCI := .cache/bin/golangci-lint-$(GOLANGCI_VERSION)
 
+GOVULNCHECK_VERSION := v1.10.0
+GOVULNCHECK := .cache/bin/govulncheck-$(GOVULNCHECK_VERSION)
+
 # It draws the picture of a terminal.
 FREEZE_VERSION := v0.2.2
 FREEZE := .cache/bin/freeze-$(FREEZE_VERSION)
@@ -307,6 +310,13 @@ vet: ## Run go vet on what the linter does not see
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run --allow-serial-runners ./...
 
+# It needs Go's vulnerability database, so the gate does not run it. govulncheck cannot accept a report; hack/vulncheck does.
+.PHONY: vulncheck
+vulncheck: $(GOVULNCHECK) ## Fail when a program calls code with a known vulnerability (VULNDB=DIR or URL, for a copy of the database)
+	@report=$$(mktemp) && trap 'rm -f "$$report"' EXIT && \
+		$(GOVULNCHECK) $(if $(VULNDB),-db '$(if $(findstring ://,$(VULNDB)),$(VULNDB),file://$(abspath $(VULNDB)))') -format json ./cmd/... >"$$report" && \
+		$(GO) run ./hack/vulncheck <"$$report"
+
 # apidiff exits 0 whatever it finds. Flags, scripts and stored data of the releases are held by tests (testdata/compat).
 # The constant HelmVersion names the Helm 3 that is built in, so its value follows go.mod.
 .PHONY: check-api
@@ -433,6 +443,11 @@ $(FREEZE):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
 	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install github.com/charmbracelet/freeze@$(FREEZE_VERSION)
 	@mv '$@.tmp/freeze' '$@' && rmdir '$@.tmp'
+
+$(GOVULNCHECK):
+	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
+	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
+	@mv '$@.tmp/govulncheck' '$@' && rmdir '$@.tmp'
 
 $(APIDIFF):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'

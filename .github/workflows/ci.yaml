@@ -1,4 +1,4 @@
-# The steps of make ci as parallel jobs. Nightly, on request and for a release, they are those of make ci-full.
+# The steps of make ci as parallel jobs. Nightly, on request and for a release, they are those of make ci-full, and make vulncheck.
 name: ci
 on:
   pull_request:
@@ -65,6 +65,18 @@ jobs:
       - run: make ci CI_STEPS="$STEP"
         env:
           STEP: ${{ matrix.step }}
+
+  vulncheck:
+    needs: list
+    if: needs.list.outputs.level == 'ci-full'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make vulncheck
 
   test-pods:
     needs: list

@@ -16,7 +16,7 @@ jobs:
   gate:
     uses: ./.github/workflows/ci.yaml
     with:
-      full: true
+      full: true # with make vulncheck
 
   release:
     needs: gate

@@ -7,9 +7,14 @@ inputs:
 runs:
   using: composite
   steps:
+    # go.mod names the oldest Go that builds us. Only the newest patch of that version has the fixes of the standard library.
+    - id: go
+      shell: bash
+      run: sed -n 's/^go \([0-9]*\.[0-9]*\).*/minor=\1/p' go.mod >> "$GITHUB_OUTPUT"
     - uses: actions/setup-go@v6
       with:
-        go-version-file: go.mod
+        go-version: ${{ steps.go.outputs.minor }}
+        check-latest: true
         cache: false
     - uses: mamba-org/setup-micromamba@v2 # for hack/tools.sh
       with:
