@@ -85,22 +85,18 @@ func TestFlagsComplete(t *testing.T) {
 	}
 }
 
-// A shell is blocked while it waits for what can come next.
+// A shell is blocked while it waits for what can come next. The server never answers, so only completion's own deadline ends the test.
 func TestCompletionDoesNotWait(t *testing.T) {
 	done := make(chan struct{})
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-done }))
 	defer server.Close()
 	defer close(done)
-	started := time.Now()
 	var out, errOut bytes.Buffer
-	code := runInProcess(t.Context(), []string{"__complete", "migrate", "--server", server.URL, "--token", "t", ""},
+	code := runInProcess(t.Context(), []string{"__complete", "migrate", "--server", server.URL, "--token", "t", "--request-timeout", "24h", ""},
 		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
 		plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	if code != plugin.ExitDone || out.String() != ":4\n" {
 		t.Errorf("exit code %d, printed %q; wanted nothing to be offered", code, out.String())
-	}
-	if took := time.Since(started); took > 10*time.Second {
-		t.Errorf("the shell waited for %s", took)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 )
@@ -17,16 +16,16 @@ func TestExternalInterrupted(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
 	program := filepath.Join(t.TempDir(), "slow")
-	if err := os.WriteFile(program, []byte("#!/bin/sh\nsleep 20 &\necho started\nwait\n"), 0o755); err != nil {
+	// The child keeps the streams open until the test has ended and removed the program.
+	if err := os.WriteFile(program, []byte("#!/bin/sh\nwhile [ -e \"$0\" ]; do sleep 1; done &\necho started\nwait\n"), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	started := &onWrite{do: cancel}
 	o := &diffOptions{command: command{streams: Streams{Out: started, ErrOut: &bytes.Buffer{}}}}
-	begin := time.Now()
 	_, err := o.external(ctx, program, []compare.Text{{Name: "docs/wiki", File: "docs.wiki", Repo: "a: 1\n"}})
-	if took := time.Since(begin); !errors.Is(err, context.Canceled) || took > 15*time.Second {
-		t.Errorf("after %s: %v", took, err)
+	if !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want an interrupt", err)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
 		t.Errorf("left behind: %v %v", left, err)

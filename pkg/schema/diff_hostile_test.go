@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -50,7 +50,7 @@ func TestComparisonsAreBounded(t *testing.T) {
 		"long enums":         {"a hundred thousand values", longEnum(100_000, "x"), longEnum(100_000, "y"), true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			within(t, time.Minute)
+			fixture.AllocatesAtMost(t, 4000)
 			a, err := schema.Compile("before", c.before)
 			if err != nil {
 				t.Fatal(err)
@@ -59,9 +59,7 @@ func TestComparisonsAreBounded(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			start := time.Now()
 			d := schema.Compare(a, b, nil)
-			t.Logf("%d changes, cut: %v, %s", len(d.Changes), d.Cut, time.Since(start))
 			size := 0
 			for _, change := range d.Changes {
 				size += len(change.Path) + len(change.Text()) + len(change.Old) + len(change.New)
@@ -69,9 +67,9 @@ func TestComparisonsAreBounded(t *testing.T) {
 			if d.Breaking() != c.breaking || len(d.Changes) > 5_000 || size > 10<<20 {
 				t.Errorf("%s: breaking %v, %d changes of %d bytes", c.reason, d.Breaking(), len(d.Changes), size)
 			}
-			start = time.Now()
-			keys, more := a.Keys()
-			t.Logf("%d keys, more: %v, %s", len(keys), more, time.Since(start))
+			if keys, _ := a.Keys(); len(keys) > 20_000 {
+				t.Errorf("%s: %d keys", c.reason, len(keys))
+			}
 		})
 	}
 }

@@ -5,26 +5,15 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// within fails a test that takes longer than a webhook may. Measured, none of them takes a third of it.
-func within(t *testing.T, limit time.Duration) {
-	t.Helper()
-	start := time.Now()
-	t.Cleanup(func() {
-		if took := time.Since(start); took > limit {
-			t.Errorf("took %s, more than %s", took, limit)
-		}
-	})
-}
-
 func TestReportsAreBounded(t *testing.T) {
 	part.LeaveToGate(t)
-	within(t, 5*time.Minute)
+	fixture.AllocatesAtMost(t, 2500)
 	s, err := schema.Compile("strict", []byte(`{"additionalProperties":{"type":"integer","pattern":"(a+)+$"},"properties":{"l":{"items":{"anyOf":[
 		{"type":"string","pattern":"^(a+)+$"},{"enum":[`+strings.Repeat(`"`+strings.Repeat("y", 100)+`",`, 999)+`1]}]}}}}`))
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -30,7 +29,7 @@ func wide(draft string, n int) []byte {
 func TestLargeSchemas(t *testing.T) {
 	text := wide("http://json-schema.org/draft-07/schema#", 3000)
 	t.Logf("%d bytes", len(text))
-	within(t, 5*time.Minute)
+	fixture.AllocatesAtMost(t, 1500)
 	s, err := schema.Compile("large", text)
 	if err != nil {
 		t.Fatal(err)
@@ -44,7 +43,7 @@ func TestLargeSchemas(t *testing.T) {
 }
 
 func TestLargeLatestDraft(t *testing.T) {
-	within(t, 5*time.Minute)
+	fixture.AllocatesAtMost(t, 1000)
 	if _, err := schema.Compile("large", wide("https://json-schema.org/draft/2020-12/schema", 3000)); !errors.Is(err, schema.ErrLimit) {
 		t.Errorf("got %v, want ErrLimit", err)
 	}
@@ -55,7 +54,7 @@ func TestLargeLatestDraft(t *testing.T) {
 
 // TestRecursiveBranches is a schema that asks twice as much for each level of the values.
 func TestRecursiveBranches(t *testing.T) {
-	within(t, 5*time.Minute)
+	fixture.AllocatesAtMost(t, 20_000)
 	s, err := schema.Compile("recursive", []byte(`{"$schema":"http://json-schema.org/draft-07/schema#","definitions":{"n":{"oneOf":[
 		{"properties":{"a":{"$ref":"#/definitions/n"}}},{"properties":{"a":{"$ref":"#/definitions/n"}}}]}},"$ref":"#/definitions/n"}`))
 	if err != nil {

@@ -89,6 +89,25 @@ func BenchmarkMarshal(b *testing.B) {
 	})
 }
 
+// BenchmarkComments fails if the time to find the comments of a line grows faster than the line.
+//
+//bench:bound
+func BenchmarkComments(b *testing.B) {
+	text := lineOfQuotes(100_000)
+	floor := floorOf(b, text)
+	for b.Loop() {
+		doc, err := Parse("v", []byte(text))
+		if err != nil {
+			b.Fatal(err)
+		}
+		doc.Comments(func(int, string) {})
+	}
+	reportFloor(b, floor)
+	if b.Elapsed()/time.Duration(b.N) > 10*floor {
+		b.Error("reading the comments takes more than 10 times as long as Helm's parser")
+	}
+}
+
 func eachSize(b *testing.B, run func(b *testing.B, live, managed string)) {
 	for _, size := range []int{10 << 10, 100 << 10, 1 << 20} {
 		live, managed := vendorValues(size)

@@ -3,9 +3,9 @@ package values
 import (
 	"encoding/json"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -99,13 +99,15 @@ func TestAliasesAreBounded(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			began := time.Now()
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
 			_, err := Parse("v", []byte(tc.text))
+			runtime.ReadMemStats(&after)
+			if allocated := (after.TotalAlloc - before.TotalAlloc) >> 20; allocated > 64 {
+				t.Errorf("%s: the refusal allocates %d MiB", tc.reason, allocated)
+			}
 			if err == nil || err.Error() != tc.want {
 				t.Errorf("%s: %v, want %s", tc.reason, err, tc.want)
-			}
-			if took := time.Since(began); took > 10*time.Second {
-				t.Errorf("%s: it took %v to refuse", tc.reason, took)
 			}
 		})
 	}

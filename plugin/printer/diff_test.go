@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -55,15 +55,12 @@ func TestDiffTextsLarge(t *testing.T) {
 		fmt.Fprintf(&live, "- a%d\n", i)
 		fmt.Fprintf(&repo, "- b%d\n", i)
 	}
-	began := time.Now()
+	fixture.AllocatesAtMost(t, 300)
 	var out strings.Builder
 	if err := printer.DiffTexts(&out, printer.Style{}, []compare.Text{{Name: "large", Live: live.String(), Repo: repo.String()}}); err != nil {
 		t.Fatal(err)
 	}
 	if n := strings.Count(out.String(), "\n"); n != 2*lines+3 {
 		t.Errorf("%d lines", n)
-	}
-	if took := time.Since(began); took > 5*time.Minute {
-		t.Errorf("it took %s", took)
 	}
 }
