@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -68,7 +69,10 @@ func scriptOnTerminal(ts *testscript.TestScript, columns, rows int, args []strin
 	return out
 }
 
-// fits runs kubectl-apl at three widths. No line may be longer, and each word must be one of the uncut output, one half
+// tableRow matches a line with a gap between two cells. The gap after a label such as Next, or before a rule, is not one.
+var tableRow = regexp.MustCompile(`^.{4,}\S  +[^\s\[]`)
+
+// fits runs kubectl-apl at three widths. Only a table's row may be longer, and each word must be one of the uncut output, one half
 // of a name that is grouped by its prefix, or the start of a JSON value with "…".
 func fits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) > 0, "fits ARG...")
@@ -89,7 +93,7 @@ func fits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	for _, columns := range []int{80, 100, 200} {
 		for line := range strings.SplitSeq(scriptOnTerminal(ts, columns, 1000, args), "\n") {
-			if utf8.RuneCountInString(line) > columns {
+			if utf8.RuneCountInString(line) > columns && !tableRow.MatchString(line) {
 				ts.Fatalf("wider than %d columns: %s", columns, line)
 			}
 			for word := range strings.FieldsSeq(line) {

@@ -51,7 +51,7 @@ type Group struct {
 	Diff     []string // lines that keep their spacing, and are never cut
 	Listings []Listing
 	Header   []string
-	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
+	Rows     [][]string
 	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
 	Findings []finding.Finding
 	Answers  []Answer // only text shows them

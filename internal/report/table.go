@@ -1,7 +1,6 @@
 package report
 
 import (
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,7 +11,8 @@ import (
 // Column selects how a column is narrowed when its table is wider than the terminal.
 type Column int
 
-// The kinds of column. Only Prose cells are cut. If any other cell is too long, its row continues on a new line.
+// The kinds of column. Only Prose cells are cut. If a row is still too wide, its line is longer than the terminal,
+// as in kubectl.
 const (
 	Name  Column = iota // the default
 	Key                 // a dotted key; rows with the same parent key are grouped
@@ -22,10 +22,9 @@ const (
 
 const (
 	columnGap = 3
+	narrowGap = 2
 	minProse  = 20 // a Prose cell is never cut to less than this width
-	// Columns are made narrower than these widths only as a last resort.
-	minName, minValue = 16, 12
-	// maxPadded limits the padding when the output is not a terminal, so that one cell cannot widen every row.
+	// maxPadded limits the padding, so that one cell cannot widen every row. On a terminal, it counts from the right edge.
 	maxPadded = 64
 )
 
@@ -35,39 +34,62 @@ var (
 	pasted    = regexp.MustCompile(`kubectl |[ (]--\w`)
 )
 
+// grid is the layout of a table.
 type grid struct {
-	kinds          map[int]Column
-	wider          map[[2]int]int // maps {column, width} to the number of cells that exceed the width
+	kinds map[int]Column
+	// widest holds the width of each column's widest cell, and widths what is left of that on a terminal.
 	widest, widths []int
 	gap            int
 }
 
-// table prints a group's rows as a table. On a terminal, a row that is too wide continues on further lines.
+// table prints a group's rows as a table, each on one line.
 func (t *Text) table(indent string, g Group) {
 	if len(g.Rows) == 0 {
 		return
 	}
-	rows, room := append([][]string{g.Header}, g.Rows...), t.Width-len(indent)
-	if t.measureRows(g.Columns, rows); t.Width > 0 && !t.grid.shrink(room) {
-		for i, kind := range g.Columns {
-			if prefix := (map[Column]*regexp.Regexp{Key: parentKey, File: folder})[kind]; prefix != nil {
-				rows, t.grid = append(rows[:1], byPrefix(g.Rows, i, prefix, room)...), grid{}
-				t.measureRows(g.Columns, rows)
-				t.grid.shrink(room)
-			}
-		}
+	rows := append([][]string{g.Header}, g.Rows...)
+	t.measureRows(g.Columns, rows)
+	if t.Width > 0 {
+		rows = t.narrow(rows, t.Width-len(indent))
 	}
 	for _, row := range rows {
-		if t.Width > 0 {
-			t.fitRow(len(indent), row)
-		} else if line := indent; len(row) > 0 {
-			for i, cell := range row {
-				cell = oneLine(cell)
-				line += t.paint(tone(cell), cell) + spaces(max(t.grid.widest[i]-width(cell), 0)+columnGap)
-			}
-			t.line(strings.TrimRight(line, " "))
+		t.row(indent, row)
+	}
+}
+
+// narrow brings the grid as near to a width as it can. It returns the rows, of which the first is the header. They are
+// grouped by the prefixes of a Key or File column if it is not enough to cut the Prose columns.
+func (t *Text) narrow(rows [][]string, room int) [][]string {
+	if t.grid.shrink(room) {
+		return rows
+	}
+	kinds := t.grid.kinds
+	for column, kind := range kinds {
+		if prefix := (map[Column]*regexp.Regexp{Key: parentKey, File: folder})[kind]; prefix != nil {
+			rows = slices.Concat(rows[:1], byPrefix(rows[1:], column, prefix, room))
+			t.grid = grid{}
+			t.measureRows(kinds, rows)
+			t.grid.shrink(room)
 		}
 	}
+	return rows
+}
+
+// row prints one row, unless it has no cells.
+func (t *Text) row(indent string, cells []string) {
+	if len(cells) == 0 {
+		return
+	}
+	line := indent
+	for i, cell := range cells {
+		cell = oneLine(cell)
+		isProse := t.grid.kinds[i] == Prose && !pasted.MatchString(cell)
+		if isProse && t.Width > 0 && len(cells) > 1 {
+			cell = cut(cell, t.grid.widths[i])
+		}
+		line += t.paint(tone(strings.TrimSpace(cell)), cell) + spaces(t.grid.widths[i]-width(cell)) + spaces(t.grid.gap)
+	}
+	t.line(strings.TrimRight(line, " "))
 }
 
 // Excess returns by how much a table without a title is wider than a terminal, even with narrow gaps. It also returns
@@ -75,11 +97,8 @@ func (t *Text) table(indent string, g Group) {
 func (g Group) Excess(terminal int) (excess int, widths []int) {
 	t := Text{Width: terminal}
 	t.measureRows(g.Columns, append([][]string{g.Header}, g.Rows...))
-	excess = (len(t.grid.widest)-1)*(columnGap-1) - terminal
-	for _, w := range t.grid.widest {
-		excess += w
-	}
-	return excess, t.grid.widest
+	t.grid.gap = narrowGap
+	return t.grid.width() - terminal, t.grid.widest
 }
 
 // byPrefix groups rows by the longest prefix of one column that fits the given width. Each prefix becomes a heading.
@@ -102,94 +121,57 @@ func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (gro
 	return grouped
 }
 
-// measureRows adds the cells of rows to the grid.
+// measureRows adds the cells of rows to the grid, and gives each column its whole width.
 func (t *Text) measureRows(kinds map[int]Column, rows [][]string) {
 	g := &t.grid
-	if g.kinds = kinds; g.wider == nil {
-		g.wider = map[[2]int]int{}
-	}
 	for _, row := range rows {
 		for i, cell := range row {
 			if i == len(g.widest) {
 				g.widest = append(g.widest, 0)
 			}
-			if w := width(oneLine(cell)); t.Width == 0 && w <= maxPadded {
-				g.widest[i] = max(g.widest[i], w)
-			} else if first, _, _ := strings.Cut(cell, "\n"); t.Width > 0 && len(row) > 1 {
-				for at := range min(width(oneLine(first)), t.Width) {
-					g.wider[[2]int{i, at}]++
-					g.widest[i] = max(g.widest[i], at+1)
-				}
+			cellWidth := width(oneLine(cell))
+			switch {
+			case t.Width == 0 && cellWidth <= maxPadded:
+				g.widest[i] = max(g.widest[i], cellWidth)
+			case t.Width > 0 && len(row) > 1: // A row of one cell is a heading.
+				g.widest[i] = max(g.widest[i], min(cellWidth, t.Width+maxPadded))
 			}
 		}
 	}
+	g.kinds = kinds
+	g.widths = slices.Clone(g.widest)
+	g.gap = columnGap
 }
 
-// shrink narrows the columns to fit the given width. It returns true if narrowing the Prose columns was enough.
-// Otherwise it also narrows the gaps, and then repeatedly narrows the column in which the fewest cells would overflow.
-func (g *grid) shrink(room int) (enough bool) {
-	g.widths, g.gap = slices.Clone(g.widest), columnGap
-	excess, slack := -columnGap-room, 0
+// width returns the width of a row that fills each column.
+func (g *grid) width() int {
+	total := -g.gap
+	for _, w := range g.widths {
+		total += w + g.gap
+	}
+	return total
+}
+
+// shrink narrows the Prose columns, and reports whether the table then fits. If not, it also narrows the gaps.
+func (g *grid) shrink(room int) (fits bool) {
+	for g.width() > room {
+		column, found := g.widestProse()
+		if !found {
+			g.gap = narrowGap
+			return false
+		}
+		g.widths[column]--
+	}
+	return true
+}
+
+// widestProse returns the widest Prose column, if one can still be narrowed.
+func (g *grid) widestProse() (column int, found bool) {
+	widest := minProse
 	for i, w := range g.widths {
-		if excess += w + columnGap; g.kinds[i] == Prose {
-			slack += max(w-minProse, 0)
+		if g.kinds[i] == Prose && w > widest {
+			column, widest = i, w
 		}
 	}
-	if enough = excess <= slack; !enough {
-		g.gap, excess = columnGap-1, excess-(len(g.widths)-1)
-	}
-	for costs := make([]int, len(g.widths)); excess > 0; excess-- {
-		for i, w := range g.widths {
-			prose := g.kinds[i] == Prose
-			if costs[i] = math.MaxInt - w; prose && w > minProse || !enough && (w > minName || prose && w > minValue) {
-				costs[i] = g.wider[[2]int{i, w - 1}]
-			}
-		}
-		g.widths[slices.Index(costs, slices.Min(costs))]--
-	}
-	return enough
-}
-
-// fitRow prints a row within the terminal's width. After a cell that overflows, the row continues in the same columns
-// of the next line. A cell that would pass the right edge gets its own lines, further left.
-func (t *Text) fitRow(indent int, row []string) {
-	line, used, start := "", 0, indent
-	flush := func() {
-		if used > 0 {
-			t.line(line)
-		}
-		line, used = "", 0
-	}
-	for i, cell := range row {
-		end, parts := start+t.grid.widths[i], []string{cell}
-		if i == len(row)-1 {
-			end = t.Width
-		}
-		switch {
-		case t.grid.kinds[i] != Prose || pasted.MatchString(cell):
-			if start+width(oneLine(cell)) > end {
-				parts = strings.SplitN(cell, "\n", 2)
-			}
-		case end-start >= minProse:
-			parts[0] = cut(oneLine(cell), end-start)
-		default: // the column is too narrow to be readable, so let the cell overflow
-			parts[0] = cut(oneLine(cell), max(t.Width-start, minProse))
-		}
-		for n, text := range parts {
-			text = strings.TrimRight(oneLine(text), " ")
-			at, w := max(start, used+min(used, t.grid.gap)), width(text)
-			if n > 0 || at+w > t.Width || at > start && (at+w > end || t.grid.kinds[i] != Prose) {
-				flush()
-				at = start
-			}
-			if at+w > t.Width {
-				margin := min(start, indent+t.grid.widths[0]+t.grid.gap, max(t.Width-w, minName+t.grid.gap))
-				t.hanging(margin, margin, text, true)
-			} else if w > 0 {
-				line, used = line+spaces(at-used)+t.paint(tone(strings.TrimSpace(text)), text), at+w
-			}
-		}
-		start += t.grid.widths[i] + t.grid.gap
-	}
-	flush()
+	return column, widest > minProse
 }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// At any width, each line fits and each word outside Prose is whole: by itself, or below the heading with its prefix.
-func TestTablesFitAndKeepNames(t *testing.T) {
+// At any width, each row is one line, and each word outside Prose is whole: by itself, or below the heading with its prefix.
+func TestRowsAreLinesAndKeepNames(t *testing.T) {
 	cells := map[Column]*rapid.Generator[string]{
 		Name:  rapid.StringMatching(`([a-z/.界-]{1,38}( [a-z]{1,30}){0,4}(,\n[a-z]{1,60})?)?`),
 		Key:   rapid.StringMatching(`([a-z]{1,20}\.){0,4}[a-z]{1,20}(\["[a-z./]{1,25}"\])?`),
@@ -32,13 +33,14 @@ func TestTablesFitAndKeepNames(t *testing.T) {
 					names = append(names, strings.Fields(row[len(row)-1])...)
 				}
 			}
-			table.Row(row...)
+			table.Row(append(row, "$")...)
 		}
 		columns := rapid.IntRange(80, 200).Draw(t, "columns")
 		text := (&Text{Width: columns}).Render(&Report{Groups: []Group{table}})
+		isRowOrHeading := regexp.MustCompile(`\$$|^ *(\S+[./]|TITLE)?$`)
 		for line := range strings.SplitSeq(text, "\n") {
-			if width(line) > columns {
-				t.Fatalf("too wide: %s\n%s", line, text)
+			if !isRowOrHeading.MatchString(line) {
+				t.Fatalf("only a part of a row: %s\n%s", line, text)
 			}
 		}
 		words := strings.Fields(text)
@@ -55,7 +57,7 @@ func TestTablesFitAndKeepNames(t *testing.T) {
 
 func TestNarrowLayout(t *testing.T) {
 	values := Table("", "PATH", "VALUE", "FROM").With(Key, Prose)
-	values.Row("persistence.volumes.cache.storageClass", `"fast"`, "custom values.custom.yaml:4,\noverrides \"\" of chart web values.yaml:17")
+	values.Row("persistence.volumes.cache.storageClass", `"fast"`, "custom values.custom.yaml:4, overrides \"\" of chart web values.yaml:17")
 	values.Row("persistence.volumes.cache.zones", `["eu-central-1","eu-central-2","eu-central-3"]`, "chart web values.yaml:19")
 	values.Row(`persistence.volumes.labels["a.b/c"]`, "true", "managed values.managed.yaml:120")
 	values.Row("replicas", "3", "chart web values.yaml:2")
@@ -63,7 +65,7 @@ func TestNarrowLayout(t *testing.T) {
 	apps := Table("", "APP", "STAGE", "SYNC", "REASON").With(Name, Name, Name, Prose)
 	apps.Row("shop/web", "files written", "Synced", "the root app has not synced the commit with its files")
 	apps.Row("shop/cart", "inline", "Synced", "it is excluded, so name it or add --all to move it")
-	apps.Row("observability-operators/observability-operator-artifacts", "inline", "OutOfSync", "")
+	apps.Row("observe/collector", "inline", "OutOfSync", "")
 
 	const file = "env/values/observability/telemetry/values.custom.yaml"
 	var secrets Group
@@ -78,22 +80,19 @@ func TestNarrowLayout(t *testing.T) {
 		want  string
 	}{
 		"Keys": {values, `
-PATH                VALUE                        FROM
+PATH               VALUE                 FROM
 persistence.volumes.cache.
-  storageClass      "fast"                       custom values.custom.yaml:4,
-                    overrides "" of chart web values.yaml:17
-  zones             ["eu-central-1","eu-…        chart web values.yaml:19
+  storageClass     "fast"                custom values.custom.yaml:4, overrides "" of chart web values.yaml:17
+  zones            ["eu-central-…        chart web values.yaml:19
 persistence.volumes.
-  labels["a.b/c"]   true                         managed values.managed.yaml:120
-replicas            3                            chart web values.yaml:2
+  labels["a.b/c"]  true                  managed values.managed.yaml:120
+replicas           3                     chart web values.yaml:2
 `},
 		"Apps": {apps, `
-APP               STAGE          SYNC       REASON
-shop/web          files written  Synced     the root app has not synced the …
-shop/cart         inline         Synced
-                  it is excluded, so name it or add --all to move it
-observability-operators/observability-operator-artifacts
-                  inline         OutOfSync
+APP                 STAGE           SYNC        REASON
+shop/web            files written   Synced      the root app has not synced …
+shop/cart           inline          Synced      it is excluded, so name it or add --all to move it
+observe/collector   inline          OutOfSync
 `},
 		"Places": {secrets, `
   error: password in a URL                                 [secret-url-password]

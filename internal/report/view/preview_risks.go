@@ -131,7 +131,7 @@ func (v View) riskTable(kind riskKind, list []risk) report.Group {
 		key = func(r risk) string { return r.detail }
 	case assess.Restart:
 		key = func(r risk) string { return r.app }
-		if !v.Wide { // With these column kinds, a terminal cuts a long row instead of wrapping it.
+		if !v.Wide { // With these column kinds, a terminal cuts a long row.
 			table = table.With(report.Name, report.Prose)
 		}
 	}

@@ -86,7 +86,7 @@ func (v View) keys(title string, keys []origin.Key) report.Group {
 func (v View) history(l origin.Leaf) string {
 	text := v.Origin(l.Origin)
 	if len(l.Overrides) > 0 {
-		text += ",\noverrides " + v.value(l.Overrides[0].Value) + " of " + v.Origin(l.Overrides[0].Origin)
+		text += ", overrides " + v.value(l.Overrides[0].Value) + " of " + v.Origin(l.Overrides[0].Origin)
 	}
 	return text
 }
