@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
@@ -124,9 +125,10 @@ func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 		wanted = append(wanted, "--repo="+phrase.ShellQuote(a.repo.dir))
 	}
 	wanted = slices.Concat(wanted, a.environments, a.roots)
-	needsNoChartFlags := s.sets("--fetch") || s.setsMarked(excludesCharts)
-	if readsPlatformCharts(s.cmd) && !needsNoChartFlags {
-		wanted = append(wanted, a.charts...)
+	if readsPlatformCharts(s.cmd) && !s.setsMarked(excludesCharts) {
+		// A command that fetches needs only to fill the same cache.
+		isNeeded := func(word string) bool { return !s.sets("--fetch") || flagName(word) == "charts-cache" }
+		wanted = append(wanted, group.Where(a.charts, isNeeded)...)
 	}
 	isUnknown := func(word string) bool { return s.cmd.Flags().Lookup(flagName(word)) == nil }
 	wanted = slices.DeleteFunc(wanted, isUnknown)

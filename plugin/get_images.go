@@ -6,9 +6,11 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 )
 
 // printImages prints the list of --images. The template can be nil.
@@ -26,6 +28,7 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 	list := export.ListImages(apps)
 	var data any = list
 	r := o.view().Images(list)
+	view.CountLeftOut(r, len(group.Where(apps, func(a export.App) bool { return a.Problem != "" })))
 	switch {
 	case template != nil:
 		data = printWith(template, data)

@@ -187,7 +187,8 @@ func onlySubcommands(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	return fmt.Errorf("unknown command %q for %q%s", args[0], cmd.CommandPath(), phrase.Suggest(args[0], subcommands(cmd)))
+	next := cmp.Or(phrase.Suggest(args[0], subcommands(cmd)), "; it has "+strings.Join(subcommands(cmd), ", "))
+	return fmt.Errorf("unknown command %q for %q%s", args[0], cmd.CommandPath(), next)
 }
 
 func subcommands(cmd *cobra.Command) (names []string) {

@@ -71,12 +71,24 @@ func errForPlatform(feature, instead string) error {
 // repository. It returns any other error as it is.
 func (c *command) explainMissingRepo(ctx context.Context, err error) error {
 	lacksRepo := errors.Is(err, errNoRepo) || errors.Is(err, errNoEnv)
-	if !lacksRepo || c.findArgoRepo(ctx) == "" {
+	if !lacksRepo {
 		return err
+	}
+	if c.findArgoRepo(ctx) == "" {
+		return c.withOtherRepos(err)
 	}
 	feature := strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()+" ")
 	if feature == "diff" {
 		feature = "diff without --base"
 	}
 	return fmt.Errorf("%w\n%w", errForPlatform(feature, ""), err)
+}
+
+// withOtherRepos rewords errNoRepo for a command that would also take another Argo CD repository.
+func (c *command) withOtherRepos(err error) error {
+	if c.cmd.Annotations[worksAnywhere] == "" {
+		return err
+	}
+	const text = "no values repo here, and no other git repository with Argo CD Applications; run the command in a clone, or pass --repo"
+	return rewordedError{cause: err, text: strings.Replace(err.Error(), errNoRepo.Error(), text, 1)}
 }

@@ -99,7 +99,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	case o.options.OnlyArtifacts && len(apps) > 0:
 		return errors.New("--artifacts selects all -artifacts releases; leave out the apps, or --artifacts")
 	case len(o.filenames) == 0 && !o.push:
-		return errors.New("missing -f or --push; kubectl apl rollback --push needs no backup, and takes --dry-run")
+		return errors.New("missing -f or --push; add --push, which needs no backup, and --dry-run to see the plan first")
 	}
 	in, err := o.input(ctx)
 	if err != nil {

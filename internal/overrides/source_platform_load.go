@@ -2,6 +2,7 @@ package overrides
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -119,7 +120,7 @@ func (r Repo) checkValueFiles(a App, files []string) error {
 
 // loadChart returns the source of an app's chart, and the chart. With --skip-charts, it warns and returns a nil chart.
 func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart, error) {
-	const without = "--skip-charts shows only the value files"
+	without := "see only its value files: kubectl apl values " + a.Name + " --skip-charts"
 	if r.Charts == nil {
 		r.Deps.Warn("--skip-charts: the chart's defaults are not shown")
 		return argocd.Source{}, nil, nil
@@ -135,8 +136,11 @@ func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart
 		r.Deps.Warn("helm.%s in the Application wins over these values; run kubectl apl validate", field)
 	}
 	loaded, err := r.Charts.Chart(ctx, live.ChartSource(source))
+	if errors.Is(err, chart.ErrOffline) {
+		return source, nil, fmt.Errorf("the chart of %s is missing: it is %w, and not in --charts; %s", a.Name, chart.ErrOffline, workflow.FetchCharts)
+	}
 	if err != nil {
-		return source, nil, fmt.Errorf("the chart of %s: %w: %s; %s", a.Name, err, workflow.NextForChart(err), without)
+		return source, nil, fmt.Errorf("the chart of %s: %w; %s", a.Name, err, workflow.NextForChart(err))
 	}
 	if err := loaded.Incomplete(); err != nil {
 		r.Deps.Warn("the defaults of subcharts are not shown: %v", err)

@@ -59,3 +59,7 @@ func NextForChart(err error) string {
 	}
 	return "correct the chart"
 }
+
+// FetchCharts is the next step of a command that cannot work without charts. It fills the cache for all later commands. The
+// user's own command is not repeated with --fetch, because its arguments can hold a secret.
+const FetchCharts = "download the charts once: kubectl apl validate --fetch"

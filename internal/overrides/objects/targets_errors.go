@@ -9,7 +9,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
@@ -50,26 +53,50 @@ func ambiguous(text string, found []Target) error {
 	return fmt.Errorf("%s names %d objects; use one of %s", text, len(found), phrase.List(choices, maxChoices))
 }
 
-// notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app.
+// notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app, unless the
+// object is more likely in an app that could not be searched.
 func (f *finder) notFound(text string, known []Target) error {
-	hint := cmp.Or(f.repo.Similar(text), "; print the objects of an app with kubectl apl render APP")
-	if similar := similarObjects(workload.ParseName(text), known); similar != nil {
-		hint = "; did you mean " + phrase.List(similar, maxChoices) + "?"
+	wanted := text
+	if f.namespace != "" {
+		wanted += " in namespace " + f.namespace
 	}
 	if kindOf(text).HasBuiltInKind() {
-		hint = fmt.Sprintf("; that is a kind, so name an object of it, as in %s/NAME", text)
+		return fmt.Errorf("%w %s; that is a kind, so name an object of it, as in %s/NAME", errNoObject, wanted, text)
 	}
-	var unsearched string
+	name := workload.ParseName(text)
+	similar := phrase.List(similarObjects(name, known), maxChoices)
 	if failures := f.failures(); failures != nil {
-		unsearched = fmt.Sprintf(" (%d of the apps could not be searched, as with %v)", len(failures), failures[0])
+		return unsearchedError{object: wanted, similar: similar, failures: failures}
 	}
-	if advice := f.unmovedCollector(workload.ParseName(text), known); advice != "" {
-		hint = advice
+	hint := cmp.Or(f.repo.Similar(text), "; print the objects of an app with kubectl apl render APP")
+	if similar != "" {
+		hint = "; did you mean " + similar + "?"
 	}
-	if f.namespace != "" {
-		text += " in namespace " + f.namespace
+	return fmt.Errorf("%w %s%s", errNoObject, wanted, cmp.Or(f.unmovedCollector(name, known), hint))
+}
+
+// unsearchedError is the errNoObject of a search that had to leave out some apps.
+type unsearchedError struct {
+	object, similar string
+	failures        []error
+}
+
+func (unsearchedError) Unwrap() error { return errNoObject }
+
+func (e unsearchedError) Error() string {
+	missed := e.object + " was not found"
+	if e.similar != "" {
+		missed += " (only " + e.similar + ")"
 	}
-	return fmt.Errorf("%w %s%s%s", errNoObject, text, unsearched, hint)
+	if unfetched := group.Where(e.failures, lacksChart); len(unfetched) > 0 {
+		return fmt.Sprintf("charts are missing for %s, and %s; %s", finding.Count(len(unfetched), "app"), missed, workflow.FetchCharts)
+	}
+	return fmt.Sprintf("%s, and %s could not be searched: %v", missed, finding.Count(len(e.failures), "app"), e.failures[0])
+}
+
+// lacksChart reports whether an app has failed for lack of a chart that --fetch would download.
+func lacksChart(err error) bool {
+	return errors.Is(err, chart.ErrOffline) || errors.Is(err, source.ErrNotFetched)
 }
 
 // similarObjects returns suggestions for a name that was not found, each as KIND/NAME. The known objects with the closest

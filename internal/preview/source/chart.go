@@ -223,7 +223,7 @@ func incomplete(c *chart.Chart) error {
 	switch err := c.Incomplete(); {
 	case errors.Is(err, chart.ErrOffline):
 		cause, _, _ := strings.Cut(err.Error(), ";")
-		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrUnavailable, cause)
+		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrNotFetched, cause)
 	case err == nil, errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
 		return err
 	case errors.Is(err, chart.ErrNotFound) && !errors.Is(err, fetch.ErrUnknownAlias): // The server has answered.

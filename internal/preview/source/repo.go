@@ -28,6 +28,9 @@ import (
 // or a Tree means that Argo CD would fail too.
 var ErrUnavailable = render.ErrUnavailable
 
+// ErrNotFetched is the ErrUnavailable of what is not cached, in a run that may not fetch it.
+var ErrNotFetched = fmt.Errorf("%w", ErrUnavailable)
+
 // nextCommit is the placeholder for the commit that a merge of the change will make.
 const nextCommit = "ffffffffffffffffffffffffffffffffffffffff"
 

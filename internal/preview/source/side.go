@@ -126,7 +126,7 @@ func (r *Repo) explain(err error, src chart.Source) error {
 	}
 	switch {
 	case errors.Is(err, chart.ErrOffline):
-		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, argo.ShortRevision(src.Revision), ErrUnavailable, next)
+		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, argo.ShortRevision(src.Revision), ErrNotFetched, next)
 	case errors.Is(err, chart.ErrUnreachable) && !r.trusts(url):
 		return fmt.Errorf("%w: %w (only the change names this host, so it got no credentials; pass %s)", ErrUnavailable, err, next)
 	case errors.Is(err, chart.ErrUnreachable), commitID.MatchString(src.Revision): // Argo CD can fetch a short ID

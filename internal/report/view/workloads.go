@@ -25,10 +25,7 @@ func (v View) Containers(list *objects.ContainerList) *report.Report {
 		verdict += fmt.Sprintf(", %d without a memory limit", len(unlimited))
 	}
 	r := newReport(verdict+".", nil, v.ContainerTable(list))
-	if len(list.LeftOut) > 0 {
-		r.Verdict = finding.Count(len(list.LeftOut), "app") + " left out. " + r.Verdict
-		r.Failed = true
-	}
+	CountLeftOut(r, len(list.LeftOut))
 	return r
 }
 
@@ -83,4 +80,12 @@ func otherResourcesCell(amounts map[string]string) string {
 		entries = append(entries, name+"="+amounts[name])
 	}
 	return orDash(strings.Join(entries, ","))
+}
+
+// CountLeftOut begins the verdict of a list with the number of apps that it lacks, if there are any.
+func CountLeftOut(r *report.Report, apps int) {
+	if apps > 0 {
+		r.Verdict = finding.Count(apps, "app") + " left out. " + r.Verdict
+		r.Failed = true
+	}
 }
