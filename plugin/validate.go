@@ -166,7 +166,7 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	if o.unchecked > 0 {
 		leftOut = "That leaves out " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
 	}
-	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary), leftOut, o.known.Age(o.env.Now()))
+	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, o.known.Age(o.env.Now()))
 	data := customData{run, func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) }}
 	return o.finish(r, data, r.Failed, outcome{})
 }

@@ -205,6 +205,7 @@ func (c checker) render(ctx context.Context, e *Environment, ref Resolved, relea
 		c.objects.Add(result.Counts)
 		return judgement{result, layers}.findings(c.Renderer, e, ref.place(), func(blame.Problem) bool { return true })
 	}
+	c.objects.FailedRenders = 1 // An environment counts once, although it can have a second, requested chart.
 	f := failure(ruleRender, e, ref, err, "correct the values or the chart")
 	if errors.Is(err, chart.ErrRender) {
 		if key := result.App.Blame(ctx, release.Values); key != nil {

@@ -145,6 +145,9 @@ func (v *Validation) add(ctx context.Context, a result.App, c *description, sele
 	if entry.IsChecked {
 		v.Checked = append(v.Checked, finding.Unit{App: a.Name, File: a.File})
 		v.Objects.Add(a.Judged)
+		if a.Result == result.Failed {
+			v.Objects.FailedRenders++
+		}
 	} else {
 		v.Unchecked++
 		entry.Findings = append(entry.Findings, Finding{Finding: notChecked(a, selection)})

@@ -72,6 +72,7 @@ func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, 
 		result, err = c.run.checker.Check(ctx, result.App)
 	}
 	if err != nil {
+		c.run.count(gate.Counts{FailedRenders: 1})
 		c.renderFailed(ctx, source, result.App, err)
 		return
 	}

@@ -109,8 +109,13 @@ func (s Summary) String() string {
 	default:
 		found = strings.Join(list[:len(list)-1], ", ") + " and " + list[len(list)-1]
 	}
-	if s.Apps == 0 {
+	switch {
+	case s.Apps == 0 && s.Files == 0:
+		return found
+	case s.Apps == 0:
 		return found + " in " + Count(s.Files, "file")
+	case s.Files == 0:
+		return found + " in " + Count(s.Apps, "app")
 	}
 	return found + " in " + Count(s.Apps, "app") + " and " + Count(s.Files, "file")
 }

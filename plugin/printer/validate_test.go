@@ -19,7 +19,7 @@ import (
 
 const (
 	customFile = "env/values/gitea/gitea/values.custom.yaml"
-	oneError   = "FAILED  1 error in 0 files.\n"
+	oneError   = "FAILED  1 error.\n"
 	why        = "\nWhy    kubectl apl explain r"
 )
 
@@ -115,7 +115,7 @@ func TestValidateAsText(t *testing.T) {
 				{Rule: "r", Severity: finding.Error, App: "a/a", File: "f", Line: 2, Message: "two", Next: "look"},
 				{Rule: "r", Severity: finding.Error, App: "b/b", File: "f", Line: 2, Message: "three", Next: "look"},
 			},
-			want: lines("FAILED  3 errors in 0 files.", "",
+			want: lines("FAILED  3 errors.", "",
 				"a/a", "  error: one [r]", "    f:1", "    fix: look", "  error: two [r]", "    f:2", "    fix: as above",
 				"b/b", "  error: three [r]", "    f:2", "    fix: as above", why),
 		},
@@ -131,13 +131,13 @@ func TestValidateAsText(t *testing.T) {
 				{Rule: "r", Severity: finding.Info, App: "a/b", File: "env/values/a/b/values.custom.yaml", Line: 2, Path: "k", Message: "m"},
 				{Rule: "r", Severity: finding.Info, App: "a/b", File: "env/manifests/namespaces/argocd/applications/a-b.yaml", Path: "s", Message: "m"},
 			},
-			want: lines("PASSED  2 notes in 0 files.", "", "NOTES", "a/b", "  note: m [r]",
+			want: lines("PASSED  2 notes.", "", "NOTES", "a/b", "  note: m [r]",
 				"    env/manifests/namespaces/argocd/applications/a-b.yaml: s", "    env/values/a/b/values.custom.yaml:2: k"),
 		},
 		"SameNotes": {
 			reason:   "what is said of many apps is one line",
 			findings: []finding.Finding{missing("c/c"), missing("a/a"), missing("b/b")},
-			want: lines("PASSED  3 notes in 0 files.", "", "NOTES",
+			want: lines("PASSED  3 notes.", "", "NOTES",
 				"  note: the chart has no schema (a/a, b/b, c/c) [schema-missing]"),
 		},
 		"ManyNotes": {
@@ -152,7 +152,7 @@ func TestValidateAsText(t *testing.T) {
 				return list
 			}(),
 			want: lines(
-				"PASSED  33 notes in 0 files.", "",
+				"PASSED  33 notes.", "",
 				"NOTES",
 				"  note: the chart has no schema (a/00, a/01, a/02, a/03, a/04 and 20 more) [schema-missing]",
 				"  note: it is the platform's (a/a) [shadowed-managed]",
@@ -231,7 +231,7 @@ func TestValidateColor(t *testing.T) {
 	if err := printer.Validate(&b, printer.Text, printer.Style{Color: true}, r, always("x")); err != nil {
 		t.Fatal(err)
 	}
-	want := lines("\x1b[1mPASSED  1 warning in 0 files.\x1b[0m", "", "a/a", "  \x1b[33mwarning\x1b[0m: m \x1b[2m[r]\x1b[0m",
+	want := lines("\x1b[1mPASSED  1 warning.\x1b[0m", "", "a/a", "  \x1b[33mwarning\x1b[0m: m \x1b[2m[r]\x1b[0m",
 		"    f:1:1", "\x1b[2m    1 | \x1b[0mx", "\x1b[2m      | \x1b[0m\x1b[33m^\x1b[0m", why)
 	if diff := gocmp.Diff(want, b.String()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -8,6 +8,8 @@ type Counts struct {
 	Checked int
 	// Unchecked counts the others by reason, such as "no CRD".
 	Unchecked map[string]int
+	// FailedRenders counts the apps that have no objects to count, because they fail to render.
+	FailedRenders int
 }
 
 // Count adds one object, by the reason in its dryrun.Result.
@@ -22,6 +24,7 @@ func (c *Counts) Count(unchecked string) {
 // Add adds other counts.
 func (c *Counts) Add(other Counts) {
 	c.Checked += other.Checked
+	c.FailedRenders += other.FailedRenders
 	for reason, n := range other.Unchecked {
 		c.Skip(reason, n)
 	}

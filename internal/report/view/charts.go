@@ -107,7 +107,7 @@ func sumObjects[T any](list []T, of func(T) *finding.Objects) *finding.Objects {
 	var sum gate.Counts
 	for _, item := range list {
 		if objects := of(item); objects != nil {
-			sum.Add(gate.Counts(*objects))
+			sum.Add(gate.Counts{Checked: objects.Checked, Unchecked: objects.Unchecked})
 		}
 	}
 	return sum.Report()

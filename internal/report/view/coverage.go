@@ -11,11 +11,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Coverage says how many apps validate has rendered, and how many objects it has checked.
-func Coverage(s finding.Summary) string {
+// Coverage says how many apps validate has rendered, and how many objects it has checked. The summary counts
+// the failed renders too.
+func Coverage(s finding.Summary, failedRenders int) string {
 	var apps, objects string
 	if s.Apps > 0 {
-		apps = fmt.Sprintf("Rendered %d of %s.", s.Rendered, finding.Count(s.Apps, "app"))
+		apps = fmt.Sprintf("Rendered %d of %s.", s.Rendered-failedRenders, finding.Count(s.Apps, "app"))
 	}
 	if s.Objects != nil {
 		objects = objectCounts(s.Objects)
