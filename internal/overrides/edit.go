@@ -65,6 +65,8 @@ type EditResult struct {
 
 	before App
 	files  appFiles
+	// listed holds the files whose changed lines the report has, by their paths.
+	listed map[string]file
 	// writtenKeys holds the keys that the edit writes to the user's values.
 	writtenKeys []values.Path
 	clauses     []customedit.Clause
@@ -218,7 +220,9 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 // listLines gives the report the changed lines of each file.
 func (e *EditResult) listLines() {
 	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.Hidden)}
+	e.listed = map[string]file{e.Change.File: e.files.editable()}
 	for _, f := range e.files.furtherLayers() {
+		e.listed[f.path] = f
 		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.Hidden)})
 	}
 }

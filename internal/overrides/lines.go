@@ -5,10 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -23,12 +25,8 @@ func changedLines(edited file, hidden Hider) []origin.Line {
 	if err != nil {
 		return lines // It cannot happen, because the differences were computed from this text.
 	}
-	masked := maskedLines
-	if edited.hasManifests {
-		masked = maskedLinesOfDocuments
-	}
-	oldLine := masked(edited.path, edited.before, hidden)
-	newLine := masked(edited.path, edited.after, hidden)
+	oldLine := edited.masked(edited.before, hidden)
+	newLine := edited.masked(edited.after, hidden)
 	for _, hunk := range unified.Hunks {
 		from, to := hunk.FromLine, hunk.ToLine
 		for _, line := range hunk.Lines {
@@ -46,6 +44,46 @@ func changedLines(edited file, hidden Hider) []origin.Line {
 		}
 	}
 	return lines
+}
+
+// OuterLines gives the lines in which a changed line is nested, the outermost first, with secrets masked.
+type OuterLines func(changed origin.Line) []string
+
+// OuterLinesOf returns the OuterLines of an edited file. They are empty for any other file.
+func (e *EditResult) OuterLinesOf(path string) OuterLines {
+	edited := e.listed[path]
+	before := edited.outerLines(edited.before, e.Hidden)
+	after := edited.outerLines(edited.after, e.Hidden)
+	return func(changed origin.Line) []string {
+		if changed.Gone {
+			return before(changed)
+		}
+		return after(changed)
+	}
+}
+
+// outerLines is for one version of the file. It scans that for secrets only when a line is asked for.
+func (f file) outerLines(text []byte, hidden Hider) OuterLines {
+	parents := yamlblock.Parents(string(text))
+	masked := sync.OnceValue(func() func(int) string { return f.masked(text, hidden) })
+	return func(changed origin.Line) (outer []string) {
+		if changed.Number >= len(parents) {
+			return nil
+		}
+		for number := parents[changed.Number]; number > 0; number = parents[number] {
+			outer = append(outer, masked()(number))
+		}
+		slices.Reverse(outer)
+		return outer
+	}
+}
+
+// masked is maskedLines or maskedLinesOfDocuments, for one version of the file.
+func (f file) masked(text []byte, hidden Hider) func(number int) string {
+	if f.hasManifests {
+		return maskedLinesOfDocuments(f.path, text, hidden)
+	}
+	return maskedLines(f.path, text, hidden)
 }
 
 // maskedLines returns a function that gives a line of a file by its number, with secrets masked.

@@ -29,6 +29,7 @@ func (v View) editedFiles(a *overrides.EditResult) (groups []report.Group) {
 	d := &fileDiff{view: v, leaves: slices.Concat(a.Values, a.Removed), isShown: map[string]bool{}}
 	for _, f := range files {
 		d.file, d.lines = f.File, nil
+		d.outerLines = a.OuterLinesOf(f.File)
 		for _, h := range hunksOf(f.Lines) {
 			d.addHunk(h)
 		}
@@ -61,6 +62,8 @@ type fileDiff struct {
 	leaves  []origin.Leaf   // the values at the edited keys, after the edit
 	isShown map[string]bool // has the path of each leaf that the lines show
 	lines   []string
+
+	outerLines overrides.OuterLines
 }
 
 // addHunk adds the lines of a hunk to the diff. If the hunk changes only values and no keys, it adds each old line
@@ -107,12 +110,14 @@ func (d *fileDiff) addLines(lines []origin.Line, parent keyPath) {
 func (d *fileDiff) addBlock(block []origin.Line, parent keyPath) {
 	head := block[0]
 	key, _, isKey := cutKey(head.Text)
-	// The changed lines may lack the outer keys. The path is whole only if it starts at an unindented key.
+	if isMap(block) && parent.keys == nil {
+		parent = d.pathAbove(head)
+	}
 	path := keyPath{keys: parent.keys.Key(key), isWhole: parent.isWhole || indentOf(head.Text) == 0}
 	leaf := d.leafAt(head)
 	items := d.itemsIn(block)
 	switch {
-	case isMap(block):
+	case isMap(block) && (path.isWhole || d.setsLeaf(block)):
 		d.addLines(block[1:], path)
 	case leaf != nil: // The block sets one edited value.
 		d.addValue(block, *leaf)
@@ -120,11 +125,28 @@ func (d *fileDiff) addBlock(block []origin.Line, parent keyPath) {
 		d.addItems(block, items)
 	case isKey && path.isWhole:
 		d.addKey(block, path.keys.String(), d.noteOnRemoval(head, path.keys))
-	case isKey && parent.keys != nil: // Only the end of the path is known.
-		d.addKey(block, "…"+path.keys.String(), fmt.Sprint("line ", head.Number))
 	default:
 		d.add(numbered(block)...)
 	}
+}
+
+// pathAbove returns the path of the map that has a line. It is not whole inside a list, or below a masked line.
+func (d *fileDiff) pathAbove(line origin.Line) keyPath {
+	var path keyPath
+	for _, outer := range d.outerLines(line) {
+		key, value, isKey := cutKey(outer)
+		isText := strings.HasPrefix(value, "|") || strings.HasPrefix(value, ">")
+		if !isKey || isText {
+			return keyPath{}
+		}
+		path = keyPath{keys: path.keys.Key(key), isWhole: true}
+	}
+	return path
+}
+
+// setsLeaf reports whether a block adds one of the edited values, each of which knows its whole path.
+func (d *fileDiff) setsLeaf(block []origin.Line) bool {
+	return slices.ContainsFunc(d.leaves, func(leaf origin.Leaf) bool { return d.isInLines(leaf, block[0], block[len(block)-1]) })
 }
 
 // leafAt returns the edited value that an added line sets, or nil.

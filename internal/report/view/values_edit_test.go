@@ -67,10 +67,10 @@ func TestEditedFile(t *testing.T) {
 			[]origin.Leaf{inherited},
 			[]string{`- limits.memory: 2Gi   (the platform sets "1Gi")`},
 		},
-		"a removed key whose parent stays has a part of its path": {
+		"a removed key whose parent is unknown is shown as the file had it": {
 			changedLines("-5|  probe:", "-6|    path: /"),
 			nil,
-			[]string{"- …probe.path: /   (line 6)"},
+			[]string{"-   5 |   probe:", "-   6 |     path: /"},
 		},
 		"a copied list shows only its new item": {
 			changedLines("+1|env:", "+2|- name: A", "+3|***", "+4|- name: B"),

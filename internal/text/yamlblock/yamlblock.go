@@ -43,3 +43,26 @@ func LinesWith(text, key, scalar string) (numbers []int) {
 	}
 	return numbers
 }
+
+// Parents returns for each line number that of the nearest line above with less indentation, or 0. Lines count from 1.
+// Comments and blank lines neither have a parent nor are one.
+func Parents(text string) []int {
+	parents := []int{0}
+	indents := []int{-1}
+	last := 0
+	for line := range strings.Lines(text) {
+		indent := len(line) - len(strings.TrimLeft(line, " "))
+		indents = append(indents, indent)
+		content := strings.TrimSpace(line)
+		if content == "" || strings.HasPrefix(content, "#") {
+			parents = append(parents, 0)
+			continue
+		}
+		for indents[last] >= indent {
+			last = parents[last]
+		}
+		parents = append(parents, last)
+		last = len(parents) - 1
+	}
+	return parents
+}
