@@ -30,12 +30,12 @@ func (o *chartOptions) newAdopt() *cobra.Command {
 		Use:   "adopt OLD NEW",
 		Short: "Move Applications to another ApplicationSet, deleting none",
 		Long: `Deletes the ApplicationSet OLD without its Applications, and has NEW take them.
-NEW is a live set, or a .yaml file to apply. Shows the objects that would
-change, and asks if there are any. Exits 1 if that is not safe.`,
+NEW is a live ApplicationSet, or a .yaml file to apply. Shows the objects that
+would change, and asks if there are any. Exits 1 if that is not safe.`,
 		Example: `  # Check that shop-ground generates every Application of shop-lower
   kubectl apl chart adopt shop-lower shop-ground --dry-run
 
-  # The same for a set that is not applied yet, checked by the API server
+  # The same for an ApplicationSet in a file, checked by the API server
   kubectl apl chart adopt shop-lower shop-ground.yaml --dry-run=server`,
 		Args:              exactArgs("OLD", "NEW"),
 		ValidArgsFunction: o.completeSets,
@@ -103,7 +103,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 			begun, err = true, plan.Apply(ctx, given.timeout, func(text string) { o.logStep(text) })
 		}
 		if did = o.clusterOutcome(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
-			did.undo = "with the old set's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
+			did.undo = "with the old ApplicationSet's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
 		}
 	}
 	return o.finish(o.view().Adopt(plan), plan, finding.HasError(plan.Findings), did)

@@ -62,6 +62,15 @@ func termReport(id string) *report.Report {
 	return r
 }
 
+// commandReport returns a report that leads to the help of a command, such as "set image", or nil.
+func (c *command) commandReport(name string) *report.Report {
+	cmd, rest, err := c.cmd.Root().Find(strings.Fields(name))
+	if err != nil || len(rest) > 0 || !cmd.HasParent() {
+		return nil
+	}
+	return &report.Report{Verdict: name + " is a command: " + cmd.Short + ".", Next: []string{cmd.CommandPath() + " --help"}}
+}
+
 func (c *command) explain(_ context.Context, args []string) error {
 	if len(args) == 0 {
 		r := &report.Report{Verdict: finding.Count(len(rules.All()), "rule") + "."}
@@ -80,6 +89,9 @@ func (c *command) explain(_ context.Context, args []string) error {
 	id := strings.ToLower(strings.Trim(strings.Join(args, " "), "[]"))
 	rule, ok := rules.Lookup(id)
 	if r := termReport(id); r != nil && !ok {
+		return c.finish(r, nil, false, outcome{})
+	}
+	if r := c.commandReport(id); r != nil && !ok {
 		return c.finish(r, nil, false, outcome{})
 	}
 	if !ok {

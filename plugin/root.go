@@ -129,11 +129,12 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 		NewCmdRollback(streams, env, connection), newCmdController(streams, env, connection), NewCmdWebhook(streams),
 		newCmdReconcile(streams, env, connection), newCmdSuspend(streams, env, connection),
 		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),
-		newCmdChart(streams, env, connection), newCmdRun(streams, env, connection))
+		NewCmdExport(streams, env, connection))
 	cmd.AddCommand(NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection),
 		NewCmdSchema(streams, env, connection), newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
 		NewCmdArtifacts(streams, env, connection), NewCmdBootstrap(streams, env, connection),
-		NewCmdHandoff(streams, env, connection), NewCmdExport(streams, env, connection), newCmdOptions(), NewCmdVersion(streams, env))
+		NewCmdHandoff(streams, env, connection), newCmdChart(streams, env, connection), newCmdRun(streams, env, connection),
+		newCmdOptions(), NewCmdVersion(streams, env))
 	suggestCommands(cmd)
 	return cmd
 }

@@ -46,7 +46,7 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair) (notes []string) {
 		notes = append(notes, fmt.Sprintf("These change once the branch %s has the change: %s.", branch, phrase.List(assumed[branch], few)))
 	}
 	if frozen != nil {
-		notes = append(notes, fmt.Sprintf("These keep their spec, because the applicationsSync policy of their set updates nothing: %s.", phrase.List(frozen, few)))
+		notes = append(notes, fmt.Sprintf("These keep their spec, because the applicationsSync policy of their ApplicationSet updates nothing: %s.", phrase.List(frozen, few)))
 	}
 	return notes
 }

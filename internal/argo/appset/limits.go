@@ -28,7 +28,7 @@ type budget struct {
 // newBudget returns a budget whose timer runs. The caller must stop it.
 func newBudget(ctx context.Context) *budget {
 	ctx, cancel := context.WithCancelCause(ctx)
-	late := func() { cancel(unsupported("a set that takes more than " + maxTime.String())) }
+	late := func() { cancel(unsupported("an ApplicationSet that takes more than " + maxTime.String())) }
 	return &budget{ctx: ctx, timer: time.AfterFunc(maxTime, late)}
 }
 
@@ -43,14 +43,14 @@ func (b *budget) spend(n int) error {
 	case n > maxValue:
 		return unsupported(fmt.Sprintf("a value of more than %d MiB", maxValue>>20))
 	case b.spent > maxTotal:
-		return unsupported(fmt.Sprintf("a set that produces more than %d MiB", maxTotal>>20))
+		return unsupported(fmt.Sprintf("an ApplicationSet that produces more than %d MiB", maxTotal>>20))
 	}
 	return nil
 }
 
 func checkCount(n int) error {
 	if n > maxApplications {
-		return fmt.Errorf("a set of more than %d Applications is %w", maxApplications, ErrUnsupported)
+		return fmt.Errorf("an ApplicationSet of more than %d Applications is %w", maxApplications, ErrUnsupported)
 	}
 	return nil
 }

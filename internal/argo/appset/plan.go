@@ -90,7 +90,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	}
 	generated, err := p.generate(ctx)
 	if err != nil {
-		p.add(ruleMissing, finding.Error, "", "cannot tell what "+p.New+" generates: "+err.Error(), "correct the set, or adopt by hand")
+		p.add(ruleMissing, finding.Error, "", "cannot tell what "+p.New+" generates: "+err.Error(), "correct the ApplicationSet, or adopt by hand")
 		return p, nil // The error is reported as a finding.
 	}
 	adopted := 0
@@ -103,7 +103,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		case next == nil:
 			p.add(ruleMissing, finding.Error, a.Name(), p.New+" does not generate this Application", "add it to "+p.New+" under the same name")
 		case owned && owner != p.Old:
-			p.add(ruleOwner, finding.Warning, a.Name(), "it stays with ApplicationSet "+owner, "adopt from that set too")
+			p.add(ruleOwner, finding.Warning, a.Name(), "it stays with ApplicationSet "+owner, "adopt from that ApplicationSet too")
 		default:
 			p.Applications, p.uids[a.Name()] = append(p.Applications, a.Name()), a.UID()
 			p.checkChanges(a, next)
@@ -167,7 +167,7 @@ func (p *Plan) readSets(ctx context.Context) (names []string, err error) {
 	switch {
 	case err != nil:
 	case p.Old == p.New:
-		err = errors.New("OLD and NEW have the same name; to change a set in place, just apply it")
+		err = errors.New("OLD and NEW have the same name; to change an ApplicationSet in place, just apply it")
 	case p.new == nil:
 		err = p.notFound(p.New, names)
 	}
@@ -223,7 +223,7 @@ func (p *Plan) checkProjects(ctx context.Context, generated map[string]*argocd.A
 	for _, name := range p.Applications {
 		wanted := cmp.Or(generated[name].Project(), "default")
 		if !slices.ContainsFunc(projects.List, func(project argocd.Project) bool { return project.Name == wanted }) {
-			p.add(ruleProject, finding.Error, name, p.New+" names AppProject "+wanted+", which does not exist", "create the AppProject first, or correct the set")
+			p.add(ruleProject, finding.Error, name, p.New+" names AppProject "+wanted+", which does not exist", "create the AppProject first, or correct the ApplicationSet")
 		}
 	}
 	return nil

@@ -53,13 +53,13 @@ func (p *Pair) FateOf(ctx context.Context, tree object) Fate {
 func (p *Pair) fateInSet() Fate {
 	if p.After != nil {
 		if !setMay(p.After, "delete") {
-			return Fate{Kept: "the applicationsSync policy of its set deletes nothing"}
+			return Fate{Kept: "the applicationsSync policy of its ApplicationSet deletes nothing"}
 		}
 		return Fate{condition: p.AwaitedSync()}
 	}
 	f := p.inherited()
 	if !f.IsFinal() && !setMay(p.Before, "delete") { // The controller races the garbage collector.
-		f.condition = phrase.Join(", ", f.condition, "unless applicationsSync releases the app before its set is gone")
+		f.condition = phrase.Join(", ", f.condition, "unless applicationsSync releases the app before its ApplicationSet is gone")
 	}
 	return f
 }

@@ -188,8 +188,8 @@ func (w *pairing) handOver(ctx context.Context) bool {
 			w.join(ctx, p, next)
 			return true
 		case isFromSet && !next.HasSetAsOwner() && gainsFinalizer:
-			p.Fate.detail = "its new owner adds the resources finalizer, and its set then deletes it"
-			p.Fate.race = "unless the set is refreshed first"
+			p.Fate.detail = "its new owner adds the resources finalizer, and its ApplicationSet then deletes it"
+			p.Fate.race = "unless the ApplicationSet is refreshed first"
 			p.Fate.finalized = true
 		case !cascades(p.Before):
 			w.join(ctx, p, next).Recreated = true

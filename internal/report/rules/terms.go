@@ -53,7 +53,6 @@ func Terms() []Term {
 		{Name: "raw values", Meaning: "the overrides that are typed into the console"},
 		{Name: "apl-core", Meaning: "the platform's source repository, with its charts"},
 		{Name: "side", Meaning: "the base or the work tree of a preview"},
-		{Name: "set", Meaning: "an ApplicationSet"},
 		{Name: "owner", Meaning: "the Application or ApplicationSet that applies or generates another one"},
 		{Name: "root", Meaning: "an Application that no known app owns"},
 		{Name: "assumed", Meaning: "taken for granted by a preview because git does not show it, such as the Application of a folder"},

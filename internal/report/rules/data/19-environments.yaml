@@ -94,11 +94,11 @@ rules:
 
 - id: adopt-not-generated
   severity: error
-  meaning: the new set may not generate every Application
+  meaning: the new ApplicationSet may not generate every app
   cause: >-
-    An Application that the new set does not generate under the same name would be left without an owner. Only list, git,
+    An Application that the new ApplicationSet does not generate under the same name would be left without an owner. Only list, git,
     matrix and merge generators can be checked.
-  fix: Correct the new set. For another generator, compare the names yourself and do the two steps by hand.
+  fix: Correct the new ApplicationSet. For another generator, compare the names yourself and do the two steps by hand.
   example: |-
     argocd appset generate new.yaml
     kubectl delete applicationset old -n argocd --cascade=orphan
@@ -106,21 +106,21 @@ rules:
 
 - id: adopt-changes
   severity: error, warning
-  meaning: the new set changes an Application
+  meaning: the new ApplicationSet changes an Application
   cause: >-
     It rewrites each Application from its own template. Another destination or release name would create the workloads again,
     and is an error. Any other change is a warning, and is synced as usual. Where it changes objects, `adopt` lists them and asks.
-  fix: Correct the new set, or confirm the changes; without a terminal, by `--yes`.
+  fix: Correct the new ApplicationSet, or confirm the changes; without a terminal, by `--yes`.
   example: |-
     kubectl get applicationset old new -n argocd -o yaml
 
 - id: adopt-project
   severity: error, warning
-  meaning: an AppProject of the new set is missing
+  meaning: an AppProject of the new ApplicationSet is missing
   cause: >-
     The ApplicationSet controller skips an Application whose project does not exist, so it would be left without an owner.
     It is a warning if you may not list AppProjects.
-  fix: Create the AppProject first, or correct the new set.
+  fix: Create the AppProject first, or correct the new ApplicationSet.
   example: |-
     kubectl get appprojects -n argocd
 
@@ -128,7 +128,7 @@ rules:
   severity: warning
   meaning: an Application's objects were not compared
   cause: >-
-    The new set changes its sources, and one side cannot be fetched or rendered, renders no object, or has a changed source that
+    The new ApplicationSet changes its sources, and one side cannot be fetched or rendered, renders no object, or has a changed source that
     is neither a Helm chart nor a folder of manifests. Its objects may change, so `adopt` asks.
   fix: Correct the source or your access to it. Or compare the objects yourself, and confirm.
   example: |-
@@ -136,20 +136,20 @@ rules:
 
 - id: adopt-value-file
   severity: error, warning
-  meaning: the new set does not read a value file of the old one
+  meaning: the new ApplicationSet drops a value file
   cause: >-
     What the file sets, such as the image, would fall back to the chart's default, and later edits to it would do nothing.
     It is a warning where the file is optional and does not exist, or with `--accept-unread-values`. `--yes` does not accept it.
-  fix: Add the file to the new set's `valueFiles`, or move its values to a file that is read and accept the rest.
+  fix: Add the file to the new ApplicationSet's `valueFiles`, or move its values to a file that is read and accept the rest.
   example: |-
     kubectl apl chart adopt old new.yaml --accept-unread-values
 
 - id: adopt-owner
   severity: error, warning
-  meaning: something else owns a set or an Application
+  meaning: something else owns an ApplicationSet or its app
   cause: >-
-    A parent Application that prunes the old set deletes its Applications and their workloads, and one that heals it creates it
-    again. An Application of a third set is left alone.
-  fix: Turn off the parent's auto-sync, adopt, remove the old set from the parent's source, and turn auto-sync on again.
+    A parent Application that prunes the old ApplicationSet deletes its Applications and their workloads, and one that heals it creates it
+    again. An Application of a third ApplicationSet is left alone.
+  fix: Turn off the parent's auto-sync, adopt, remove the old ApplicationSet from the parent's source, and turn auto-sync on again.
   example: |-
     argocd app set parent --sync-policy none
