@@ -83,10 +83,15 @@ help: ## List the targets
 ## Product
 
 LDFLAGS = -X main.version=$(VERSION) -X $(MODULE)/internal/report/rules.Repository=$(REPOSITORY)
+BUILD = $(GO) build -trimpath -ldflags '-s -w $(LDFLAGS)' -o $(dir $(BIN))
 
 .PHONY: build
 build: ## Build bin/kubectl-apl, bin/apl-webhook and bin/apl-controller
-	$(GO) build -trimpath -ldflags '-s -w $(LDFLAGS)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
+	$(BUILD) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
+
+.PHONY: plugin
+plugin: ## Build only bin/kubectl-apl
+	$(BUILD) ./cmd/kubectl-apl
 
 # Static, since the image holds nothing else; one folder for each platform, as docker names them.
 .PHONY: image-binary
@@ -143,17 +148,35 @@ check-krew: ## Do what krew does, for this machine's platform alone
 ## Development
 
 .PHONY: demo
-demo: build ## Show a move, an edit, its undo, a refused mistake and a preview, in a scratch folder
+demo: plugin ## Show a move, validate, an edit and a preview, in a scratch folder
 	@BIN='$(CURDIR)/$(BIN)' hack/demo/demo.sh
 
+# go test would give the demo no terminal, and would not wait for its cleanup after Ctrl-C.
+DEMO_CLUSTER = cd hack/demo && $(ASSETS) KUBECTL='$(CURDIR)/$(KUBECTL)' exec ../../bin/demo-cluster
+
+.PHONY: demo-programs
+demo-programs: $(CONTROLPLANE)/kube-apiserver $(KUBECTL)
+	$(BUILD) ./cmd/kubectl-apl ./cmd/apl-webhook
+	$(GO) test -vet=off -tags e2e -c -o bin/demo-cluster ./hack/demo
+
+.PHONY: demo-cluster
+demo-cluster: demo-programs ## Show export, a move, the webhook's denials and a submission, on a scratch API server
+	@$(DEMO_CLUSTER)
+
+.PHONY: demo-shell
+demo-shell: demo-programs ## Start the servers of demo-cluster, and a shell in which to type the commands
+	@export DEMO_SHELL=$$(command -v bash || echo sh) && $(DEMO_CLUSTER)
+
 .PHONY: check-readme
-check-readme: build ## Fail when the output or the picture in the README is not what the demo prints
+check-readme: demo-programs ## Run both demos, and fail when the output or the picture in the README is not what they print
 	@PATH='$(CURDIR)/$(dir $(BIN))':"$$PATH" hack/demo/picture.sh check docs/set.svg
 	@output=$$(BIN='$(CURDIR)/$(BIN)' hack/demo/demo.sh 2>&1) || { echo "$$output"; exit 1; }; \
+	test $$(printf '%s\n' "$$output" | wc -l) -le 150 || { echo 'the demo prints more than 150 lines; move a step to testdata/script/demo_platform.txtar'; exit 1; }
+	@output=$$($(DEMO_CLUSTER) 2>&1) || { echo "$$output"; exit 1; }; \
 	printf '%s\n' "$$output" | hack/demo/check-readme.sh README.md
 
 .PHONY: picture
-picture: build $(FREEZE) ## Draw the README's picture again, from the demo
+picture: plugin $(FREEZE) ## Draw the README's picture again, from the demo
 	PATH='$(CURDIR)/$(dir $(BIN))':"$$PATH" FREEZE='$(CURDIR)/$(FREEZE)' hack/demo/picture.sh draw docs/set.svg
 
 .PHONY: generate
@@ -351,7 +374,7 @@ check-generated: ## Fail when a generated file is not current
 
 CHECKS := check-fmt check-mod lint vet check-generated check-api
 
-# Cheap steps come first. check-readme runs the demo.
+# Cheap steps come first. check-readme runs the demos.
 CI_STEPS := $(CHECKS) check-readme test-all test-apiserver test-install test-race test-argocd
 
 # test-draws, test-release, test-race-all and test-e2e run all that test-all, test-install, test-race and test-argocd do.

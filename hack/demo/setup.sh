@@ -18,6 +18,8 @@ cp -R "$platform/charts" apl-core
 cp -R "$platform/values-repo" values
 # Two overrides from the console, which the live Application has.
 sed 's/_rawValues: {}/_rawValues: {collector: {replicas: 2, retention: {days: 45}}}/' "$platform/values-repo/env/apps/telemetry.yaml" >values/env/apps/telemetry.yaml
+# The settings name the values repo that Argo CD reads.
+sed '/before version 6/d; s|https://gitea.old.example.test|http://git.platform.svc.cluster.local|' "$platform/values-repo/env/settings/otomi.yaml" >values/env/settings/otomi.yaml
 
 # Commits must go to this repository, and work without a git identity or signing key.
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY GIT_COMMON_DIR GIT_NAMESPACE

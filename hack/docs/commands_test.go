@@ -37,9 +37,10 @@ func TestUntestedCommands(t *testing.T) {
 }
 
 var (
-	codeBlock   = regexp.MustCompile("(?ms)^ *```.*?^ *```$")
-	notACommand = regexp.MustCompile(`(?m)(^| )#.*|^Undo +a real run:.*`) // comments, and a report's prose
-	pageCommand = regexp.MustCompile(`kubectl apl ([^|<>;&\n]*)`)
+	codeBlock    = regexp.MustCompile("(?ms)^ *```.*?^ *```$")
+	consoleBlock = regexp.MustCompile("(?ms)^```console$.*?^```$")
+	notACommand  = regexp.MustCompile(`(?m)(^| )#.*|^Undo +a real run:.*`) // comments, and a report's prose
+	pageCommand  = regexp.MustCompile(`kubectl apl ([^|<>;&\n]*)`)
 	// Exit code 2 does not count: a misspelled flag gives it too.
 	scriptCommand = regexp.MustCompile(`(?m)^exits [01] kubectl-apl (.*)`)
 	// e2eCommand matches what the test of the runbook runs: --wait needs a real Argo CD.
@@ -66,6 +67,9 @@ func untestedCommands(t *testing.T, files fs.FS) (untested []string) {
 	eachFile(t, files, []string{"README.md", "docs/guide/*.md", "docs/reference/*.md"}, func(name, page string) {
 		if name == "docs/guide/recipes.md" { // TestRecipes reads the page, and runs it.
 			return
+		}
+		if name == "README.md" { // make check-readme holds these blocks to make demo-cluster.
+			page = consoleBlock.ReplaceAllString(page, "")
 		}
 		page, _, _ = strings.Cut(page, "\n## Restore one database\n") // So does TestRestore.
 		code := strings.Join(codeBlock.FindAllString(page, -1), "\n")

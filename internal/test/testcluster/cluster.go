@@ -85,6 +85,7 @@ func start(t testing.TB, env *envtest.Environment) *Cluster {
 	if err != nil {
 		t.Fatal(err)
 	}
+	env.UseExistingCluster = new(false) // With USE_EXISTING_CLUSTER, envtest would take the cluster of the user's kubeconfig.
 	// Up to 16 servers start at once. envtest's own retries cannot succeed, because it does not start etcd again.
 	env.ControlPlaneStartTimeout = 5 * time.Minute
 	env.ControlPlaneStopTimeout = time.Minute
