@@ -82,10 +82,11 @@ krews:
     url_template: '{{ .Env.HOMEPAGE }}/releases/download/v{{ .Version }}/{{ .ArtifactName }}'
     short_description: Move an Akamai App Platform to git, app by app
     description: |
-      Moves a live Akamai App Platform to git without changing what runs. Each
-      app gets an Application file and two value files: what the platform
-      computes, and your overrides. Afterwards it validates the repo, and shows
-      what a change does before it merges.
+      Moves the Helm values of a live Akamai App Platform to git, without
+      changing what runs (migrate, status, rollback), and exports live
+      resources (export). In any Argo CD repository, it finds and changes a
+      value (get, why, set, edit), checks all apps (validate), and shows what a
+      change does before it merges (diff --base).
     caveats: |
       For completion in your shell, link the plugin by the name that kubectl
       looks for:
