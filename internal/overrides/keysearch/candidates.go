@@ -152,7 +152,7 @@ func (s *search) routesByName(g *goal, shapes func(present any, field string, re
 
 // guessedRoutes returns the routes of the keys that resemble the goal's field, by their name or by their value.
 func (s *search) guessedRoutes(g *goal) []route {
-	if isScalar(g.Before) {
+	if merge.IsScalar(g.Before) {
 		return append(s.routesByName(g, presentShape), s.routesByValue(g)...)
 	}
 	// For a field that has no scalar yet, try the keys that share content with the map or list around it.
@@ -171,7 +171,7 @@ func sharesContent(value, field any) bool {
 	entries, _ := value.(map[string]any)
 	fields, _ := field.(map[string]any)
 	for name, entry := range entries {
-		areScalars := isScalar(entry) && isScalar(fields[name])
+		areScalars := merge.IsScalar(entry) && merge.IsScalar(fields[name])
 		if areScalars && fmt.Sprint(entry) == fmt.Sprint(fields[name]) {
 			return true
 		}
@@ -209,7 +209,7 @@ const (
 
 // shareOf compares the value of a key with the goal's scalar. isRead is true if the template prints the key in the field.
 func (g *goal) shareOf(key values.Path, value any, isRead bool) (shape, share) {
-	if !isScalar(value) || isEmpty(value) {
+	if !merge.IsScalar(value) || isEmpty(value) {
 		return asInObject, noShare
 	}
 	if g.changedText == "" {

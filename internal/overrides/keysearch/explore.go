@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 )
 
 // explore finds the options of each goal. It tries the keys that the template reads at the field. Only the goals that then
@@ -52,7 +53,7 @@ func (s *search) exploreOnTopOf(ctx context.Context, p plan, goals []*goal) {
 // show the ones that they have hidden.
 func (s *search) test(ctx context.Context, goals []*goal) {
 	s.markRound(ctx, goals, func(g *goal) []*probe {
-		first := group.Where(g.waitingProbes(), func(p *probe) bool { return p.isSet || !isScalar(g.Before) })
+		first := group.Where(g.waitingProbes(), func(p *probe) bool { return p.isSet || !merge.IsScalar(g.Before) })
 		return g.withParts(first, isPart)
 	})
 	for _, staysMarked := range []func(*probe) bool{isPart, isPart, isOwnPart, isOwnPart} {
@@ -69,7 +70,7 @@ func isOwnPart(p *probe) bool { return p.isSet || (p.standsForDefault && !p.isEl
 // withParts returns the waiting probes, and those of the keys that have reached the goal's scalar and pass a test. Only a
 // render with all parts of a field, such as an image, shows how they make it up. It returns nil if no probe is waiting.
 func (g *goal) withParts(waiting []*probe, staysMarked func(*probe) bool) []*probe {
-	if len(waiting) == 0 || !isScalar(g.Before) {
+	if len(waiting) == 0 || !merge.IsScalar(g.Before) {
 		return waiting
 	}
 	return append(waiting, group.Where(g.probes, func(p *probe) bool { return p.hasArrived && !p.refused && staysMarked(p) })...)
@@ -96,7 +97,7 @@ func (g *goal) mayGain() bool {
 	}
 	return slices.ContainsFunc(g.waitingProbes(), func(p *probe) bool {
 		isNearer := slices.Compare(p.distance(), best.steps[0].distance()) < 0
-		mayBePart := isScalar(g.Before) && p.isRead && p.depth == len(g.Path)
+		mayBePart := merge.IsScalar(g.Before) && p.isRead && p.depth == len(g.Path)
 		return p.sharedBy > best.goalsReached || isNearer || mayBePart
 	})
 }
@@ -105,7 +106,7 @@ func (g *goal) mayGain() bool {
 // prints each of them in the field, and the field has its value. It returns nil if there is none.
 func (g *goal) guardedSources() []*probe {
 	sources := group.Where(g.probes, func(p *probe) bool { return p.breaksRender && p.isRead && p.isSet })
-	if len(sources) == 0 || !isScalar(g.Before) {
+	if len(sources) == 0 || !merge.IsScalar(g.Before) {
 		return nil
 	}
 	return sources

@@ -105,7 +105,7 @@ func changesBetween(before, after map[string]any) (changes []merge.Change) {
 	for _, change := range merge.Changes(before, after) {
 		entries, _ := change.After.(map[string]any)
 		isNewMap := len(entries) > 0 && merge.IsAbsent(change.Before)
-		if !isNewMap || isItem(change.Path) {
+		if !isNewMap || merge.IsItem(change.Path) {
 			changes = append(changes, change)
 			continue
 		}
@@ -166,7 +166,7 @@ func (g *goal) hasWantedItemCounts(object map[string]any) bool {
 // isWantedValue reports whether a rendered value satisfies the goal. A list item may have further fields.
 func (g *goal) isWantedValue(rendered any) bool {
 	wanted := g.After
-	if isItem(g.Path) {
+	if merge.IsItem(g.Path) {
 		return hasFields(rendered, wanted)
 	}
 	if image, isText := wanted.(string); isText && g.isImage() && rendered == workload.WithDockerHub(image) {
@@ -182,7 +182,7 @@ func (g *goal) isWantedValue(rendered any) bool {
 // without a list item is returned whole.
 func lastKeys(path merge.Path) merge.Path {
 	start := len(path)
-	for start > 0 && !isItem(path[:start]) {
+	for start > 0 && !merge.IsItem(path[:start]) {
 		start--
 	}
 	return path[start:]
@@ -234,19 +234,6 @@ func isBelow(path, ancestor merge.Path) bool {
 
 // endsInIndex reports whether a path ends in a list item that it names by position, as args[2] does.
 func endsInIndex(path merge.Path) bool { return path[len(path)-1].IsIndex }
-
-// isItem reports whether a path ends in an item of a list.
-func isItem(path merge.Path) bool {
-	return len(path) > 0 && (path[len(path)-1].IsIndex || path[len(path)-1].Item != nil)
-}
-
-func isScalar(value any) bool {
-	switch value.(type) {
-	case nil, merge.Absent, map[string]any, []any:
-		return false
-	}
-	return true
-}
 
 // isEmpty is like tree.IsEmpty, but an empty string counts too.
 func isEmpty(value any) bool { return value == "" || tree.IsEmpty(value) }

@@ -72,7 +72,7 @@ func (g *goal) markerChange(mark any) merge.Change {
 	_, isMap := value.(map[string]any)
 	isAddedOrRemoved := merge.IsAbsent(g.Before) || merge.IsAbsent(g.After)
 	switch {
-	case isItem(g.Path) && isAddedOrRemoved:
+	case merge.IsItem(g.Path) && isAddedOrRemoved:
 		list = parentOf(g.Path)
 	case isList && len(items) > 0:
 		value = items[0]
@@ -110,7 +110,7 @@ func markedItem(item, mark any) any {
 // new map entry or list item.
 func (g *goal) isOfScalar() bool {
 	change := g.markerChange("")
-	isNewItem := isItem(change.Path) && merge.IsAbsent(change.Before)
+	isNewItem := merge.IsItem(change.Path) && merge.IsAbsent(change.Before)
 	return len(change.Path) == len(g.Path) && !isNewItem
 }
 
@@ -160,7 +160,7 @@ func (s *search) probeFor(g *goal, r route) (*probe, bool) {
 	present := merge.At(s.effective, r.valuesPath)
 	// A catch-all would get a copy of a whole text, and hide each key that the text is made of.
 	isCatchAll := r.depth < len(g.Path)-1 && isEmpty(present)
-	if isCatchAll && isScalar(g.Before) && state.IsMergeable(g.Before) {
+	if isCatchAll && merge.IsScalar(g.Before) && state.IsMergeable(g.Before) {
 		return nil, false
 	}
 	markerEdit, ok := s.markEdit(s.effective, g, r, placeholderMarker)
@@ -217,13 +217,13 @@ func (s *search) newMark(g *goal, r route, place merge.Path) *mark {
 	m.isSupplied = s.supplies(place)
 	var imitated any // This is the value that the marker will resemble.
 	switch {
-	case r.shape == asYAML && isScalar(g.Before): // The value is inside a string of YAML.
+	case r.shape == asYAML && merge.IsScalar(g.Before): // The value is inside a string of YAML.
 		text, _ := merge.At(s.effective, r.valuesPath).(string)
 		m.isSet = strings.Contains(text, fmt.Sprint(g.Before))
 		m.present = g.Before
 		imitated = g.Before
 	case !g.isOfScalar(), r.shape == asLines: // The marker replaces no value.
-	case isScalar(m.present) && m.isSet:
+	case merge.IsScalar(m.present) && m.isSet:
 		imitated = m.present
 	default:
 		imitated = g.After

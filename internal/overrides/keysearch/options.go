@@ -74,7 +74,7 @@ func (g *goal) replacesBlock(o option, renderWithMarker *output) bool {
 // isPieceOfField reports whether the probe's key holds a part of the goal's scalar, and not all of it.
 func (g *goal) isPieceOfField(p *probe) bool {
 	_, held := g.shareOf(itempath.Key(p.place), p.present, p.isRead)
-	return isScalar(g.Before) && held == pieceOfField
+	return merge.IsScalar(g.Before) && held == pieceOfField
 }
 
 // addUntestedOptions adds an option for each key that a marker cannot test: either the chart has refused the marker, or
@@ -129,7 +129,7 @@ func (g *goal) tierOf(o option) int {
 		return untested
 	case isSource && isOwn && !g.isInBulk:
 		return setsItToday
-	case isScalar(g.Before) && o.replacesBlock:
+	case merge.IsScalar(g.Before) && o.replacesBlock:
 		return hidesUpdates
 	}
 	return ordinary
@@ -137,7 +137,7 @@ func (g *goal) tierOf(o option) int {
 
 // isSetBy reports whether each key of an option gives the goal's field its present value, or a piece of it.
 func (g *goal) isSetBy(o option) bool {
-	return isScalar(g.Before) && !slices.ContainsFunc(o.steps, func(s step) bool { return !s.isSet })
+	return merge.IsScalar(g.Before) && !slices.ContainsFunc(o.steps, func(s step) bool { return !s.isSet })
 }
 
 // rank returns the sort key of an option, most important criterion first. A lower rank is better.

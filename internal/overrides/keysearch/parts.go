@@ -268,7 +268,7 @@ func distance(before, after string) int {
 
 // typedLike returns a scalar in the type that a key has, if that prints the same. A template can add or drop the quotes.
 func typedLike(present, value any) any {
-	if !isScalar(value) || isEmpty(present) {
+	if !merge.IsScalar(value) || isEmpty(present) {
 		return value
 	}
 	text := fmt.Sprint(value)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -183,10 +184,10 @@ func (p *probe) arrivesIn(object map[string]any) bool {
 	change := p.goal.markerChange(p.Value) // This is the change that the marker should cause in the object.
 	if p.goal.isOfScalar() {
 		return slices.ContainsFunc(valuesAt(object, change.Path), func(value any) bool {
-			return isScalar(value) && p.Index(fmt.Sprint(value)) >= 0
+			return merge.IsScalar(value) && p.Index(fmt.Sprint(value)) >= 0
 		})
 	}
-	if !isItem(change.Path) { // The marker is a new key of a map.
+	if !merge.IsItem(change.Path) { // The marker is a new key of a map.
 		return len(valuesAt(object, change.Path)) > 0
 	}
 	// The marker is in a new item of a list.

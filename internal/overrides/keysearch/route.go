@@ -52,7 +52,7 @@ func (r route) distance() []int { return []int{-r.depth, r.guards} }
 func presentShape(present any, field string, rest merge.Path) []shape {
 	_, isText := present.(string)
 	entries, isMap := present.(map[string]any)
-	isList := len(rest) > 0 && isItem(rest[:1])
+	isList := len(rest) > 0 && merge.IsItem(rest[:1])
 	switch {
 	case len(rest) == 0 && isText && state.IsMergeable(present):
 		return []shape{asLines}
@@ -72,7 +72,7 @@ func shapesOfEntries(entries map[string]any, item merge.Step) []shape {
 		examples = []any{entries[item.Item[0].Value]}
 	}
 	switch {
-	case len(examples) == 0, slices.ContainsFunc(examples, isScalar):
+	case len(examples) == 0, slices.ContainsFunc(examples, merge.IsScalar):
 		return []shape{asEntries}
 	case slices.ContainsFunc(examples, hasValueField):
 		return []shape{asObjectEntries}
@@ -152,15 +152,15 @@ func editInPlace(root map[string]any, key merge.Path, c merge.Change) (edit cust
 	items, isList := whole.([]any)
 	isEmptyListOrText := whole == "" || (isList && len(items) == 0)
 	isPathOfKeys := len(c.Path) > 0 && len(itempath.Key(c.Path)) == len(c.Path)
-	removesItem := isItem(c.Path) && merge.IsAbsent(c.After)
+	removesItem := merge.IsItem(c.Path) && merge.IsAbsent(c.After)
 	switch {
-	case isItem(c.Path) && merge.IsAbsent(c.Before):
+	case merge.IsItem(c.Path) && merge.IsAbsent(c.Before):
 		return appendItem(root, parentOf(path), c.After)
 	case removesItem && path[len(path)-1].IsIndex:
 		return customedit.ItemEdit{Operation: customedit.Remove, Path: parentOf(path), Value: c.Before}, true
 	case merge.IsAbsent(c.After):
 		return customedit.ItemEdit{Operation: customedit.Delete, Path: path}, true
-	case isScalar(c.After) && isMapOrList(present):
+	case merge.IsScalar(c.After) && isMapOrList(present):
 		return edit, false
 	case isEmptyListOrText && isPathOfKeys: // The key becomes a map.
 		return customedit.ItemEdit{Operation: customedit.Set, Path: key, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true

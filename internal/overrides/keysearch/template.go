@@ -66,14 +66,14 @@ func (g *goal) printedShape(key reads.Key, present any) (shape, bool) {
 		return g.shapeAround(key, present)
 	}
 	switch {
-	case isScalar(g.Before) && isEmpty(present):
+	case merge.IsScalar(g.Before) && isEmpty(present):
 		return asInObject, true
-	case isScalar(g.Before):
+	case merge.IsScalar(g.Before):
 		form, held := g.shareOf(itempath.Key(key.Path), present, true)
 		return form, held != noShare || g.offsetOf(present) != 0
-	case isItem(g.Path): // The key holds another item, which has to stay.
+	case merge.IsItem(g.Path): // The key holds another item, which has to stay.
 		return asInObject, false
-	case isScalar(g.After):
+	case merge.IsScalar(g.After):
 		return asInObject, true
 	}
 	return asInObject, isMapOrList(present)
@@ -81,14 +81,14 @@ func (g *goal) printedShape(key reads.Key, present any) (shape, bool) {
 
 // shapeAround is printedShape for a key that the template prints as a map or a list around the field.
 func (g *goal) shapeAround(key reads.Key, present any) (shape, bool) {
-	needsList := isItem(g.Path[:key.Depth+1])
+	needsList := merge.IsItem(g.Path[:key.Depth+1])
 	switch items := present.(type) {
 	case string:
 		return asYAML, true
 	case []any: // Some charts have [] as the default of a map.
 		return asInObject, needsList || (len(items) == 0 && g.fitsByName(key.Path, key.Depth))
 	}
-	return asInObject, !isScalar(present)
+	return asInObject, !merge.IsScalar(present)
 }
 
 // rangedShape returns the shape of a map or a list that the template ranges over. It reports false if the key cannot make the
@@ -97,7 +97,7 @@ func (g *goal) rangedShape(key reads.Key, present any) (shape, bool) {
 	entries, _ := present.(map[string]any)
 	items, _ := present.([]any)
 	isMap := len(entries) > 0 || (key.HasNames && len(items) == 0)
-	depthOfTexts := len(g.Path) - oneIf(isItem(g.Path))
+	depthOfTexts := len(g.Path) - oneIf(merge.IsItem(g.Path))
 	makesTexts := key.Depth == depthOfTexts && g.changedTexts() != nil
 	switch {
 	case makesTexts && isMap:
@@ -106,7 +106,7 @@ func (g *goal) rangedShape(key reads.Key, present any) (shape, bool) {
 		return asTextsOfList, true
 	case key.Depth == len(g.Path):
 		return asInObject, isMapOrList(g.Before)
-	case isMap && isItem(g.Path[:key.Depth+1]):
+	case isMap && merge.IsItem(g.Path[:key.Depth+1]):
 		return asEntries, true
 	}
 	return asInObject, true

@@ -21,7 +21,7 @@ func (s shape) isOfTexts() bool { return s == asTextsOfList || s == asTextsOfMap
 func (g *goal) changedTexts() (texts []merge.Change) {
 	before, wasText := g.Before.(string)
 	after, isText := g.After.(string)
-	if isItem(g.Path) {
+	if merge.IsItem(g.Path) {
 		if wasText {
 			texts = append(texts, merge.Change{Before: before, After: merge.Absent{}})
 		}

@@ -50,7 +50,7 @@ func (r Release) Trace(ctx context.Context, object Want, field merge.Path) (Orig
 		origin.IsComplete = !s.isOver()
 		return origin, ctx.Err()
 	}
-	leaves := group.Where(itempath.Leaves(value, nil), func(leaf itempath.Leaf) bool { return isScalar(leaf.Value) })
+	leaves := group.Where(itempath.Leaves(value, nil), func(leaf itempath.Leaf) bool { return merge.IsScalar(leaf.Value) })
 	// Each scalar becomes a goal that changes nothing, since only its keys are of interest.
 	for _, leaf := range leaves[:min(len(leaves), MaxTraced)] {
 		isItemName := len(leaf.Path) >= 2 && namesItem(leaf.Path)

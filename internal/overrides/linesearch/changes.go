@@ -29,14 +29,14 @@ func stepsOf(want keysearch.Want) []merge.Change {
 		want.Before, _ = customedit.ItemEdit{Operation: customedit.Set, Path: c.Path, Value: c.After}.Apply(want.Before) // The path exists.
 	}
 	changes := want.Fields()
-	removesKey := func(c merge.Change) bool { return merge.IsAbsent(c.After) && !isItem(c.Path) }
+	removesKey := func(c merge.Change) bool { return merge.IsAbsent(c.After) && !merge.IsItem(c.Path) }
 	return slices.Concat(renames, slices.DeleteFunc(slices.Clone(changes), removesKey), group.Where(changes, removesKey))
 }
 
 // renameOf reports whether a removed item is wanted at its place under another name, and returns the change of that name.
 func renameOf(want keysearch.Want, c merge.Change) (merge.Change, bool) {
 	old, isMap := c.Before.(map[string]any)
-	if !isMap || !isItem(c.Path) || !merge.IsAbsent(c.After) {
+	if !isMap || !merge.IsItem(c.Path) || !merge.IsAbsent(c.After) {
 		return c, false
 	}
 	items := listAround(want.Before, c.Path)
@@ -47,8 +47,6 @@ func renameOf(want keysearch.Want, c merge.Change) (merge.Change, bool) {
 	isRename := isNew && values.Equal(tree.With(old, tree.Path("name"), name), tree.AsInFile(successor))
 	return merge.Change{Path: append(at, merge.Step{Key: "name"}), Before: old["name"], After: name}, isRename
 }
-
-func isItem(path merge.Path) bool { return path[len(path)-1].IsIndex || path[len(path)-1].Item != nil }
 
 func listAround(object map[string]any, item merge.Path) []any {
 	items, _ := merge.At(object, item[:len(item)-1]).([]any)
@@ -91,7 +89,7 @@ func checkRest(want keysearch.Want, c merge.Change, before, after map[string]any
 			return errOtherFields
 		}
 	}
-	if !isAddition || !isItem(c.Path) || want.Shown == nil {
+	if !isAddition || !merge.IsItem(c.Path) || want.Shown == nil {
 		return nil
 	}
 	isSame := func(a, b any) bool { return indexOf([]any{a}, b) == 0 }

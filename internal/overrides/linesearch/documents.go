@@ -100,7 +100,7 @@ func parse(file, text string) (*values.Document, string) {
 		return doc, ""
 	}
 	for _, prefix := range []string{listKey + ": ", listKey + ":\n"} {
-		if doc, err := values.Parse(file, []byte(prefix+text)); err == nil && !isScalar(doc.Values[listKey]) {
+		if doc, err := values.Parse(file, []byte(prefix+text)); err == nil && !merge.IsScalar(doc.Values[listKey]) {
 			return doc, prefix
 		}
 	}

@@ -117,7 +117,8 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 		next, missed := current, len(result.Misses)
 		for _, change := range stepsOf(want) {
 			var miss *Miss
-			if next, miss = next.reach(ctx, want, change); miss != nil {
+			next, miss = next.reach(ctx, want, change)
+			if miss != nil {
 				result.Misses = append(result.Misses, *miss)
 			}
 		}
@@ -157,7 +158,7 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 		case !w.isOverride && i >= MaxRenders:
 			miss.Err = ErrStopped
 			continue
-		case !w.isOverride && isFound && isScalar(c.Before): // Only one place sets it.
+		case !w.isOverride && isFound && merge.IsScalar(c.Before): // Only one place sets it.
 			continue
 		}
 		next, err := s.try(ctx, w)
@@ -224,12 +225,4 @@ func objectsNamed(texts []manifest.Text, kind, name string) []manifest.Object {
 	}
 	objects, _ := manifest.Objects(group.Where(texts, hasWords)) // The preview reports a document that is no object.
 	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind && o.ID.Name == name })
-}
-
-func isScalar(value any) bool {
-	switch value.(type) {
-	case nil, merge.Absent, map[string]any, []any:
-		return false
-	}
-	return true
 }

@@ -31,7 +31,7 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field merge.Path) Origin
 		return slices.ContainsFunc(origin.Places, func(other Place) bool { return other.File == p.File && other.Line == p.Line })
 	}
 	for _, p := range probesFor(field, merge.At(o.Tree, field)) {
-		ways := group.Where(s.waysFor(o, p.Change, nil), func(w way) bool { return isScalar(w.places[0].value()) })
+		ways := group.Where(s.waysFor(o, p.Change, nil), func(w way) bool { return merge.IsScalar(w.places[0].value()) })
 		found := slices.IndexFunc(ways[:min(len(ways), MaxRenders)], func(w way) bool {
 			next, err := s.try(ctx, w)
 			return err == nil && strings.HasPrefix(fmt.Sprint(merge.At(next.object(id).Tree, field)), p.sign)
@@ -46,7 +46,7 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field merge.Path) Origin
 	manifests := s.manifestsOf(id)
 	for _, m := range slices.Backward(manifests) {
 		p, hasItems := m.below(field)
-		hasField := hasItems && m.isBeside(manifests[0]) && isScalar(p.value())
+		hasField := hasItems && m.isBeside(manifests[0]) && merge.IsScalar(p.value())
 		if hasField && !isListed(p.describe()) {
 			origin.Hides = append(origin.Hides, p.describe())
 		}
@@ -69,7 +69,7 @@ func probesFor(field merge.Path, value any) (probes []probe) {
 	}
 	change, isImage := imageChangeOf(c)
 	switch {
-	case !isScalar(value):
+	case !merge.IsScalar(value):
 	case isImage:
 		upgraded, renamed := change.before, change.before
 		upgraded.Tag += "1"

@@ -19,10 +19,10 @@ import (
 // waysFor returns the edits that may make a change of an object, the likeliest first, and the overrides last.
 // The wanted object gives a new item its place.
 func (s state) waysFor(o manifest.Object, c merge.Change, wanted map[string]any) []way {
-	if !isScalar(c.Before) || !isScalar(c.After) {
+	if !merge.IsScalar(c.Before) || !merge.IsScalar(c.After) {
 		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c), s.replicaOverrides(o, c))
 	}
-	if present := merge.At(o.Tree, c.Path); isScalar(present) && !c.Path[len(c.Path)-1].IsIndex { // An earlier edit can have changed it.
+	if present := merge.At(o.Tree, c.Path); merge.IsScalar(present) && !c.Path[len(c.Path)-1].IsIndex { // An earlier edit can have changed it.
 		c.Before = present
 	}
 	if change, isImage := imageChangeOf(c); isImage {
@@ -38,7 +38,7 @@ func (s state) byValue(o manifest.Object, c merge.Change) []way {
 
 // removalsInKustomizations returns the ways to remove a scalar that no manifest has, such as a literal or a common annotation.
 func (s state) removalsInKustomizations(o manifest.Object, c merge.Change) []way {
-	if !isScalar(c.Before) || !merge.IsAbsent(c.After) {
+	if !merge.IsScalar(c.Before) || !merge.IsAbsent(c.After) {
 		return nil
 	}
 	return group.Where(s.byValue(o, c), func(w way) bool {
@@ -60,7 +60,7 @@ func scalarWays(o manifest.Object, c merge.Change, documents []*document, replac
 	const shortestDistinct = 6 // A shorter value, such as 1 or true, is a candidate only if its path is similar.
 	for _, d := range documents {
 		for _, leaf := range itempath.Leaves(d.Values, nil) {
-			if !isScalar(leaf.Value) || slices.Contains([]string{"secretGenerator", "helmCharts"}, leaf.At[0].Key) {
+			if !merge.IsScalar(leaf.Value) || slices.Contains([]string{"secretGenerator", "helmCharts"}, leaf.At[0].Key) {
 				continue
 			}
 			text := fmt.Sprint(leaf.Value)
@@ -217,7 +217,7 @@ func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]
 
 // replicaOverrides returns the way to set the replicas of a workload by an entry of the kustomization.
 func (s state) replicaOverrides(o manifest.Object, c merge.Change) []way {
-	if itempath.String(c.Path) != "spec.replicas" || !isScalar(c.After) {
+	if itempath.String(c.Path) != "spec.replicas" || !merge.IsScalar(c.After) {
 		return nil
 	}
 	name := o.ID.Name

@@ -241,3 +241,17 @@ func encode(value any) string {
 }
 
 func equal(a, b any) bool { return reflect.DeepEqual(a, b) }
+
+// IsScalar reports whether a value is a string, a number or a boolean.
+func IsScalar(value any) bool {
+	switch value.(type) {
+	case nil, Absent, map[string]any, []any:
+		return false
+	}
+	return true
+}
+
+// IsItem reports whether a path ends in an item of a list.
+func IsItem(path Path) bool {
+	return len(path) > 0 && (path[len(path)-1].IsIndex || path[len(path)-1].Item != nil)
+}

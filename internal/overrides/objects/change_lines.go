@@ -138,7 +138,8 @@ func (t Target) maskedTexts(ctx context.Context) (texts secret.Texts, err error)
 			continue
 		}
 		for line := range strings.Lines(fmt.Sprint(leaf.Value)) {
-			if line = strings.TrimSpace(line); !strings.Contains(fmt.Sprint(shown), line) {
+			line = strings.TrimSpace(line)
+			if !strings.Contains(fmt.Sprint(shown), line) {
 				texts = append(texts, line)
 			}
 		}

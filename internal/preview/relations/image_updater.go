@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// updatedImages notes the first changed image of an app that Argo CD Image Updater changes too. It is no warning, because that
+// updatedImages notes the first changed image of an app that Argo CD Image Updater changes too. It does not warn, because that
 // tool may have made this very commit.
 func (x *index) updatedImages(_ context.Context, p *graph.Pair) []Problem {
 	for _, e := range x.edits(p) {
