@@ -428,7 +428,8 @@ ci-full-jobs:
 $(RELEASED_APIS): | $(APIDIFF)
 	@git cat-file -e $(@F) 2>/dev/null || git fetch --quiet --unshallow
 	@mkdir -p '$(@D)' && dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(@F) | tar -x -C "$$dir" && \
-		cd "$$dir" && rm -r hack && '$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/$@.tmp' $(MODULE)
+		cd "$$dir" && rm -r hack && export REAL_GO="$$(command -v $(GO))" && \
+		PATH='$(CURDIR)/hack/api/from-source':"$$PATH" '$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/$@.tmp' $(MODULE)
 	@mv '$@.tmp' '$@'
 
 # The version is in the file's name, so a new version is a new file. GOBIN is a folder of its own because go install
