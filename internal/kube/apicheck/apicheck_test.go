@@ -119,6 +119,7 @@ func TestUnchecked(t *testing.T) {
 		"StillServed":  {flowSchema, "v1.31.4+lke1", "no rules for the kind", ""},
 		"Webhook":      {webhook, "", "no rules for the kind", "webhooks[0].timeoutSeconds"},
 		"Binding":      {binding, "", "no rules for the kind", "spec.validationActions[0]"},
+		"ParamRef":     {strings.Replace(binding, "[deny]", "[Deny], paramRef: {parameterNotFoundAction: Deny}", 1), "", "no rules for the kind", "spec.paramRef"},
 		"Removed":      {flowSchema, "1.32", "", "apiVersion"},
 		"RemovedCRD":   {"apiVersion: apiextensions.k8s.io/v1beta1, kind: CustomResourceDefinition, metadata: {name: a}", "", "", "apiVersion"},
 		"HugeQuantity": {workload("Deployment", "", `resources: {limits: {cpu: "1e999999999"}, requests: {cpu: "1e-999999999"}}`), "", "", ""},

@@ -53,7 +53,7 @@ func validateBindingSpec(spec admission.ValidatingAdmissionPolicyBindingSpec, at
 	errs := slices.Concat(
 		invalid(at.Child("policyName"), spec.PolicyName, validation.IsDNS1123Subdomain(spec.PolicyName)...),
 		requiredIf(len(spec.ValidationActions) == 0, actions),
-		requiredIf(spec.ParamRef != nil && spec.ParamRef.ParameterNotFoundAction == nil, at.Child("paramRef", "parameterNotFoundAction")),
+		validateParamRef(spec.ParamRef, at.Child("paramRef")),
 		validateMatch(spec.MatchResources, at.Child("matchResources")),
 	)
 	for i, action := range spec.ValidationActions {
@@ -61,6 +61,21 @@ func validateBindingSpec(spec admission.ValidatingAdmissionPolicyBindingSpec, at
 		if slices.Contains(spec.ValidationActions[:i], action) {
 			errs = append(errs, field.Duplicate(actions.Index(i), action))
 		}
+	}
+	return errs
+}
+
+func validateParamRef(ref *admission.ParamRef, at *field.Path) field.ErrorList {
+	if ref == nil {
+		return nil
+	}
+	action := at.Child("parameterNotFoundAction")
+	errs := slices.Concat(
+		requiredIf(ref.ParameterNotFoundAction == nil, action),
+		oneOf(ref.ParameterNotFoundAction, action, admission.AllowAction, admission.DenyAction),
+	)
+	if ref.Name == "" && ref.Selector == nil {
+		errs = append(errs, field.Required(at, "one of name or selector must be specified"))
 	}
 	return errs
 }
