@@ -62,7 +62,7 @@ func (e *EditResult) OuterLinesOf(path string) OuterLines {
 	}
 }
 
-// outerLines is for one version of the file. It scans that for secrets only when a line is asked for.
+// outerLines returns the OuterLines of the file's old or new text. The scan for secrets waits until the first use.
 func (f file) outerLines(text []byte, hidden Hider) OuterLines {
 	parents := yamlblock.Parents(string(text))
 	masked := sync.OnceValue(func() func(int) string { return f.masked(text, hidden) })
