@@ -98,6 +98,6 @@ func hasOnlyHooks(texts []manifest.Text) bool {
 	bySize := slices.SortedFunc(slices.Values(texts), func(a, b manifest.Text) int { return cmp.Compare(len(a.Content), len(b.Content)) })
 	return !slices.ContainsFunc(bySize, func(t manifest.Text) bool {
 		objects, _ := manifest.Objects([]manifest.Text{t}) // The comparison reports an invalid document.
-		return slices.ContainsFunc(objects, func(o manifest.Object) bool { return !o.Hook || syncrules.HasSkipHook(o.Tree) })
+		return slices.ContainsFunc(objects, func(o manifest.Object) bool { return !o.Hook || syncrules.IsSkipped(o.Tree) })
 	})
 }

@@ -45,7 +45,7 @@ func (s *syncing) fateOf(o manifest.Object) Fate {
 		return s.Deletion(o.Tree)
 	}
 	f := s.pruning.FateOf(o.Tree)
-	if o.Hook && !syncrules.HasSkipHook(o.Tree) {
+	if o.Hook && !syncrules.IsSkipped(o.Tree) {
 		f = Fate{Kept: "a hook is not pruned"}
 	}
 	if !f.IsFinal() {

@@ -13,7 +13,7 @@ import (
 // lostData finds the data that is lost although the object stays: the sync creates it again, or scales its claims away.
 func lostData(c change) []Risk {
 	deletion := deletionRisk(c.id, c.before.Tree)
-	if c.before.Hook && c.after.Hook && !syncrules.HasSkipHook(c.after.Tree) {
+	if c.before.Hook && c.after.Hook && !syncrules.IsSkipped(c.after.Tree) {
 		if deletion.Kind == DataLoss && c.id.Kind != dryrun.DefinitionKind && syncrules.RunsInSync(c.after.Tree) {
 			return []Risk{newRisk(DataLoss, "each sync deletes this hook", "if it exists")}
 		}

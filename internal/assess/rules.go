@@ -61,7 +61,7 @@ func (s *syncing) changeOf(e Edit) change {
 // recreation returns why a sync deletes an object that both sides have, or "".
 func recreation(c change) string {
 	switch {
-	case c.id.Kind == dryrun.DefinitionKind, syncrules.HasSkipHook(c.after.Tree), c.before.Hook && c.after.Hook:
+	case c.id.Kind == dryrun.DefinitionKind, syncrules.IsSkipped(c.after.Tree), c.before.Hook && c.after.Hook:
 		return ""
 	case c.after.Hook:
 		return "it becomes a hook"

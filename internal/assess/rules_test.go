@@ -97,6 +97,7 @@ func TestRules(t *testing.T) {
 		"in an app without pruning": {object: claim, edits: edits{note, hook}, policy: "automated: {}", want: []string{"data-loss: it becomes a hook: at the next sync"}},
 		"a claim stays a hook":      {object: strings.Replace(claim, note, hook, 1), edits: edits{"slow", "fast"}, want: []string{"data-loss: each sync deletes this hook: if it exists"}},
 		"a skipped claim stays":     {object: claim, edits: edits{note, "argocd.argoproj.io/hook: Skip"}},
+		"a phase overrides Skip":    {object: claim, edits: edits{note, "argocd.argoproj.io/hook: 'Skip,PreSync'"}, want: []string{"data-loss: it becomes a hook"}},
 
 		"fewer pods":               {object: database, edits: edits{"replicas: 3", "replicas: 2"}, want: []string{scaledAway}},
 		"more pods":                {object: database, edits: edits{"replicas: 3", "replicas: 4"}},

@@ -35,7 +35,7 @@ const (
 func IsHook(tree object) bool {
 	annotations := annotationsOf(tree)
 	if _, found := annotations[argoHook]; found {
-		return !isSkipped(annotations)
+		return !IsSkipped(tree)
 	}
 	hooks, found := annotations[helmHook]
 	return found && hooks != "crd-install" // Helm 2 marked ordinary CRDs with this.
@@ -43,16 +43,18 @@ func IsHook(tree object) bool {
 
 // Applied reports whether a sync applies the object at all. It does not apply a Helm test or a pre-delete hook.
 func Applied(tree object) bool {
-	annotations := annotationsOf(tree)
 	if !IsHook(tree) {
-		return !isSkipped(annotations)
+		return !IsSkipped(tree)
 	}
+	annotations := annotationsOf(tree)
 	return hasAny(annotations[argoHook], argoPhases()...) || hasAny(annotations[helmHook], helmPhases()...)
 }
 
-// isSkipped reports whether the hook Skip counts. Beside a phase, as in "Skip,PreSync", it does not.
-func isSkipped(annotations map[string]string) bool {
-	return hasAny(annotations[argoHook], "Skip") && !hasAny(annotations[argoHook], argoPhases()...)
+// IsSkipped reports whether an object has the hook Skip, with which Argo CD does not apply it. Beside a phase, as in
+// "Skip,PreSync", Skip does not count.
+func IsSkipped(tree object) bool {
+	hooks := annotationsOf(tree)[argoHook]
+	return hasAny(hooks, "Skip") && !hasAny(hooks, argoPhases()...)
 }
 
 // deletes reports whether the object is a hook with the policy. A hook without a name is a new one in each sync.
@@ -86,15 +88,6 @@ func RunsOnDeletion(tree object, version argoversion.Version) bool {
 	}
 	isPreDelete := annotated(tree, argoHook, "PreDelete") || annotated(tree, helmHook, "pre-delete")
 	return isPreDelete && version.Has(argoversion.PreDeleteHooks)
-}
-
-// HasSkipHook reports whether an object has the hook Skip, with which Argo CD does not apply it.
-func HasSkipHook(tree object) bool { return annotated(tree, argoHook, "Skip") }
-
-// IsRecreatedHook reports whether a sync deletes an object and creates it again as a hook.
-func IsRecreatedHook(tree object) bool {
-	annotations := kube.NestedMap(tree, "metadata", "annotations")
-	return (annotations[argoHook] != nil || annotations[helmHook] != nil) && !HasSkipHook(tree)
 }
 
 // RunsInSync reports whether an object is a hook of a sync. Argo CD's own annotation overrides Helm's.

@@ -92,9 +92,9 @@ func (p *Pair) fateInPlace(child *Pair) (Fate, bool) {
 	f := Fate{}
 	waits := !app.Automated() || child.SameSpec()
 	switch {
-	case syncrules.IsRecreatedHook(child.After.Tree):
+	case syncrules.IsHook(child.After.Tree):
 		f.detail = child.After.Name + " is a hook"
-		waits = waits || !syncrules.PolicyOf(app).Prunes || syncrules.IsRecreatedHook(child.Before.Tree)
+		waits = waits || !syncrules.PolicyOf(app).Prunes || syncrules.IsHook(child.Before.Tree)
 	case syncrules.OptionsOf(app).WithLive(child.Before.Tree, child.After.Tree, p.argoCD()).AlwaysRecreates(child.After.Tree):
 		f.detail = child.After.Name + " has " + syncrules.ForceOption + " and " + syncrules.ReplaceOption
 	}

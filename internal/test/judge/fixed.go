@@ -37,6 +37,7 @@ func fixedChanges() []fixed {
 		removeApp    = func(s *scene) { s.app.remove() }
 		replace      = func(s *scene) { s.object.annotations = tree{syncOptions: forceReplace} }
 		hook         = func(s *scene) { s.object.annotations = tree{argoHook: "PreSync"} }
+		hookAndSkip  = func(s *scene) { s.object.annotations = tree{argoHook: "Skip,PreSync"} }
 		editSettings = func(s *scene) { s.configMap.value = "rev-2" }
 		scaleDown    = func(s *scene) { s.object.replicas = 1 }
 		whenDeleted  = func(s *scene) { s.object.whenDeleted = deleteClaims }
@@ -49,6 +50,7 @@ func fixedChanges() []fixed {
 		{"crdappremoved", "remove an app with a CRD", kindCRD, nothing, removeApp, []string{application, configMap}},
 		{"claimremoved", "remove a claim", kindClaim, nothing, remove, []string{claim}},
 		{"claimhook", "make a claim a hook", kindClaim, nothing, hook, []string{claim}},
+		{"claimskiphook", "make a claim a hook that also says Skip", kindClaim, nothing, hookAndSkip, []string{claim}},
 		{"claimreplaced", "give a claim Force and Replace", kindClaim, nothing, replace, []string{claim}},
 		{"claimbystander", "sync an app whose claim has Force and Replace", kindClaim, replace, editSettings, []string{claim}},
 		{"scaleddelete", "scale down with whenScaled: Delete", kindStatefulSet, whenScaled, scaleDown, []string{secondClaim}},
