@@ -182,8 +182,11 @@ func (c change) apply(doc *Document, text string, isWanted func(map[string]any) 
 	*doc = Document{} // free the nodes, which take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
-		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && isWanted(again.Values) &&
-			slices.Equal(commentWords(again, nil), comments) {
+		again, err := Parse(name, []byte(candidate))
+		if err != nil || len(again.Warnings) > warnings {
+			continue
+		}
+		if isWanted(again.Values) && slices.Equal(commentWords(again, nil), comments) {
 			return again, []byte(candidate)
 		}
 	}

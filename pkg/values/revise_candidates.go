@@ -141,6 +141,7 @@ func (r *reviser) replace(parent region) {
 	if own.to >= 0 && collection(r.value) && !staysInline {
 		r.rewrite(parent, own)
 	}
+	lacksValue := n.Kind == yamlv3.ScalarNode && n.Value == "" && n.Style == 0
 	for _, text := range slices.Concat(quotedLike(n, r.value), inline(r.value)) {
 		if was, ok := r.doc.sourceText(n); ok && strings.HasPrefix(rest, was) {
 			r.splice(line, column, column+len(was), text)
@@ -148,7 +149,7 @@ func (r *reviser) replace(parent region) {
 		if strings.HasPrefix(rest, "[]") || strings.HasPrefix(rest, "{}") {
 			r.splice(line, column, column+len("[]"), text)
 		}
-		if n.Kind == yamlv3.ScalarNode && n.Value == "" && n.Style == 0 && own.key != nil { // a key without a value
+		if lacksValue && own.key != nil {
 			if at := strings.IndexByte(r.doc.from(own.key.Line, own.key.Column), ':'); at >= 0 {
 				at += len(r.doc.lines[own.key.Line-1]) - len(r.doc.from(own.key.Line, own.key.Column)) + 1
 				r.splice(own.key.Line-1, at, at, " "+text)

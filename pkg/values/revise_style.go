@@ -63,13 +63,16 @@ func commonest(counts map[int]int) (best int) {
 // verifies that Helm reads it.
 func quotedLike(n *yamlv3.Node, v any) []string {
 	text, isText := v.(string)
+	if !isText {
+		return nil
+	}
 	needsEscapes := strings.ContainsFunc(text, func(r rune) bool { return !printable(r) })
 	switch {
-	case isText && n.Style&yamlv3.DoubleQuotedStyle != 0:
+	case n.Style&yamlv3.DoubleQuotedStyle != 0:
 		return []string{quote(text)}
-	case isText && n.Style&yamlv3.SingleQuotedStyle != 0 && !needsEscapes:
+	case n.Style&yamlv3.SingleQuotedStyle != 0 && !needsEscapes:
 		return []string{"'" + strings.ReplaceAll(text, "'", "''") + "'"}
-	case isText && n.Style == 0 && n.Value != "" && plainWord.MatchString(text):
+	case n.Style == 0 && n.Value != "" && plainWord.MatchString(text):
 		return []string{text}
 	}
 	return nil

@@ -160,7 +160,8 @@ func valueAt(fields map[string]any, at values.Path) any {
 func HasPodSettings(o manifest.Object) bool {
 	isCustom := strings.Contains(o.ID.Group, ".") && !strings.HasSuffix(o.ID.Group, ".k8s.io")
 	declaresApps := o.ID.Group == "argoproj.io" && strings.HasPrefix(o.ID.Kind, "App")
-	return isCustom && !declaresApps && !Is(o.ID) && hasPodField(o.Tree["spec"])
+	isKnown := declaresApps || Is(o.ID)
+	return isCustom && !isKnown && hasPodField(o.Tree["spec"])
 }
 
 func hasPodField(value any) bool {

@@ -50,8 +50,11 @@ func (g *goal) keepsPartsOf(before, line string) spanTest {
 // movesRegistry reports whether an option of a bulk search sets the chart's key for the registry that the image has today. What
 // else that key reaches names the same registry, so it is meant to move too. Bulk.Check guards the other images.
 func (g *goal) movesRegistry(o option) bool {
+	if !g.isInBulk || len(o.steps) != 1 {
+		return false
+	}
 	first := o.steps[0]
-	return g.isInBulk && len(o.steps) == 1 && first.isNamedForRegistry() && isPart(first.probe)
+	return first.isNamedForRegistry() && isPart(first.probe)
 }
 
 // mayLack reports whether an image can do without one of its keys: the registry, the tag or the digest.

@@ -84,8 +84,9 @@ var (
 func checkRest(want keysearch.Want, c merge.Change, before, after map[string]any) error {
 	isAddition, isRemoval := merge.IsAbsent(c.Before), merge.IsAbsent(c.After)
 	for _, other := range merge.Changes(before, after) {
-		loses, gains := !tree.IsEmpty(other.Before), !tree.IsEmpty(other.After)
-		if (isAddition && loses) || (isRemoval && gains) {
+		additionLoses := isAddition && !tree.IsEmpty(other.Before)
+		removalGains := isRemoval && !tree.IsEmpty(other.After)
+		if additionLoses || removalGains {
 			return errOtherFields
 		}
 	}

@@ -174,7 +174,8 @@ func (p place) metadata(name string) string { return kube.NestedString(p.object(
 // isBeside reports whether two manifests or patches can be for the same object.
 func (p place) isBeside(other place) bool {
 	a, b := p.metadata("namespace"), other.metadata("namespace")
-	return p.metadata("name") == other.metadata("name") && (a == "" || b == "" || a == b)
+	mayShareNamespace := a == "" || b == "" || a == b
+	return mayShareNamespace && p.metadata("name") == other.metadata("name")
 }
 
 // below returns the place of a field of a manifest, and reports whether the manifest has the items that lead to it.
