@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -107,7 +107,7 @@ func TestSchemaSize(t *testing.T) {
 		"Large":  {"Helm loads no file that large", draft7 + `"description":"` + strings.Repeat("x", 9<<20) + `"}`, []said{{check.RuleChart, finding.Error, fmt.Sprintf("%d:5", chartLine), "spec.sources[0].path", []string{"values.schema.json", "larger"}}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fixture.AllocatesAtMost(t, 1000)
+			alloc.AtMost(t, 1000)
 			hold(t, tc.reason, tc.want, web("", "k1: {p1: x}\n", "", tc.schema).run(t, check.Options{StrictKeys: true}, check.RuleSchema, check.RuleSchemaUnusable, check.RuleChart))
 		})
 	}

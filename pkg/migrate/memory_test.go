@@ -4,9 +4,9 @@ package migrate_test
 
 import (
 	"os"
-	"runtime"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
@@ -22,9 +22,9 @@ func TestMemory(t *testing.T) {
 	many := r.times(t, n)
 
 	var small, large *migrate.Plan
-	eachOfFew := allocated(func() { small = one.plan(t) }) / uint64(one.apps)
+	eachOfFew := alloc.Bytes(func() { small = one.plan(t) }) / uint64(one.apps)
 	var eachOfMany uint64
-	most := peak(func() { eachOfMany = allocated(func() { large = many.plan(t) }) / uint64(many.apps) })
+	most := peak(func() { eachOfMany = alloc.Bytes(func() { large = many.plan(t) }) / uint64(many.apps) })
 
 	t.Logf("%d Applications: %d MiB at most; allocated: %d KiB for each, %d KiB for each of %d",
 		many.apps, most>>20, eachOfMany>>10, eachOfFew>>10, one.apps)
@@ -37,13 +37,4 @@ func TestMemory(t *testing.T) {
 	if eachOfMany > eachOfFew+eachOfFew/4 {
 		t.Errorf("%d bytes are allocated for each of many and %d for each of few: that does not grow linearly", eachOfMany, eachOfFew)
 	}
-}
-
-// allocated returns how many bytes work allocates.
-func allocated(work func()) uint64 {
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	work()
-	runtime.ReadMemStats(&after)
-	return after.TotalAlloc - before.TotalAlloc
 }

@@ -2,10 +2,10 @@ package origin
 
 import (
 	"fmt"
-	"runtime"
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -24,14 +24,12 @@ func TestAllocationsGrowWithDepth(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		report, err := New(Input{App: inventory.App{Custom: doc}, Detector: detector})
-		runtime.ReadMemStats(&after)
-		if err != nil || len(report.Values) != keys {
-			t.Fatalf("New(...): %v, want %d values", err, keys)
-		}
-		return after.TotalAlloc - before.TotalAlloc
+		return alloc.Bytes(func() {
+			report, err := New(Input{App: inventory.App{Custom: doc}, Detector: detector})
+			if err != nil || len(report.Values) != keys {
+				t.Fatalf("New(...): %v, want %d values", err, keys)
+			}
+		})
 	}
 	allocated(1) // compiles the detector's rules
 	if shallow, deep := allocated(30), allocated(120); deep > 5*shallow {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -50,7 +50,7 @@ func TestComparisonsAreBounded(t *testing.T) {
 		"long enums":         {"a hundred thousand values", longEnum(100_000, "x"), longEnum(100_000, "y"), true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fixture.AllocatesAtMost(t, 4000)
+			alloc.AtMost(t, 4000)
 			a, err := schema.Compile("before", c.before)
 			if err != nil {
 				t.Fatal(err)

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 func TestReportsAreBounded(t *testing.T) {
 	part.LeaveToGate(t)
-	fixture.AllocatesAtMost(t, 2500)
+	alloc.AtMost(t, 2500)
 	s, err := schema.Compile("strict", []byte(`{"additionalProperties":{"type":"integer","pattern":"(a+)+$"},"properties":{"l":{"items":{"anyOf":[
 		{"type":"string","pattern":"^(a+)+$"},{"enum":[`+strings.Repeat(`"`+strings.Repeat("y", 100)+`",`, 999)+`1]}]}}}}`))
 	if err != nil {

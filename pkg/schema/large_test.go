@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
@@ -29,7 +30,7 @@ func wide(draft string, n int) []byte {
 func TestLargeSchemas(t *testing.T) {
 	text := wide("http://json-schema.org/draft-07/schema#", 3000)
 	t.Logf("%d bytes", len(text))
-	fixture.AllocatesAtMost(t, 1500)
+	alloc.AtMost(t, 1500)
 	s, err := schema.Compile("large", text)
 	if err != nil {
 		t.Fatal(err)
@@ -43,7 +44,7 @@ func TestLargeSchemas(t *testing.T) {
 }
 
 func TestLargeLatestDraft(t *testing.T) {
-	fixture.AllocatesAtMost(t, 1000)
+	alloc.AtMost(t, 1000)
 	if _, err := schema.Compile("large", wide("https://json-schema.org/draft/2020-12/schema", 3000)); !errors.Is(err, schema.ErrLimit) {
 		t.Errorf("got %v, want ErrLimit", err)
 	}
@@ -54,7 +55,7 @@ func TestLargeLatestDraft(t *testing.T) {
 
 // TestRecursiveBranches is a schema that asks twice as much for each level of the values.
 func TestRecursiveBranches(t *testing.T) {
-	fixture.AllocatesAtMost(t, 20_000)
+	alloc.AtMost(t, 20_000)
 	s, err := schema.Compile("recursive", []byte(`{"$schema":"http://json-schema.org/draft-07/schema#","definitions":{"n":{"oneOf":[
 		{"properties":{"a":{"$ref":"#/definitions/n"}}},{"properties":{"a":{"$ref":"#/definitions/n"}}}]}},"$ref":"#/definitions/n"}`))
 	if err != nil {

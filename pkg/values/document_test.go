@@ -3,11 +3,12 @@ package values
 import (
 	"encoding/json"
 	"fmt"
-	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 )
 
 func TestDocumentText(t *testing.T) {
@@ -99,13 +100,8 @@ func TestAliasesAreBounded(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			var before, after runtime.MemStats
-			runtime.ReadMemStats(&before)
+			alloc.AtMost(t, 64)
 			_, err := Parse("v", []byte(tc.text))
-			runtime.ReadMemStats(&after)
-			if allocated := (after.TotalAlloc - before.TotalAlloc) >> 20; allocated > 64 {
-				t.Errorf("%s: the refusal allocates %d MiB", tc.reason, allocated)
-			}
 			if err == nil || err.Error() != tc.want {
 				t.Errorf("%s: %v, want %s", tc.reason, err, tc.want)
 			}

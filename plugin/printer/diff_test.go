@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -55,7 +55,7 @@ func TestDiffTextsLarge(t *testing.T) {
 		fmt.Fprintf(&live, "- a%d\n", i)
 		fmt.Fprintf(&repo, "- b%d\n", i)
 	}
-	fixture.AllocatesAtMost(t, 300)
+	alloc.AtMost(t, 300)
 	var out strings.Builder
 	if err := printer.DiffTexts(&out, printer.Style{}, []compare.Text{{Name: "large", Live: live.String(), Repo: repo.String()}}); err != nil {
 		t.Fatal(err)

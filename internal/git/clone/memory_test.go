@@ -4,11 +4,11 @@ package clone
 
 import (
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 )
 
@@ -22,14 +22,12 @@ func TestMemoryBesideLargeFile(t *testing.T) {
 	round := func(when string) {
 		t.Helper()
 		blob := server.Git(t, "rev-parse", "main:env/dump.yaml")
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		f.mustSyncLarge()
-		f.commit("env/a.yaml", when)
-		f.check(f.tryPush(t.Context()))
-		f.mustSyncLarge()
-		runtime.ReadMemStats(&after)
-		allocated := after.TotalAlloc - before.TotalAlloc
+		allocated := alloc.Bytes(func() {
+			f.mustSyncLarge()
+			f.commit("env/a.yaml", when)
+			f.check(f.tryPush(t.Context()))
+			f.mustSyncLarge()
+		})
 		if allocated > size/2 {
 			t.Errorf("%s: allocated %d MiB beside a file of %d MiB", when, allocated>>20, size>>20)
 		}

@@ -1,12 +1,12 @@
 package marker_test
 
 import (
-	"runtime"
 	"strconv"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -40,11 +40,8 @@ func TestConcealCopiesALargeMapOnce(t *testing.T) {
 		fields[id] = append(fields[id], values.Path{}.Key(key))
 	}
 
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	fields.Conceal(id, nil, table)
-	runtime.ReadMemStats(&after)
-	if perEntry := (after.TotalAlloc - before.TotalAlloc) / entries; perEntry > maxBytesPerEntry {
+	allocated := alloc.Bytes(func() { fields.Conceal(id, nil, table) })
+	if perEntry := allocated / entries; perEntry > maxBytesPerEntry {
 		t.Errorf("each entry allocates %d bytes, want at most %d", perEntry, maxBytesPerEntry)
 	}
 }
