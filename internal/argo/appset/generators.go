@@ -73,8 +73,7 @@ func (g *generation) parameters(item any, outer object, depth int) ([]object, er
 	return g.selected(list, selector)
 }
 
-// interpolate expands a matrix's second generator with the parameters of the first. Newer versions leave a value alone
-// that needs other parameters, so that the generator can expand it with its own.
+// interpolate expands a matrix's second generator with the parameters of the first.
 func (g *generation) interpolate(item any, outer object) (any, error) {
 	rest := maps.Clone(kube.NestedMap(item))
 	late := map[[2]string]any{}
@@ -82,7 +81,7 @@ func (g *generation) interpolate(item any, outer object) (any, error) {
 		generator := maps.Clone(kube.NestedMap(item, kind))
 		own := maps.Clone(kube.NestedMap(generator, "values"))
 		for key, value := range own {
-			if text, _ := value.(string); g.lacksParameter(text, outer) && g.version.Has(argoversion.OwnValuesInMatrix) {
+			if text, _ := value.(string); g.expandsLate(text, outer) {
 				late[[2]string{kind, key}] = text
 				own[key] = ""
 				generator["values"] = own
@@ -98,6 +97,15 @@ func (g *generation) interpolate(item any, outer object) (any, error) {
 		kube.NestedMap(expanded, at[0], "values")[at[1]] = text
 	}
 	return expanded, nil
+}
+
+// expandsLate reports whether a matrix leaves one of its second generator's values alone, so that this generator expands
+// it with its own parameters.
+func (g *generation) expandsLate(value string, outer object) bool {
+	if g.version.LacksOuterValuesInMatrix() {
+		return true
+	}
+	return g.lacksParameter(value, outer) && g.version.Has(argoversion.OwnValuesInMatrix)
 }
 
 // run returns the parameters of the one generator in an item. The depth counts the matrices and merges around it.

@@ -103,6 +103,13 @@ func (v Version) Has(f Feature) bool {
 	return has
 }
 
+// LacksOuterValuesInMatrix reports whether the values of a matrix's second generator cannot use the parameters of the first.
+// Only 3.4.0 to 3.4.3 have this fault (argo-cd issue 27827). A repository that uses such values does not work on them, so
+// the fault is never assumed.
+func (v Version) LacksOuterValuesInMatrix() bool {
+	return v.IsKnown() && v.atLeast("3.4") && !v.atLeast("3.4.4")
+}
+
 // IsKnownToHave reports whether a text, such as an image's tag, is a version that has a feature.
 func IsKnownToHave(text string, f Feature) bool {
 	v, err := Parse(text)
