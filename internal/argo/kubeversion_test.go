@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
-// The cases follow Argo CD's GetServerVersion and Helm's ParseKubeVersion at these versions. TestDiff runs 3.2.11.
+// The cases follow Argo CD's GetServerVersion and Helm's ParseKubeVersion at these versions. TestDiff runs the platform's version.
 func TestKubeVersion(t *testing.T) {
 	for argoCD, want := range map[string]string{
 		"v2.14.3": "v1.34.0", "v3.2.11": "v1.34.0", "v3.3.0-rc1": "v1.34", "v3.3.2": "v1.34", "v3.3.3": "v1.34.3", "v3.5.1": "v1.34.3", "": "v1.34.3",

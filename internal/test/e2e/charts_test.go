@@ -7,7 +7,7 @@ import "strings"
 // charts checks that templates get the .Capabilities that Argo CD passes, and that validate warns of a lock file that
 // Argo CD cannot build from. The argument is a Helm repository over plain HTTP that has the chart "service".
 func (f *fleet) charts(repository string) {
-	repo := f.extract("charts.txtar", "moved", "$REPO", "file://"+f.dir+"/moved", "$CHARTS", repository)
+	repo := f.extract("charts.txtar", "moved", "$REPO", "file://"+f.dir+"/moved", "$CHARTS", repository, "$ARGOCD", f.version)
 	f.run("cd moved; git init -q -b main; git add -A; git commit -qm Start")
 	f.Install(f.t, f.read(repo+"/argocd.yaml"))
 	f.Install(f.t, f.read(repo+"/env/manifests/namespaces/argocd/applications/shop-probe.yaml"))
