@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -95,6 +96,7 @@ func (r *remoteRepo) build(t *testing.T, dir string) manifest.Object {
 
 // After set, Kustomize gives the wanted field, all else is as before, and why names the changed line. Or nothing was written.
 func TestSetInGeneratedOverlays(t *testing.T) {
+	part.LeaveToGate(t)
 	const container = "spec.template.spec.containers[name=main]."
 	edits := []struct{ command, argument, field, want string }{
 		{"image", "main=shop:1.70", container + "image", "shop:1.70"},

@@ -14,6 +14,7 @@ import (
 	"github.com/yuin/goldmark/text"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -203,6 +204,7 @@ func TestMarkdownHostile(t *testing.T) {
 
 // TestMarkdownLimit holds that a comment is never longer than GitHub takes, is whole where it ends, and counts what it leaves out.
 func TestMarkdownLimit(t *testing.T) {
+	part.LeaveToGate(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		long := rapid.SampledFrom([]string{"word ", "*_`<&", "日本語", "🙂", "\x00", "e\u0301"})
 		var list []finding.Finding

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -78,6 +79,7 @@ func fieldA(t *testing.T, out random.Output) string {
 
 // Each shape is also held to what the real function returns.
 func TestEachFunctionIsPinnedInItsShape(t *testing.T) {
+	part.LeaveToGate(t)
 	pem := func(kind string) string {
 		return "-----BEGIN " + kind + "-----\n([A-Za-z0-9+/=]{1,64}\n)+-----END " + kind + "-----\n"
 	}
