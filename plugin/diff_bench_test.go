@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -149,7 +150,7 @@ func BenchmarkDiffAllApps(b *testing.B) {
 				}
 				return took.cpu
 			}
-			holdToRatio(b, 0.75, "x-helm", ours, func() (sum time.Duration) {
+			speed.HoldToRatio(b, 0.75, "x-helm", ours, func() (sum time.Duration) {
 				for _, args := range commands {
 					_, cpu := cpuOf(b, filepath.Join(bin, "helm"), args...)
 					sum += cpu
@@ -213,7 +214,7 @@ func BenchmarkDiffOneApp(b *testing.B) {
 			diffIn := func(repo string) func() time.Duration {
 				return func() time.Duration { return diffOneApp(b, repo, charts, major).wall }
 			}
-			holdToRatio(b, 3, "x-10-apps", diffIn(many), diffIn(few))
+			speed.HoldToRatio(b, 3, "x-10-apps", diffIn(many), diffIn(few))
 		})
 	}
 }
@@ -234,7 +235,7 @@ func BenchmarkSetOneApp(b *testing.B) {
 			return took
 		}
 	}
-	holdToRatio(b, 3, "x-10-apps", setIn(many), setIn(few))
+	speed.HoldToRatio(b, 3, "x-10-apps", setIn(many), setIn(few))
 }
 
 // chartOfParts returns a repo whose chart reads many keys that only a value file has. One other line of that is edited.
@@ -276,5 +277,5 @@ func BenchmarkDiffFileInChart(b *testing.B) {
 		repo := chartOfParts(b, valueFile)
 		return func() time.Duration { return diffOneApp(b, repo, b.TempDir(), helm.V3).cpu }
 	}
-	holdToRatio(b, 1.5, "x-outside", diffOf("shop/values-prod.yaml"), diffOf("values-prod.yaml"))
+	speed.HoldToRatio(b, 1.5, "x-outside", diffOf("shop/values-prod.yaml"), diffOf("values-prod.yaml"))
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 // writeKustomizedApps writes the services of testdata/kustomized, each with an Application for each overlay. It returns
@@ -91,7 +92,7 @@ func holdToKustomize(b *testing.B, r *platformRepo, overlays []string, bound flo
 		}
 		return took.cpu
 	}
-	holdToRatio(b, bound, "x-kustomize", ours, func() (sum time.Duration) {
+	speed.HoldToRatio(b, bound, "x-kustomize", ours, func() (sum time.Duration) {
 		for _, dir := range overlays {
 			_, cpu := cpuOf(b, kustomize, "build", dir)
 			sum += cpu
@@ -117,9 +118,9 @@ func BenchmarkSetOverlay(b *testing.B) {
 	}
 	few, overlay := setAmong(10)
 	many, _ := setAmong(200)
-	b.Run("Growth", func(b *testing.B) { holdToRatio(b, 3, "x-10-apps", many, few) })
+	b.Run("Growth", func(b *testing.B) { speed.HoldToRatio(b, 3, "x-10-apps", many, few) })
 	b.Run("Kustomize", func(b *testing.B) {
 		build := cpuTimer(b, "kustomize", "build", overlay)
-		holdToRatio(b, 13.3, "x-kustomize", few, func() time.Duration { return build() + build() })
+		speed.HoldToRatio(b, 13.3, "x-kustomize", few, func() time.Duration { return build() + build() })
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -44,7 +45,7 @@ func BenchmarkOverrides(b *testing.B) {
 		return spentCPU(cmd)
 	}
 	ours := func() time.Duration { return cpu(" overrides: ", "get", "--overrides") }
-	holdToRatio(b, 1, "x-validate", ours, func() time.Duration { return cpu(" apps", "validate") })
+	speed.HoldToRatio(b, 1, "x-validate", ours, func() time.Duration { return cpu(" apps", "validate") })
 }
 
 // addOverrides overrides up to count managed lists and resource quantities of an app, and returns their number.

@@ -13,6 +13,7 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -55,9 +56,9 @@ func generatedRepo(b *testing.B, apps, commits int) gittest.Repo {
 	return repo
 }
 
-// pluginTimer is a wallTimer for the built plugin, whose output must start with a text.
+// pluginTimer is a speed.WallTimer for the built plugin, whose output must start with a text.
 func pluginTimer(b *testing.B, want string, args ...string) func() time.Duration {
-	return wallTimer(func() {
+	return speed.WallTimer(func() {
 		out, err := exec.CommandContext(b.Context(), "../bin/kubectl-apl", args...).CombinedOutput()
 		if err != nil || !bytes.HasPrefix(out, []byte(want)) {
 			b.Fatalf("%v: %v; run make bench\n%.300s", args, err, out)
@@ -72,7 +73,7 @@ func BenchmarkHistory(b *testing.B) {
 	repo := generatedRepo(b, 50, 20_000)
 	id := numberedApp(7)
 	ours := pluginTimer(b, id.String()+": 401 commits", "history", id.Release, "--repo", repo.Dir)
-	holdToRatio(b, 3, "x-git-log", ours, wallTimer(func() {
+	speed.HoldToRatio(b, 3, "x-git-log", ours, speed.WallTimer(func() {
 		repo.Git(b, "log", "-p", "--", layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id))
 	}))
 }
@@ -84,7 +85,7 @@ func BenchmarkGet(b *testing.B) {
 	repo := generatedRepo(b, 1000, 1000)
 	files := strings.Fields(repo.Git(b, "ls-files"))
 	ours := pluginTimer(b, "1000 apps", "get", "--repo", repo.Dir)
-	holdToRatio(b, 2, "x-parsing", ours, wallTimer(func() {
+	speed.HoldToRatio(b, 2, "x-parsing", ours, speed.WallTimer(func() {
 		for _, file := range files {
 			if _, err := chartutil.ReadValuesFile(filepath.Join(repo.Dir, file)); err != nil {
 				b.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -30,7 +31,7 @@ func BenchmarkRecipes(b *testing.B) {
 				inClone(b, r, "git reset -q --hard origin/main") // The command edit commits.
 				return took
 			}
-			holdToRatio(b, 4, "x-helm", ours, func() time.Duration { return helmOnce(b, r, r.charts, []string{file, file}) })
+			speed.HoldToRatio(b, 4, "x-helm", ours, func() time.Duration { return helmOnce(b, r, r.charts, []string{file, file}) })
 		})
 		inClone(b, r, one.commands) // A later recipe takes it back.
 	}
@@ -48,7 +49,7 @@ func BenchmarkSetAllApps(b *testing.B) {
 		}
 		return took
 	}
-	holdToRatio(b, 1.5, "x-helm", ours, func() time.Duration { return 2 * helmOnce(b, r, r.charts, applicationFiles(r)) })
+	speed.HoldToRatio(b, 1.5, "x-helm", ours, func() time.Duration { return 2 * helmOnce(b, r, r.charts, applicationFiles(r)) })
 }
 
 // platformForRecipes returns the recorded platform with its real charts, and the path of the built plugin.

@@ -19,6 +19,7 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/chartserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 // remoteBench is a repository whose apps have their charts on ten Helm repositories and a registry.
@@ -212,7 +213,7 @@ func BenchmarkRemote(b *testing.B) {
 			if tc.rendered == nil {
 				rival = renderAll
 			}
-			holdToRatio(b, tc.bound, "x-helm", ours, rival)
+			speed.HoldToRatio(b, tc.bound, "x-helm", ours, rival)
 			if paths := r.requests(); paths != nil {
 				b.Errorf("the servers got %d requests with a warm cache, such as %s", len(paths), paths[0])
 			}
@@ -224,7 +225,7 @@ func BenchmarkRemote(b *testing.B) {
 			r.cache = b.TempDir()
 			return r.run(b, validateAll, allChecked)
 		}
-		holdToRatio(b, 1, "x-helm", ours, sync.OnceValue(func() time.Duration { return r.helmPull(b) + renderAll() }))
+		speed.HoldToRatio(b, 1, "x-helm", ours, sync.OnceValue(func() time.Duration { return r.helmPull(b) + renderAll() }))
 		r.cache = b.TempDir()
 		peak := peakOf(b, r.args(validateAll)) >> 20
 		b.ReportMetric(float64(peak), "peak-MB")
@@ -245,7 +246,7 @@ func BenchmarkWorkloadsGrowth(b *testing.B) {
 			r.run(b, "get --workloads --fetch", last)
 			return func() time.Duration { return r.run(b, "get --workloads", last) }
 		}
-		holdToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
+		speed.HoldToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
 	})
 	b.Run("ValuesRepo", func(b *testing.B) {
 		charts := b.TempDir()
@@ -255,6 +256,6 @@ func BenchmarkWorkloadsGrowth(b *testing.B) {
 		listOf := func(apps int) func() time.Duration {
 			return cpuTimer(b, "../bin/kubectl-apl", "get", "--workloads", "--repo", generatedRepo(b, apps, 1).Dir, "--charts", charts)
 		}
-		holdToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
+		speed.HoldToRatio(b, 13, "x-40-apps", listOf(400), listOf(40))
 	})
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 // BenchmarkSet compares the CPU time of set resources, in the repo of a real platform, with values --set for the key that it
@@ -32,7 +34,7 @@ func BenchmarkSet(b *testing.B) {
 				return took
 			}
 			withKey := slices.Concat([]string{"values", app, "--set", known}, inRepo)
-			holdToRatio(b, 2, "x-values", ours, cpuTimer(b, "../bin/kubectl-apl", withKey...))
+			speed.HoldToRatio(b, 2, "x-values", ours, cpuTimer(b, "../bin/kubectl-apl", withKey...))
 			peak := peakOf(b, set) >> 20
 			b.ReportMetric(float64(peak), "peak-MB")
 			if peak >= 500 {

@@ -7,11 +7,13 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 //bench:bound
 func BenchmarkStartUp(b *testing.B) {
-	holdToRatio(b, 1.4, "x-kubectl", cpuTimer(b, "../bin/kubectl-apl", "version"), cpuTimer(b, os.Getenv("KUBECTL"), "version", "--client"))
+	speed.HoldToRatio(b, 1.4, "x-kubectl", cpuTimer(b, "../bin/kubectl-apl", "version"), cpuTimer(b, os.Getenv("KUBECTL"), "version", "--client"))
 }
 
 // largeValues returns the arguments of values for an app whose custom file has that size.
@@ -46,5 +48,5 @@ func TestValuesRefusesAFileOverItsLimit(t *testing.T) {
 func BenchmarkValuesGrowth(b *testing.B) {
 	small, large := largeValues(b, 1e6), largeValues(b, 1e7)
 	const bound = 16 // A large heap misses the CPU's caches. Quadratic growth would give 100.
-	holdToRatio(b, bound, "x-1MB", cpuTimer(b, "kubectl-apl", large...), cpuTimer(b, "kubectl-apl", small...))
+	speed.HoldToRatio(b, bound, "x-1MB", cpuTimer(b, "kubectl-apl", large...), cpuTimer(b, "kubectl-apl", small...))
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -55,7 +56,7 @@ func againstHelmOnce(b *testing.B, r *platformRepo, bound float64, check func(ou
 		check(out)
 		return took
 	}
-	holdToRatio(b, bound, "x-helm", ours, func() time.Duration { return helmOnce(b, r, charts, applicationFiles(r)) })
+	speed.HoldToRatio(b, bound, "x-helm", ours, func() time.Duration { return helmOnce(b, r, charts, applicationFiles(r)) })
 }
 
 // rendersApps returns a check that validate has judged the objects of a number of apps.
@@ -98,4 +99,12 @@ func BenchmarkValuesSearch(b *testing.B) {
 			b.Fatalf("want more keys than the %d apps, got %d and %v: %v", apps, len(list.Keys), list.Findings, err)
 		}
 	}, "values", "--search", "replica")
+}
+
+// cpuTimer returns a function that runs a program, and returns its CPU time.
+func cpuTimer(b *testing.B, program string, args ...string) func() time.Duration {
+	return func() time.Duration {
+		_, took := cpuOf(b, program, args...)
+		return took
+	}
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 // BenchmarkValuesSet compares the CPU time of values --set, in the repo of a real platform, with two runs of helm template
@@ -32,7 +34,7 @@ func BenchmarkValuesSet(b *testing.B) {
 				}
 				return took
 			}
-			holdToRatio(b, 2, "x-helm", ours, func() time.Duration {
+			speed.HoldToRatio(b, 2, "x-helm", ours, func() time.Duration {
 				_, before := cpuOf(b, helm, args...)
 				_, after := cpuOf(b, helm, slices.Concat(args, []string{"--set", edit})...)
 				return before + after

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	vegeta "github.com/tsenart/vegeta/v12/lib"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 // The rivals are servers of the same build, and the same but for the reviewer: one allows all, one reads the values with Helm's parser and allows.
@@ -40,7 +42,7 @@ func BenchmarkLoad(b *testing.B) {
 			rivalRates = append(rivalRates, rival.attack(b, promisedSize, 0, 2*time.Second).Throughput)
 			ourRates = append(ourRates, ours.attack(b, promisedSize, 0, 2*time.Second).Throughput)
 		}
-		rate := max(int(median(ourRates)/4), 1)
+		rate := max(int(speed.Median(ourRates)/4), 1)
 		turn := time.Duration(requests/rounds+1) * time.Second / time.Duration(rate)
 		var ourAnswers, rivalAnswers vegeta.Metrics
 		for min(ourAnswers.Requests, rivalAnswers.Requests) < requests {
@@ -48,7 +50,7 @@ func BenchmarkLoad(b *testing.B) {
 			ours.attackInto(b, &ourAnswers, promisedSize, rate, turn)
 		}
 		latency := float64(ourAnswers.Latencies.P99) / float64(rivalAnswers.Latencies.P99)
-		share := median(ourRates) / median(rivalRates)
+		share := speed.Median(ourRates) / speed.Median(rivalRates)
 		b.ReportMetric(float64(rate), "requests/s")
 		b.ReportMetric(latency, "x-p99")
 		b.ReportMetric(share, "x-throughput")
@@ -95,17 +97,12 @@ func compareLoad(b *testing.B, servers map[string]*loadServer, size, rate int) {
 		}
 	}
 	for _, name := range []string{serveAllow, serveParse, serveOurs} {
-		b.ReportMetric(median(p50[name]), name+"-p50-ms")
-		b.ReportMetric(median(p99[name]), name+"-p99-ms")
-		b.ReportMetric(median(throughput[name]), name+"-per-s")
+		b.ReportMetric(speed.Median(p50[name]), name+"-p50-ms")
+		b.ReportMetric(speed.Median(p99[name]), name+"-p99-ms")
+		b.ReportMetric(speed.Median(throughput[name]), name+"-per-s")
 	}
-	b.ReportMetric(median(p99[serveOurs])/median(p99[serveParse]), "x-p99")
-	b.ReportMetric(median(throughput[serveOurs])/median(throughput[serveParse]), "x-throughput")
-}
-
-func median(list []float64) float64 {
-	slices.Sort(list)
-	return list[len(list)/2]
+	b.ReportMetric(speed.Median(p99[serveOurs])/speed.Median(p99[serveParse]), "x-p99")
+	b.ReportMetric(speed.Median(throughput[serveOurs])/speed.Median(throughput[serveParse]), "x-throughput")
 }
 
 // attack sends reviews for a while, with a rate of 0 as fast as 64 clients can. Every answer has to allow, or with large values to say that there are more

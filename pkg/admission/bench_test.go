@@ -3,13 +3,13 @@ package admission
 import (
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -62,14 +62,8 @@ func benchmark(b *testing.B, v Values) {
 		own = append(own, time.Since(parsed))
 		floor = append(floor, parsed.Sub(began))
 	}
-	b.ReportMetric(float64(median(own))/float64(median(floor)), "x-floor")
-	b.ReportMetric(float64(median(own).Microseconds()), "median-µs")
-}
-
-// median is not moved by what else the machine does.
-func median(list []time.Duration) time.Duration {
-	slices.Sort(list)
-	return list[len(list)/2]
+	b.ReportMetric(float64(speed.Median(own))/float64(speed.Median(floor)), "x-floor")
+	b.ReportMetric(float64(speed.Median(own).Microseconds()), "median-µs")
 }
 
 // vendorValues are values of about size bytes as vendors shape them, indented.

@@ -6,11 +6,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
 // check makes the user's edits of a base on the platform's value. want is the result, or the cause of the first conflict.
@@ -194,26 +196,21 @@ func BenchmarkMerge(b *testing.B) {
 		}
 		return items
 	}
-	timer := func(size int) func() float64 {
+	timer := func(size int) func() time.Duration {
 		base, user, platform := version(size, 0, ""), version(size, 7, "user"), version(size, 5, "platform")
-		return func() float64 {
-			start := b.Elapsed()
+		return speed.WallTimer(func() {
 			if _, conflicts := merge.Apply(merge.Diff(base, user), platform); len(conflicts) > 0 {
 				b.Fatal(conflicts[0])
 			}
-			return (b.Elapsed() - start).Seconds()
-		}
+		})
 	}
-	timeSmall, timeLarge := timer(1_000), timer(10_000)
-	var small, large float64
-	for b.Loop() {
+	timeSmall := timer(1_000)
+	// A single small merge often ends before the garbage collector runs, so it would not pay for its garbage.
+	meanOfSmall := func() (mean time.Duration) {
 		for range 10 {
-			small += timeSmall() / 10
+			mean += timeSmall() / 10
 		}
-		large += timeLarge()
+		return mean
 	}
-	b.ReportMetric(large/small, "x-tenth")
-	if large/small > 12 {
-		b.Errorf("ten times the items take %.1f times as long, want at most 12", large/small)
-	}
+	speed.HoldToRatio(b, 12, "x-tenth", timer(10_000), meanOfSmall)
 }
