@@ -50,6 +50,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 	digest := "@sha256:" + strings.Repeat("1a", 32)
 	plain := teamApplication("shop", folderSource("shop"))
 	inline := teamApplication("shop", folderSource("shop, helm: {valuesObject: {replicas: 2}}"))
+	sharedKey := settings + "---\n" + shopDeployment("other", "image: a\nargs: [{{ .Values.level }}]")
 	updated := func(image string) files {
 		return files{"apps/shop.yaml": strings.Replace(plain, "\nspec:", "\n  annotations: {argocd-image-updater.argoproj.io/image-list: 'a="+image+"'}\nspec:", 1)}
 	}
@@ -78,6 +79,11 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		"that of two workloads": {
 			files{more: settings + "---\n" + shopDeployment("other", "image: a\nenvFrom: [configMapRef: {name: settings}]")},
 			"set env deployment/web LEVEL=debug", `^OK.*configmap/settings, which others read too.*\+ env`, "",
+		},
+		"a key that two workloads share": {files{more: sharedKey}, "set env deployment/web LEVEL=debug", `^OK.*\+ env`, ""},
+		"a shared key, and none for env": {
+			files{more: sharedKey, "shop/templates/web.yaml": shopDeployment("web", "image: a\nenvFrom: [configMapRef: {name: settings}]")},
+			"set env deployment/web LEVEL=debug", `^Warning: .*\+ level: debug`, "variables-await-restart",
 		},
 		"a custom resource": {
 			files{more: "{apiVersion: a.io/v1, kind: Kafka, metadata: {name: bus}, spec: {broker: {replicas: 1}}}"}, "set replicas shop 8", "^OK.*pod settings: kafka/bus", "",

@@ -15,23 +15,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// changeRequest is the input of changeObjects. Its EditRequest has no edits.
+// changeRequest has the options of changeObjects. Its EditRequest has no edits.
 type changeRequest struct {
 	overrides.EditRequest
-	wanted []wantedObject
 	// missed holds what is known to be missed before the search.
 	missed []overrides.MissedField
 	// keepGoing changes the other objects if some cannot be changed.
 	keepGoing bool
 }
 
-// changeObjects finds the edits that give objects their wanted fields, and checks and previews the edits. If an app refuses
-// its edit and request.keepGoing is set, it tries again without that app.
-func changeObjects(ctx context.Context, repo overrides.Repo, request changeRequest) (*overrides.Edits, error) {
-	apps, err := searchApps(ctx, request.wanted)
+// changeObjects finds the edits that give objects their wanted fields, and checks and previews the edits.
+func changeObjects(ctx context.Context, repo overrides.Repo, wanted []wantedObject, request changeRequest) (*overrides.Edits, error) {
+	apps, err := searchApps(ctx, wanted)
 	if err != nil {
 		return nil, err
 	}
+	return changeApps(ctx, repo, apps, request)
+}
+
+// changeApps is the part of changeObjects after the search. If an app refuses its edit and request.keepGoing is set, it tries
+// again without that app.
+func changeApps(ctx context.Context, repo overrides.Repo, apps []*appChange, request changeRequest) (*overrides.Edits, error) {
 	for {
 		edits, err := editFound(ctx, repo, apps, request)
 		if err != nil {

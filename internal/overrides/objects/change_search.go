@@ -31,6 +31,9 @@ type appChange struct {
 // mayChange reports whether the app has something to edit.
 func (a *appChange) mayChange() bool { return len(a.reached)+len(a.atMirrors) > 0 }
 
+// isInexact reports whether the app's edits miss a wanted field, or change further objects.
+func (a *appChange) isInexact() bool { return len(a.outcome.Missed) > 0 || len(a.outcome.Others) > 0 }
+
 // searchApps finds the edits for some wanted objects, app by app.
 func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error) {
 	var apps []*appChange

@@ -41,7 +41,7 @@ func DraftObject(ctx context.Context, repo overrides.Repo, namespace, name strin
 		for _, other := range current[1:] {
 			wanted = append(wanted, other.changedLike(first))
 		}
-		return changeObjects(ctx, repo, changeRequest{EditRequest: request, wanted: wanted})
+		return changeObjects(ctx, repo, wanted, changeRequest{EditRequest: request})
 	}
 	draft := &overrides.Draft{Files: opened[0].app.UserFiles(), Object: opened[0].Name(), Text: text, Check: check}
 	for _, t := range opened {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -77,30 +78,36 @@ func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrid
 // changeWorkloads calls changeObjects. A variable from envFrom is changed in its ConfigMap, unless that fails or changes further
 // workloads, and the container can list the variable instead.
 func changeWorkloads(ctx context.Context, repo overrides.Repo, request SetRequest, wanted []wantedObject, missed []overrides.MissedField) (*overrides.Edits, error) {
-	change := func(wanted []wantedObject) (*overrides.Edits, error) {
-		return changeObjects(ctx, repo, changeRequest{EditRequest: request.EditRequest, wanted: wanted, missed: missed, keepGoing: request.KeepGoing})
-	}
+	change := changeRequest{EditRequest: request.EditRequest, missed: missed, keepGoing: request.KeepGoing}
 	var inContainers []wantedObject
 	for _, w := range wanted {
 		inContainers = append(inContainers, refuseInheritedRemoval(request.Change, w))
 	}
 	atSources := inConfigMaps(request.Change, wanted)
 	if atSources == nil {
-		return change(inContainers)
+		return changeObjects(ctx, repo, inContainers, change)
 	}
-	first, err := change(atSources)
+	apps, err := searchApps(ctx, atSources)
 	if err != nil {
 		return nil, err
 	}
-	isWhole := !first.Refused() && len(first.Objects.Missed) == len(missed)
-	if isWhole && first.Objects.Others == nil {
-		return first, nil
+
+	// A preview costs more than a search, so an inexact edit gets one only if the containers cannot take the variable.
+	changeConfigMaps := sync.OnceValues(func() (*overrides.Edits, error) { return changeApps(ctx, repo, apps, change) })
+	if !slices.ContainsFunc(apps, (*appChange).isInexact) {
+		edits, err := changeConfigMaps()
+		if err != nil {
+			return nil, err
+		}
+		if !edits.Refused() && len(edits.Objects.Missed) == len(missed) {
+			return edits, nil
+		}
 	}
-	second, err := change(inContainers)
-	if err == nil && second.Refused() {
-		return first, nil
+	edits, err := changeObjects(ctx, repo, inContainers, change)
+	if err == nil && edits.Refused() {
+		return changeConfigMaps()
 	}
-	return second, err
+	return edits, err
 }
 
 // unknownKinds returns the custom resources with pod settings that the names of apps do not stand for.
