@@ -95,19 +95,13 @@ func problemsOf(edits []assess.Edit) (problems []Problem) {
 // vary returns the problems that the app has after the same edit of both its states. It judges only the objects that
 // can have one of the traced problems, because each custom resource needs its CRD.
 func (r *run) vary(ctx context.Context, traced []Problem, edit func(*App)) ([]Problem, error) {
-	again := func(a App) (out rendered, err error) {
-		edit(&a)
-		out.App = a
-		out.side, err = a.Pinned(ctx)
-		return out, err
-	}
-	after, err := again(r.after.App)
+	after, err := r.renderEdited(ctx, r.after.App, edit)
 	if err != nil {
 		return nil, err
 	}
 	var before *rendered
 	if r.before != nil {
-		earlier, err := again(r.before.App)
+		earlier, err := r.renderEdited(ctx, r.before.App, edit)
 		if err != nil {
 			return nil, err
 		}
@@ -121,6 +115,20 @@ func (r *run) vary(ctx context.Context, traced []Problem, edit func(*App)) ([]Pr
 	change := changeOf(before, after)
 	change.Skips = func(e assess.Edit) bool { return !kinds[e.ID.Kind] && !templates[e.Source] }
 	return problemsOf(r.judge.Edits(ctx, change)), ctx.Err()
+}
+
+// renderEdited returns the output of an app after an edit. Many edits lead to a state that the run has rendered already: a key
+// that the change adds is not in the earlier state, and without it the later state is the earlier one.
+func (r *run) renderEdited(ctx context.Context, a App, edit func(*App)) (rendered, error) {
+	edit(&a)
+	for _, known := range []*rendered{r.before, &r.after} {
+		isOwnRender := known != nil && known.Output == nil // A caller may have left documents out.
+		if isOwnRender && sameInput(known.App, a) {
+			return rendered{a, known.side}, nil
+		}
+	}
+	side, err := a.Pinned(ctx)
+	return rendered{a, side}, err
 }
 
 // definitionsFor finds the CRDs in an app's output, and asks those of the checker only for a kind that has none there.
