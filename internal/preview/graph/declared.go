@@ -41,6 +41,10 @@ type Declaration struct {
 	syntax error
 	// Locate returns the line of a field of the Application. It is nil if the Application is generated.
 	Locate func(values.Path) int
+
+	// These two belong to the method details.
+	findingDetails sync.Once
+	foundDetails   *appDetails
 }
 
 // isSet reports whether the declaration is an ApplicationSet.

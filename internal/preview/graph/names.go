@@ -122,15 +122,10 @@ func UseLongNames(pairs []*Pair) {
 
 func (p *Pair) shortName() string {
 	n := p.Node()
-	n.naming.Do(func() { n.shortName = n.nameInReports() })
-	return n.shortName
-}
-
-func (d *Declaration) nameInReports() string {
-	if id, isMoved := d.movedID(); isMoved {
+	if id, isMoved := n.movedID(); isMoved {
 		return id.String()
 	}
-	return d.Name
+	return n.Name
 }
 
 // movedID returns the ID of an app of the platform that has moved to git, and reports whether the declaration is of one.
@@ -138,8 +133,8 @@ func (d *Declaration) movedID() (app.ID, bool) {
 	if d.App == nil || d.Guessed {
 		return app.ID{}, false
 	}
-	form, isMoved := d.App.InNewForm()
-	return form.ID, isMoved
+	details := d.details()
+	return details.form.ID, details.isMoved
 }
 
 // ListedNames returns the names of a whole Application or set that a pattern is tried on.

@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -46,10 +45,6 @@ type Node struct {
 	depth     int
 	// finder is the first owner among whose objects the node was found, or nil.
 	finder *Node
-
-	naming sync.Once
-	// shortName is set by Pair.shortName, on first use.
-	shortName string
 
 	loading, loadingSources sync.Once
 	// The fields below are set by load.
@@ -138,7 +133,8 @@ func (n *Node) load(ctx context.Context) {
 
 // loadSources reads the files of an Application's sources.
 func (n *Node) loadSources(ctx context.Context) {
-	sources, err := render.Sources(n.App)
+	details := n.details()
+	err := details.specErr
 	if err != nil && n.depth == 0 && changeset.IsInKustomization(n.Side.Tree, n.File) {
 		err = render.Unsupported("the Application is not complete, so it may be a Kustomize patch")
 	}
@@ -146,10 +142,9 @@ func (n *Node) loadSources(ctx context.Context) {
 		n.Broken = err
 		return
 	}
-	identity := n.identity()
-	for _, s := range sources {
+	for _, s := range details.sources {
 		in := n.loadInput(ctx, s)
-		in.Key = fmt.Sprintln(identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.Reads.Content(), in.Err)
+		in.Key = fmt.Sprintln(details.identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.Reads.Content(), in.Err)
 		n.Inputs = append(n.Inputs, in)
 		n.Assumptions = append(n.Assumptions, assumptionsOf(in.Source)...)
 	}
@@ -175,18 +170,6 @@ func (n *Node) loadApp(ctx context.Context) {
 		return
 	}
 	n.findChildren(ctx)
-}
-
-// identity returns what the sources of an app depend on, apart from their own fields and files.
-func (n *Node) identity() string {
-	identity := []any{n.Name, n.Destination()}
-	sources, _, _ := n.App.Sources() // The caller has checked them.
-	for _, s := range sources {
-		if s.Ref != "" {
-			identity = append(identity, s.Ref, s.RepoURL, s.TargetRevision)
-		}
-	}
-	return phrase.JSON(identity)
 }
 
 func sameInputs(a, b *Node) bool {

@@ -165,17 +165,19 @@ func match(before, after []*Node, keys ...func(*Node) string) (pairs []*Pair) {
 		}
 		open := map[string][]*Node{}
 		for _, n := range before {
-			open[key(n)] = append(open[key(n)], n)
+			id := key(n)
+			open[id] = append(open[id], n)
 		}
 		taken := map[*Node]bool{}
 		after = slices.DeleteFunc(after, func(n *Node) bool {
-			same := open[key(n)]
+			id := key(n)
+			same := open[id]
 			if len(same) == 0 {
 				return false
 			}
 			pairs = append(pairs, &Pair{Before: same[0], After: n})
 			taken[same[0]] = true
-			open[key(n)] = same[1:]
+			open[id] = same[1:]
 			return true
 		})
 		before = slices.DeleteFunc(before, func(n *Node) bool { return taken[n] })

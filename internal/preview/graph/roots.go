@@ -158,7 +158,7 @@ func Expand(ctx context.Context, level []*Node) {
 			seen[n] = true
 			fresh = append(fresh, n)
 			if n.App != nil {
-				n.Side.trust(n.App.RepoURLs()...)
+				n.Side.trust(n.details().repoURLs...)
 			}
 			if url := kube.NestedString(n.Tree, "spec", "sourceHydrator", "drySource", "repoURL"); url != "" {
 				n.Side.trust(url)

@@ -118,7 +118,7 @@ func (x *index) prunesProject(p *graph.Pair, name string) *assess.Risk {
 // notPermitted finds what an app's project refuses in the work tree, and did not in the base.
 func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Problem) {
 	name := p.After.App.Project()
-	isMoved := p.Before.Destination() == nil || placeInProject(p.Before.App) != placeInProject(p.After.App)
+	isMoved := p.Before.Destination() == nil || !samePlaceInProject(p.Before.App, p.After.App)
 	objects := x.added(p)
 	if p.After.Guessed || (!isMoved && !x.changedProjects()[name] && objects == nil) {
 		return nil
@@ -155,6 +155,11 @@ func mayRefuseMore(earlier, now []definedProject) bool {
 	return slices.ContainsFunc(earlier, func(old definedProject) bool {
 		return !slices.ContainsFunc(now, func(present definedProject) bool { return !present.MayRefuseMore(old.Project) })
 	})
+}
+
+// samePlaceInProject reports whether a project judges two Applications alike. Both sides share one whose file has not changed.
+func samePlaceInProject(a, b *argocd.Application) bool {
+	return a == b || placeInProject(a) == placeInProject(b)
 }
 
 // placeInProject returns all that a project checks of an Application's spec.
