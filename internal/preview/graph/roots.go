@@ -97,7 +97,7 @@ func (s *Side) folderApps(inFiles []*Node) (apps []*Declaration) {
 		if n.App == nil || !strings.HasPrefix(n.File, layout.ManifestsDir+"/") {
 			continue
 		}
-		if _, moved := n.App.InNewForm(); moved {
+		if n.details().isMoved {
 			url, revision, _ = n.App.ValuesSource()
 			s.Graph.Repo.Alias(url)
 		}
