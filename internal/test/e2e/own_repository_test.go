@@ -42,35 +42,33 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 	} {
 		want[name] = deployed{Replicas: replicas, CPU: "200m", Image: "web:1", Generation: 1}
 	}
-	f.eventually(func() error { return f.hasDeployments(want) })
+	f.awaitLastCommit(want)
 
 	const inline = "apps/apps.yaml"
 	edits := []struct{ app, file, removal string }{
-		{"by-ref", "values/by-ref.yaml", "OK"}, {"north", "values/north.yaml", "OK"}, {"text", inline, "OK"}, {"parameter", inline, "OK"}, {"bare", inline, "OK"},
+		{"north", "values/north.yaml", "OK"}, {"text", inline, "OK"}, {"parameter", inline, "OK"}, {"bare", inline, "OK"},
 		{"wrapper", "charts/wrapper/values.yaml", "Warning: a removal does not hold under Helm 4"},
 		{"object", inline, map[bool]string{false: "Refused", true: "OK"}[isServerSide]},
+		// No commit may follow this edit until it has arrived. Argo CD resolves each of the app's two sources by itself. With
+		// a push in between, it tries to sync two commits of one repo, and retries that for five minutes.
+		{"by-ref", "values/by-ref.yaml", "OK"},
 	}
 	for _, edit := range edits {
 		f.pushEdit("resources deployment/"+edit.app+" --limits=cpu=0", edit.removal, edit.file)
-		if edit.removal != "Refused" {
-			want[edit.app] = want[edit.app].after(func(d *deployed) { d.CPU = "" })
-		}
 		for _, helm := range []string{"3", "4"} {
 			holds := edit.removal == "OK" || (edit.app == "wrapper" && helm == "3")
 			if stays := strings.Contains(f.run("cd deploy; kubectl-apl render "+edit.app+" --helm "+helm), "200m"); stays == holds {
 				t.Errorf("%s has its limit under Helm %s: %t", edit.app, helm, stays)
 			}
 		}
+		if edit.removal == "Refused" { // The refusal is right: this null changes nothing.
+			f.run(`cd deploy; sed -i 's/^      valuesObject:/&\n        limits: {cpu: null}/' apps/apps.yaml; git commit -qam Null; git push -q`)
+			continue
+		}
+		want[edit.app] = want[edit.app].after(func(d *deployed) { d.CPU = "" })
 	}
-	if !isServerSide { // The refusal is right: this null changes nothing.
-		f.run(`cd deploy; sed -i 's/^      valuesObject:/&\n        limits: {cpu: null}/' apps/apps.yaml; git commit -qam Null; git push -q`)
-	}
-	f.eventually(func() error { return f.hasDeployments(want) })
+	f.awaitLastCommit(want)
 
-	for _, edit := range edits {
-		f.pushEdit("replicas deployment/"+edit.app+" 7", "OK", edit.file)
-		want[edit.app] = want[edit.app].after(func(d *deployed) { d.Replicas = "7" })
-	}
 	// These apps have no chart.
 	f.pushEdit("resources deployment/plain --limits=cpu=0", "OK", "plain/web.yaml")
 	want["plain"] = want["plain"].after(func(d *deployed) { d.CPU = "" })
@@ -79,12 +77,22 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 	f.pushEdit("image deployment/tagged-web web=web:1.10", "OK", "tagged/kustomization.yaml")
 	want["tagged-web"] = want["tagged-web"].after(func(d *deployed) { d.Image = "web:1.10" })
 
-	// Once each app has compared the last commit, none has a change left to apply.
+	for _, edit := range edits {
+		f.pushEdit("replicas deployment/"+edit.app+" 7", "OK", edit.file)
+		want[edit.app] = want[edit.app].after(func(d *deployed) { d.Replicas = "7" })
+	}
+	f.awaitLastCommit(want)
+}
+
+// awaitLastCommit waits until the wanted Deployments exist and each app is in sync with the last commit of deploy.git. No
+// app then has a change left to apply.
+func (f *fleet) awaitLastCommit(want map[string]deployed) {
+	f.t.Helper()
 	last := strings.TrimSpace(f.run("git -C deploy.git rev-parse main"))
 	f.eventually(func() error {
 		for _, app := range f.list() {
 			if sync := field(&app, "status", "sync"); !strings.Contains(sync, last) || !strings.Contains(sync, "status:Synced") {
-				return fmt.Errorf("%s: %s", app.GetName(), sync)
+				return fmt.Errorf("%s: %s; last sync: %s", app.GetName(), sync, field(&app, "status", "operationState", "message"))
 			}
 		}
 		return f.hasDeployments(want)
