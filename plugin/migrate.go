@@ -88,7 +88,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	o.objects.add(f)
 	f.addPush()
 	f.addWait()
-	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "with --push, first keep the root app of an old Argo CD from stalling")
+	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "before --push, keep the root app of an old Argo CD from stalling")
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(append(printer.Formats(), "html", "markdown")...)
@@ -127,7 +127,15 @@ func (o *migrateOptions) complete(apps []string) error {
 	}
 	return cmp.Or(o.onlyWith("artifacts", "hold"), o.objects.validate(), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("push", "no-commit", "allow-detached"), o.onlyWith("all", "rendered", "crds", "protect"),
-		o.onlyWith("push", "fix-root-app"), o.excludes("fix-root-app", "filename"), o.completeBackup(), o.checkWait())
+		o.checkFixRootApp(), o.completeBackup(), o.checkWait())
+}
+
+// checkFixRootApp checks the flags that --fix-root-app needs. A dry run needs no push, and can read a recording.
+func (o *migrateOptions) checkFixRootApp() error {
+	if o.dry() && !o.push {
+		return nil
+	}
+	return cmp.Or(o.onlyWith("push", "fix-root-app"), o.excludes("fix-root-app", "filename"))
 }
 
 // completeBackup parses --backup. An empty value disables the backup.
@@ -286,8 +294,9 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 	if hasUnpushedArtifacts {
 		ending.next = o.holdStep()
 	}
-	rootAppCanStall := result.OffersFix // --fix-root-app would prevent that
-	if rootAppCanStall && plan.Artifacts == nil {
+	// The next step needs --fix-root-app if that would prevent a stall, and --push if the dry run had only the former.
+	needsFixAndPush := result.OffersFix || (o.fixRootApp && !o.push)
+	if needsFixAndPush && plan.Artifacts == nil {
 		ending.next = cmp.Or(o.stepWithFix(result.Written), ending.next)
 	}
 	if reasonsForGitBinary := plan.Git; len(reasonsForGitBinary) > 0 {

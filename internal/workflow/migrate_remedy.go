@@ -30,7 +30,7 @@ const (
 	remedyOption     = "ignoreResourceStatusField: none"
 )
 
-var errNeedsCluster = errors.New("it needs the cluster; leave out -f")
+var errNeedsCluster = errors.New("it needs the cluster, or a recording for a dry run; leave out -f")
 
 // remedy is the planned way to get remedyOption into argocd-cm.
 type remedy struct {

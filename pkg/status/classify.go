@@ -152,7 +152,7 @@ func (r *reporter) report(ids []app.ID) *Report {
 }
 
 // needsAction reports whether a finding about the platform counts as waiting. If apps were named, only a failing
-// operator does, or a finding about the controller if one of them depends on it.
+// operator does, or a finding about the controller or the root app if one of them depends on it.
 func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 	switch f.Rule {
 	case ruleControllerStopped, ruleControllerFailing, ruleControllerSuspended:
@@ -161,8 +161,11 @@ func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 		return f.Severity != finding.Info && anyMoved
 	case ruleOperatorFailing: // No app gets what the settings say.
 		return true
+	case ruleRootFailing:
+		return r.wanted == nil || anyMoved
 	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.
-		return r.wanted == nil && r.root != nil && r.root.Reported().Sync == "Unknown"
+		hasStalled := r.rootFailure != nil && r.rootFailure.Stalled != nil
+		return hasStalled && (r.wanted == nil || anyMoved)
 	case githost.Rule: // Someone may have chosen that risk.
 		return false
 	}

@@ -1,18 +1,17 @@
 package status
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// findings returns the findings about the platform: the controller, the operator, a root app that can stall, and skipped checks.
+// findings returns the findings about the platform: the controller, the operator, the root app, and skipped checks.
 func (r *reporter) findings() []finding.Finding {
 	out := append([]finding.Finding{}, r.controllerFindings()...)
 	out = append(out, r.pausedFindings()...)
 	out = append(out, r.roundFindings()...)
-	out = append(out, r.stallFindings()...)
+	out = append(out, r.rootFindings()...)
 	if o := operator.Check(r.in.Operator); o.Unknown != "" {
 		out = append(out, finding.Finding{Rule: RuleOperator, Severity: finding.Info, Message: o.Message("")})
 	}
@@ -23,13 +22,17 @@ func (r *reporter) findings() []finding.Finding {
 	return out
 }
 
-// stallFindings returns the stall that the root app shows, on any version of Argo CD, and the warning that it can stall.
-func (r *reporter) stallFindings() (out []finding.Finding) {
-	if stall, isStalled := arrival.StallOf(r.root); isStalled {
-		out = append(out, finding.Finding{
-			Rule: preflight.RuleRootStalls, Severity: finding.Warning,
-			Message: "root app " + r.in.RootApp + " " + stall.Cause(), Next: stall.Command() + r.in.ClusterFlags,
-		})
+// rootFindings returns the failure of the root app, on any version of Argo CD, and the warning that it can stall.
+func (r *reporter) rootFindings() (out []finding.Finding) {
+	if failure := r.rootFailure; failure != nil {
+		found := finding.Finding{
+			Rule: ruleRootFailing, Severity: finding.Warning,
+			Message: "root app " + r.in.RootApp + " " + failure.Cause, Next: failure.Step() + r.in.ClusterFlags,
+		}
+		if failure.Stalled != nil {
+			found.Rule = preflight.RuleRootStalls
+		}
+		out = append(out, found)
 	}
 	in := preflight.Input{Cluster: &preflight.Facts{ArgoCD: r.in.ArgoCD}, Applications: r.in.Applications, RootApp: r.in.RootApp}
 	for _, f := range preflight.Check(in) {
@@ -45,3 +48,5 @@ const (
 	RuleNoRepo   = "status-no-repo"
 	RuleOperator = "status-operator-unknown"
 )
+
+const ruleRootFailing = "root-app-failing"

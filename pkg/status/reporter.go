@@ -24,6 +24,8 @@ var ErrNoApp = errors.New("app not found in the cluster or the values repo")
 type reporter struct {
 	in   Input
 	root *argocd.Application // nil if there is no root app
+	// rootFailure is nil unless the root app cannot sync.
+	rootFailure *arrival.RootFailure
 	// inGit holds the names of the Applications that the root app has found in git.
 	inGit map[string]bool
 	live  map[app.ID]*argocd.Application
@@ -88,7 +90,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r.log = sync.OnceValue(func() *filelog.Log { return state.LogOf(in.Clone) })
 	r.judge = arrival.Judge{Repo: in.Clone}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
-	r.setRoot(root)
+	r.setRoot(root, in.Applications)
 	r.operatorReturns = r.operatorPaused() && !r.handedOver()
 	r.platform = r.findings()
 	r.readGates()
@@ -181,8 +183,10 @@ func applicationFiles(files []string) map[string]bool {
 	return out
 }
 
-// setRoot sets the root app, which may be nil, and records the Applications that it has found in git.
-func (r *reporter) setRoot(root *argocd.Application) {
+// setRoot sets the root app, which may be nil, and records the Applications that it has found in git. The apps
+// are the cluster's Applications, or nil if they are not all current.
+func (r *reporter) setRoot(root *argocd.Application, apps []*argocd.Application) {
+	r.rootFailure = arrival.RootFailureOf(root, apps)
 	r.root, r.inGit = root, map[string]bool{}
 	if root == nil {
 		return

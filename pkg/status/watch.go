@@ -43,9 +43,9 @@ func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*
 	before := maps.Clone(w.r.apps)
 	w.r.release = ""
 	if a.Name() == w.in.RootApp && a.Namespace() == w.in.Namespace {
-		w.r.setRoot(a)
+		w.r.setRoot(a, nil)
 		if gone {
-			w.r.setRoot(nil)
+			w.r.setRoot(nil, nil)
 		}
 		for id, e := range w.r.apps {
 			w.r.apps[id] = w.r.classify(id, e)

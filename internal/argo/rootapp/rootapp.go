@@ -63,7 +63,8 @@ func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress P
 
 // AwaitApps is like AwaitRoot, but also waits until each named Application has the spec.sources of its file, has read
 // the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new values
-// with its old chart. Names without a file are skipped. The timeout covers the whole call.
+// with its old chart. Names without a file are skipped. The timeout covers the whole call. The wait does not succeed while
+// the root app has a failure (see arrival.RootFailureOf).
 //
 // Every named app is refreshed at least once, because Synced can come from Argo CD's cache (see package arrival). It can
 // also be stale after a push during a render: Argo CD resolves the branch once for the chart's value files, and again
@@ -74,7 +75,10 @@ func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Dura
 		if state, err := w.checkRoot(ctx); !state.isDone() || err != nil {
 			return state, err
 		}
-		return w.checkApps(ctx, names)
+		if state, err := w.checkApps(ctx, names); !state.isDone() || err != nil {
+			return state, err
+		}
+		return w.checkRootSync(ctx) // It comes last, so that the apps are refreshed in any case.
 	})
 }
 
@@ -121,7 +125,7 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 		if state.isDone() || err != nil {
 			return err == nil, err
 		}
-		state = w.orStall(state)
+		state = w.orStall(ctx, state)
 		if !seen[state.awaited] {
 			seen[state.awaited] = true
 			progressAt = w.round

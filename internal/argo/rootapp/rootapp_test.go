@@ -104,6 +104,10 @@ func TestAwait(t *testing.T) {
 		return strings.Replace(synced, "name: web", fmt.Sprint("name: web, generation: ", times), 1)
 	}
 	suspended := strings.Replace(synced, "name: web", `name: web, annotations: {argocd.argoproj.io/skip-reconcile: "true", apl.io/suspended: "{}"}`, 1)
+	withSync := func(state string) string {
+		return strings.Replace(read, "status: {sync", "status: {operationState: {message: no route, "+state+"}, sync", 1)
+	}
+	retrying := withSync("phase: Running, retryCount: 2, syncResult: {revisions: [pushed]}")
 	for name, test := range map[string]struct {
 		reason    string
 		states    [][]string
@@ -148,7 +152,14 @@ func TestAwait(t *testing.T) {
 			states: [][]string{{read, synced}, {read, updated(2)}, {read, updated(2)}, {read, updated(3)}}, refreshed: "0:web 2:web"},
 		"Lasting": {reason: "it is asked ever less often", apps: []string{"web"}, states: [][]string{{read, failing("connection refused")}},
 			refreshed: "0:web 2:web 5:web 10:web", says: "Argo CD's diff fails: connection refused"},
-		"Suspended": {reason: "only a person ends that", apps: []string{"web"}, states: [][]string{{read, suspended}}, says: "kubectl apl resume", stuck: true},
+		"RootRetries": {reason: "the root app shows Synced, and the app is refreshed all the same (case RE2)", apps: []string{"web"},
+			states: [][]string{{retrying, synced}}, refreshed: "0:web", says: "has failed to sync 2 times, and Argo CD keeps retrying: no route"},
+		"RootRecovers": {reason: "a retry can succeed", apps: []string{"web"},
+			states: [][]string{{retrying, synced}, {retrying, synced}, {retrying, synced}, {read, synced}}, refreshed: "0:web"},
+		"RootGaveUp": {reason: "Argo CD does not try that commit again", apps: []string{"web"},
+			states: [][]string{{withSync("phase: Error, syncResult: {revisions: [pushed]}"), synced}}, refreshed: "0:web", says: "root-app-failing", stuck: true},
+		"RollbackGoesOn": {reason: "a failing root app must not block the way back", states: [][]string{{retrying}}},
+		"Suspended":      {reason: "only a person ends that", apps: []string{"web"}, states: [][]string{{read, suspended}}, says: "kubectl apl resume", stuck: true},
 		"NotApplied": {reason: "the root app is the cause", apps: []string{"web"}, states: [][]string{{read}},
 			says: "web: its file is not applied yet by the root app root"},
 		"Manual": {reason: "nobody will sync it", apps: []string{"web"}, states: [][]string{{read, web("pushed", "pushed", "pushed", "OutOfSync")}},

@@ -2,6 +2,7 @@ package rootapp
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
@@ -58,13 +60,43 @@ func (p pending) after(text string) pending {
 	return p
 }
 
+// rootFailure returns why the root app cannot sync, or nil. The other apps are read only if the root app itself shows a stall.
+func (w *waiter) rootFailure(ctx context.Context) *arrival.RootFailure {
+	failure := arrival.RootFailureOf(w.root, nil)
+	if failure == nil || failure.Stalled == nil {
+		return failure
+	}
+	apps, _ := w.Cluster.Applications(ctx, cluster.ListOptions{Namespace: w.Namespace}) // Without them, the step names one app.
+	return arrival.RootFailureOf(w.root, apps)
+}
+
+// explain returns the cause of a root app's failure, and the next step.
+func (w *waiter) explain(failure *arrival.RootFailure) string {
+	text := "the root app " + w.RootApp + " " + failure.Cause
+	if failure.Stalled != nil {
+		return text + " [root-app-stalls]; end the stall with: " + failure.Step()
+	}
+	return text + " [root-app-failing]; " + failure.Step()
+}
+
 // orStall returns a state as it is, unless the root app has stalled. Then only the step that ends the stall can help.
-func (w *waiter) orStall(state pending) pending {
-	stall, isStalled := arrival.StallOf(w.root)
-	if isStalled {
-		state.explained = "the root app " + w.RootApp + " " + stall.Cause() + " [root-app-stalls]; end the stall with: " + stall.Command()
+func (w *waiter) orStall(ctx context.Context, state pending) pending {
+	if failure := w.rootFailure(ctx); failure != nil && failure.Stalled != nil {
+		state.explained = w.explain(failure)
 	}
 	return state
+}
+
+// checkRootSync returns a state while the sync of the root app fails. The error wraps ErrStuck once Argo CD has given up.
+func (w *waiter) checkRootSync(ctx context.Context) (pending, error) {
+	failure := w.rootFailure(ctx)
+	switch {
+	case failure == nil:
+		return pending{}, nil
+	case failure.HasEnded:
+		return pending{}, fmt.Errorf("%w: %s", ErrStuck, w.explain(failure))
+	}
+	return pending{awaited: "the root app " + w.RootApp + " fails to sync, and is tried again", explained: w.explain(failure)}, nil
 }
 
 const checkController = "check that argocd-application-controller runs"

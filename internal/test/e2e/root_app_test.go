@@ -27,34 +27,90 @@ func TestRootApp(t *testing.T) {
 	inParallel(t)
 	p := startStatefulApps(t)
 	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"argocd.argoproj.io/compare-options":"ServerSideDiff=true,IncludeMutationWebhook=true"}}}`)
-	p.stage("Stalled", (*platform).endStall)
+	p.run("kubectl-apl handoff app/cache/cache; kubectl-apl handoff app/queue/queue")
+	p.awaitHealthyStatus()
+	p.stage("StalledOnPhase", (*platform).stallOnPhase)
+	p.stage("StalledOnSyncStatus", (*platform).stallOnSyncStatus)
 	p.stage("Busy", (*platform).resumeWhileBusy)
 	p.stage("Handoff", (*platform).handOffAfterPush)
 }
 
-// endStall writes a status back as the sync of an old Argo CD does, and types the step that status and resume print.
-func (p *platform) endStall() {
-	p.run("kubectl-apl suspend cache/cache")
+// stall writes the status of an app back with an old value in one field, as the sync of an old Argo CD does.
+func (p *platform) stall(name, old string, field ...string) {
 	file := &unstructured.Unstructured{}
-	p.check(yaml.Unmarshal(p.read(p.dir+"/values/"+applicationFile("queue-queue")), file))
-	file.Object["status"] = p.app("queue-queue").Object["status"]
-	p.set(file, "Running", "status", "operationState", "phase")
-	_, err := p.apps.Apply(p.t.Context(), file.GetName(), file, metav1.ApplyOptions{FieldManager: "argocd-controller", Force: true})
-	p.check(err)
+	p.check(yaml.Unmarshal(p.read(p.dir+"/values/"+applicationFile(name)), file))
+	live := p.app(name)
+	p.set(file, live.GetAnnotations()[argocd.TrackingID], "metadata", "annotations", argocd.TrackingID)
+	file.Object["status"] = live.Object["status"]
+	// A forced apply takes a field from its owners only if the value changes.
+	for _, value := range []string{"Outdated", old} {
+		p.set(file, value, field...)
+		_, err := p.apps.Apply(p.t.Context(), name, file, metav1.ApplyOptions{FieldManager: "argocd-controller", Force: true})
+		p.check(err)
+	}
+}
 
+// awaitRefusal refreshes the root app until a command prints the API server's refusal of a field.
+func (p *platform) awaitRefusal(command, field string) {
+	p.eventually(func() error {
+		p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argo.Refresh+`":"normal"}}}`)
+		return contains(p.run("! kubectl-apl "+command), field+": Required value")
+	})
+}
+
+// endStall demands that status fails each time, whatever Argo CD shows, and types the step that it prints.
+func (p *platform) endStall() {
 	var step string
-	for _, command := range []string{"resume cache/cache --timeout 5s", "status --repo values"} {
-		p.eventually(func() error {
-			p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argo.Refresh+`":"normal"}}}`)
-			report := p.run("! kubectl-apl " + command)
-			step = printedPatch.FindString(report)
-			return contains(report, "status.operationState.phase: Required value")
-		})
-		p.check(contains(step, "queue-queue"))
+	for range 10 {
+		report := p.run("! kubectl-apl status --repo values")
+		p.check(contains(report, "has stalled on an old status"))
+		step = printedPatch.FindString(report)
+		// A change of an app makes Argo CD compare the root app again, from its cache.
+		p.patch("cache-cache", fmt.Sprintf(`{"metadata":{"annotations":{"example.test/touched":"%d"}}}`, time.Now().UnixNano()))
 	}
 	p.run(withKubectl(step))
+	p.awaitHealthyStatus()
+}
+
+// awaitHealthyStatus waits until status exits 0, and all apps are in sync.
+func (p *platform) awaitHealthyStatus() {
+	p.waitUntilSynced()
+	p.eventually(func() error {
+		if report, err := p.command("kubectl-apl status --repo values").CombinedOutput(); err != nil {
+			return fmt.Errorf("%w: %s", err, report)
+		}
+		return nil
+	})
+}
+
+// stallOnPhase makes the stall on the record of the last sync, which also stops resume.
+func (p *platform) stallOnPhase() {
+	p.run("kubectl-apl suspend cache/cache")
+	p.stall("queue-queue", "Running", "status", "operationState", "phase")
+	p.awaitRefusal("resume cache/cache --timeout 5s", "status.operationState.phase")
+	p.run(withKubectl(printedPatch.FindString(p.run("! kubectl-apl resume cache/cache --timeout 5s"))))
 	p.run("kubectl-apl resume cache/cache")
 	p.waitUntilSynced()
+
+	p.patch("queue-queue", `{"operation":{"sync":{}}}`)
+	p.waitUntilSynced()
+	p.stall("queue-queue", "Succeeded", "status", "operationState", "phase")
+	p.awaitRefusal("status --repo values", "status.operationState.phase")
+	p.endStall()
+}
+
+// stallOnSyncStatus makes the stall on the sync status in two apps, and lets a sync of a changed file fail on it.
+func (p *platform) stallOnSyncStatus() {
+	p.stall("cache-cache", "Synced", "status", "sync", "status")
+	p.stall("queue-queue", "Synced", "status", "sync", "status")
+	p.awaitRefusal("status --repo values", "status.sync.status")
+	p.run(`cd values; sed -i 's|^  labels:|&\n    example.test/team: shop|' ` + applicationFile("queue-queue") + "; git commit -qam 'Add a label'; git push -q")
+	p.patch(argocd.RootApp, `{"operation":{"sync":{},"retry":{"limit":5,"backoff":{"duration":"3m"}}}}`)
+	p.eventually(func() error {
+		return contains(field(p.app(argocd.RootApp), "status", "operationState", "message"), "Retrying")
+	})
+	p.endStall()
+	p.check(contains(field(p.app("queue-queue"), "metadata", "labels"), "example.test/team:shop"))
 }
 
 // resumeWhileBusy resumes an app while the status of another keeps changing. The manual's patch then leaves the root app Synced.

@@ -120,8 +120,8 @@ rules:
   meaning: the root app can stop syncing, or has stopped
   cause: >-
     The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. Before Argo CD 3.3.12 and 3.4.4, its sync
-    writes the old status of an Application back. The comparison then fails on that status, and the root app shows
-    Unknown. An unknown version counts as old.
+    writes the old status of an Application back. Its comparison and its syncs then fail on that status, although
+    Argo CD shows the root app as Synced between two attempts. An unknown version counts as old.
   fix: >-
     End a stall with the patch that `status` gives. To prevent one, upgrade Argo CD, or add
     `ignoreResourceStatusField: none` to `resource.compareoptions` of ConfigMap `argocd-cm`. `migrate --push

@@ -318,6 +318,18 @@ rules:
   example: |-
     password: {{ randAlphaNum 16 | b64enc }}
 
+- id: root-app-failing
+  severity: warning
+  meaning: the sync of the root app fails
+  cause: >-
+    Argo CD is retrying a failed sync of the root app, or has given up on the current commit. Changed Application files
+    may not arrive, even if Argo CD shows the root app as Synced. `status` exits 1, and `--wait` does not succeed.
+  fix: >-
+    Fix the cause in Argo CD's message. Argo CD does not sync a commit again that it has given up on. Push another, or run
+    the patch that `status` gives.
+  example: |-
+    kubectl describe applications.argoproj.io gitops-ns-argocd -n argocd
+
 - id: status-no-repo
   severity: info
   meaning: no values repo was checked
