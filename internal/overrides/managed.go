@@ -159,6 +159,8 @@ type ChoicesChange struct {
 	Followed []string `json:"followed"`
 	// Removed holds all keys that the managed file leaves out after the edit.
 	Removed []string `json:"removed,omitempty"`
+	// NewVersion is the version to which the edit raises the file, or 0. An older controller or plugin cannot read it.
+	NewVersion int `json:"newVersion,omitempty"`
 }
 
 // describeChoices returns nil unless an edit changes overrides.yaml.
@@ -167,7 +169,12 @@ func describeChoices(before, after App, choices state.Choices) *ChoicesChange {
 	if !edited.differs() {
 		return nil
 	}
-	return &ChoicesChange{File: edited.path, Followed: keyNames(after.Detector, choices.Followed()), Removed: keyNames(after.Detector, choices.Removed())}
+	change := &ChoicesChange{File: edited.path, Followed: keyNames(after.Detector, choices.Followed()), Removed: keyNames(after.Detector, choices.Removed())}
+	old, _ := state.Parse(before.ID, edited.before) // The edit has parsed it already.
+	if choices.Version() > old.Version() {
+		change.NewVersion = choices.Version()
+	}
+	return change
 }
 
 // removedLeaves returns a leaf for each value that overrides.yaml removes from the managed file. These values are in no

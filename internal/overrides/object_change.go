@@ -21,6 +21,8 @@ type ObjectChange struct {
 	Moved []MovedImage `json:"moved,omitempty"`
 	// Untagged holds the names below an old registry that stay, because they lack a tag and so may be no images.
 	Untagged []UntaggedName `json:"untagged,omitempty"`
+	// RegistriesInUse holds the hosts of the images that are not at a mirror after set registry --all.
+	RegistriesInUse []string `json:"registriesInUse,omitempty"`
 	// OnlyMoved is true if all apps of a values repo were asked for. An app that is still inline has no files to edit.
 	OnlyMoved bool `json:"onlyMoved,omitempty"`
 	// Commands make the same edit by its keys.

@@ -137,6 +137,15 @@ func (ms Mirrors) Holds(image string) bool {
 	return err == nil && slices.ContainsFunc(ms, func(m mirror) bool { return isBelow(named, m.to) })
 }
 
+// RegistryOf returns the host that an image is pulled from, or "" if the text names no image.
+func RegistryOf(image string) string {
+	named, err := reference.ParseNormalizedNamed(image)
+	if err != nil || image == injectedImage {
+		return ""
+	}
+	return reference.Domain(named)
+}
+
 // isBelow reports whether a prefix is an image's repository, or its first folders.
 func isBelow(image reference.Named, prefix string) bool {
 	return strings.HasPrefix(image.Name()+"/", prefix+"/")

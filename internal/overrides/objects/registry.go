@@ -153,6 +153,31 @@ func (a *appChange) movedImages(edited *overrides.EditResult) (moved []overrides
 	return moved
 }
 
+// registriesInUse returns the hosts of the targets' images that have no mirror, or that could not be moved to it.
+func registriesInUse(mirrors workload.Mirrors, targets []Target, missed []overrides.MissedField) (hosts []string) {
+	if mirrors == nil {
+		return nil
+	}
+	var staying []string
+	for _, t := range targets {
+		for _, image := range imagesOf(t.Object.Tree) {
+			if mirrors.Move(image) == image && !mirrors.Holds(image) {
+				staying = append(staying, image)
+			}
+		}
+	}
+	for _, field := range missed {
+		staying = append(staying, field.Images...)
+	}
+	for _, image := range staying {
+		if host := workload.RegistryOf(image); host != "" {
+			hosts = append(hosts, host)
+		}
+	}
+	slices.Sort(hosts)
+	return slices.Compact(hosts)
+}
+
 // getsNewTag reports whether an object that is at its mirror changes all the same, because its override begins to follow.
 func (a *appChange) getsNewTag(edits *overrides.Edits, name overrides.ObjectName) bool {
 	if a.atMirrors == nil || resultOf(edits, a.App) == nil || edits.Effect == nil {

@@ -70,6 +70,9 @@ func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrid
 	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)
 	edits.Objects.Untagged = untaggedNames(request.Change.Mirrors(), targets)
+	if len(request.Targets) == 0 {
+		edits.Objects.RegistriesInUse = registriesInUse(request.Change.Mirrors(), targets, edits.Objects.Missed)
+	}
 	edits.Objects.UnknownKinds = unknown
 	edits.Objects.Notes = inheritedNotes(request.Change, wanted)
 	return edits, nil

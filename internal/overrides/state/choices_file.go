@@ -187,19 +187,28 @@ func (c Choices) Text() ([]byte, error) {
 	return text, nil
 }
 
-// header returns the comments and the lowest version that can hold the choices. An older release refuses a higher version
-// than it knows, and so never brings a removed key back or forgets a mirror.
+// Version returns the lowest version of the file that can hold the choices. An older release refuses a higher version than it
+// knows, and so never brings a removed key back or forgets a mirror.
+func (c Choices) Version() int {
+	switch {
+	case len(c.mirror) > 0:
+		return 3
+	case len(c.remove) > 0:
+		return 2
+	}
+	return 1
+}
+
+// header returns the comments and the version.
 func (c Choices) header() []byte {
-	comments, version := header, 1
+	comments := header
 	if len(c.remove) > 0 {
 		comments += removalsHeader
-		version = 2
 	}
 	if len(c.mirror) > 0 {
 		comments += mirrorsHeader
-		version = 3
 	}
-	return fmt.Appendf(nil, "%sversion: %d\n", comments, version)
+	return fmt.Appendf(nil, "%sversion: %d\n", comments, c.Version())
 }
 
 // entriesOf splits a list into lists of one item each, or a map into maps of one key each.

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"strings"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -32,10 +34,13 @@ func mirrorWarnings(c *overrides.ObjectChange) []report.Group {
 	return []report.Group{untagged, pinned}
 }
 
-// mirrorRemarks counts the images that move to a mirror.
-func mirrorRemarks(c *overrides.ObjectChange) []string {
-	if len(c.Moved) == 0 {
-		return nil
+// mirrorRemarks counts the images that move to a mirror, and names all registries that are still needed.
+func mirrorRemarks(c *overrides.ObjectChange) (lines []string) {
+	if len(c.Moved) > 0 {
+		lines = append(lines, "Moves "+finding.Count(len(c.Moved), "image")+". An image that an operator chooses by itself is not seen.")
 	}
-	return []string{"Moves " + finding.Count(len(c.Moved), "image") + ". An image that an operator chooses by itself is not seen."}
+	if len(c.RegistriesInUse) > 0 {
+		lines = append(lines, "Registries that are still in use: "+strings.Join(c.RegistriesInUse, ", ")+".")
+	}
+	return lines
 }

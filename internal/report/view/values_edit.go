@@ -189,6 +189,7 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 			lines = append(lines, objectCounts(objects))
 		}
 	}
+	lines = append(lines, v.newVersions(edits)...)
 	if edits.Objects != nil && edits.Objects.OnlyMoved {
 		lines = append(lines, "Apps that are still inline stay as they are, by default apl-operator and the git server.")
 	}
@@ -197,6 +198,20 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 		lines = append(lines, "The platform has a setting for this too: "+v.list(edits.Objects.Settings)+".")
 	}
 	return lines
+}
+
+// newVersions returns one line for all apps whose overrides.yaml gets a version that older releases cannot read.
+func (v View) newVersions(edits *overrides.Edits) []string {
+	var apps []string
+	for _, a := range edits.Apps {
+		if a.Choices != nil && a.Choices.NewVersion > 0 {
+			apps = append(apps, a.App)
+		}
+	}
+	if apps == nil || edits.Refused() {
+		return nil
+	}
+	return []string{"The controller and CI need this release before the push: an older one may not read the new overrides.yaml of " + v.list(apps) + "."}
 }
 
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the
