@@ -94,7 +94,7 @@ func (a *arrival) lookAt(ctx context.Context, client *cluster.Client, edited *Ed
 		found.next = cmp.Or(found.next, nextFor(m, edited.App))
 	}
 	for _, u := range result.Unread {
-		found.unread = append(found.unread, edited.Hidden.Text(u.Object.String())+" ("+u.Reason+")")
+		found.unread = append(found.unread, edited.Hidden.Name(u.Object.String())+" ("+u.Reason+")")
 	}
 	return nil
 }
@@ -114,7 +114,7 @@ func nextFor(m livefields.Missing, app string) string {
 
 // describeMissing says how an object in the cluster differs from the pushed one. hidden masks the secrets in the text.
 func describeMissing(m livefields.Missing, hidden Hider) string {
-	object := hidden.Text(m.Object.String())
+	object := hidden.Name(m.Object.String())
 	others := otherManagers(m)
 	switch {
 	case m.IsLeftOver:

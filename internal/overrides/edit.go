@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -153,7 +154,7 @@ func checkSingleDocument(layer Layer, request EditRequest) error {
 
 // checkReason returns an error if the user's part of the commit message holds a secret.
 func checkReason(reason string, detector *secret.Detector, knownSecrets secret.Texts) error {
-	if workflow.HasSecret(detector, reason) || knownSecrets.In(reason) {
+	if workflow.HasSecret(detector, reason) || mask.HideInSentence(knownSecrets, reason) != reason {
 		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
 	}
 	return nil

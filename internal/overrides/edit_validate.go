@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -59,8 +60,7 @@ func isKnownSecret(f finding.Finding, before, after App) bool {
 	}
 	old, now := before.valuesInFile(f.File), after.valuesInFile(f.File)
 	value, _ := values.Lookup(now, keyIn(f))
-	known := before.Detector.Texts(old)
-	added := slices.DeleteFunc(after.Detector.Texts(now), func(text string) bool { return slices.Contains(known, text) })
+	known, added := mask.AddedTexts(after.Detector, old, now)
 	return known.In(value) && !added.In(value)
 }
 

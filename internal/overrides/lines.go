@@ -94,9 +94,13 @@ func maskedLines(path string, text []byte, hidden Hider) func(number int) string
 		if !canShow {
 			return redact.Mask
 		}
-		return hidden.Text(line)
+		key := keyOfLine.FindString(line)
+		return hidden.Name(key) + hidden.Text(line[len(key):])
 	}
 }
+
+// keyOfLine matches the plain key at the start of a line.
+var keyOfLine = regexp.MustCompile(`^[ -]*[\w./-]+:(?:\s|$)`)
 
 // plainEntry matches a line that has only a key and its value, and captures that value.
 var plainEntry = regexp.MustCompile(`^[ -]*"?[\w.-]+"?(?:: +|=)["']?(.*?)["']?,?\r?$`)

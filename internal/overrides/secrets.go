@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -37,18 +38,24 @@ func (h Hider) with(texts ...secret.Texts) Hider {
 // Text returns a text with a mask in place of each secret.
 func (h Hider) Text(text string) string { return h.texts.Hide(text) }
 
+// Name is like Text for the name of an app, an object or a key. A plain word stays there, although a password has it too.
+func (h Hider) Name(name string) string { return mask.HideInName(h.texts, name) }
+
+// Sentence is like Text for a message or a command, which can have both names and values.
+func (h Hider) Sentence(text string) string { return mask.HideInSentence(h.texts, text) }
+
 // Path returns a path as a report shows it.
 func (h Hider) Path(path merge.Path) string {
-	return h.Text(itempath.String(itempath.Mask(path, h.detector.MaskPath)))
+	return h.Name(itempath.String(itempath.Mask(path, h.detector.MaskPath)))
 }
 
 // findings masks the secrets of findings in place.
 func (h Hider) findings(found []finding.Finding) {
 	for i := range found {
 		f := &found[i]
-		f.Path = h.Text(f.Path)
-		f.Message = h.Text(f.Message)
-		f.Next = h.Text(f.Next)
+		f.Path = h.Name(f.Path)
+		f.Message = h.Sentence(f.Message)
+		f.Next = h.Sentence(f.Next)
 	}
 }
 
@@ -110,7 +117,7 @@ func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []value
 	scanned := after.Detector.Texts(after.custom().Values)
 	for _, value := range generated {
 		if !inGit[value.Text()] && !scanned.In(value.Text()) {
-			newSecrets = append(newSecrets, hidden.Text(after.Detector.MaskPath(value.Path).String()))
+			newSecrets = append(newSecrets, hidden.Name(after.Detector.MaskPath(value.Path).String()))
 		}
 	}
 	return hidden, newSecrets

@@ -16,7 +16,7 @@ type masker struct {
 	leaves   []chart.Leaf
 	keys     map[[2]string]string // masked keys, by parent key and key
 	hits     []mask.Secrets       // hits[0] for effective values, hits[n] for each leaf's n-th overridden value
-	texts    redact.Index
+	texts    mask.Secrets
 }
 
 func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []map[string]any, texts secret.Texts) *masker {
@@ -37,7 +37,7 @@ func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []map[string
 	for _, layer := range layers { // only the app's own files: chart defaults are public
 		texts = slices.Concat(texts, detector.Texts(layer))
 	}
-	m.texts = redact.NewIndex(texts)
+	m.texts.AddTexts(texts)
 	return m
 }
 
@@ -111,10 +111,18 @@ func (m *masker) value(leaf, n int) any {
 			v = maskAt(v, hit[len(at):]) // safe: v is a copy
 		}
 	}
-	if v != nil && m.texts.In(v) {
+	if v != nil && m.hasSecretText(at, v) {
 		return redact.Mask
 	}
 	return v
+}
+
+// hasSecretText reports whether a value has the text of a secret. An image may have a plain word that is a password too.
+func (m *masker) hasSecretText(at values.Path, v any) bool {
+	if key := at[len(at)-1].Key; key == "image" || key == "repository" {
+		return m.texts.InValueAt(at, v)
+	}
+	return m.texts.In(v)
 }
 
 // maskAt masks the value at a path in v, in place. If the path does not exist, it masks the deepest existing parent.

@@ -39,9 +39,10 @@ type leakRule struct {
 	Entropy         float64
 	Allowlists      []*allowlist
 
-	loose    bool // the keyword may be anywhere in the file, not only in the match
-	compiled func() *regexp.Regexp
-	reach    func() int // how far from a keyword the rule reads
+	loose      bool // the keyword may be anywhere in the file, not only in the match
+	goesByName bool // it takes a random value for a secret because of the name before it
+	compiled   func() *regexp.Regexp
+	reach      func() int // how far from a keyword the rule reads
 }
 
 type allowlist struct {
@@ -68,6 +69,7 @@ func loadLeakRules() (*leakRules, error) {
 		}
 		l.index.add(i, r.Keywords)
 		r.loose = !containsOneOf(strings.ToLower(strings.ReplaceAll(r.Regex, `\`, "")), r.Keywords...)
+		r.goesByName = strings.Contains(r.Regex, namePrefix)
 		r.Allowlists = append(r.Allowlists, &l.Allowlist)
 		r.compiled = lazy(strings.ReplaceAll(r.Regex, namePrefix, ""))
 		r.reach = sync.OnceValue(func() int {
@@ -111,7 +113,7 @@ func (r *leakRule) find(text string) (found []span) {
 				break
 			}
 		}
-		if from := max(0, groups[0]-maxPrefix); strings.Contains(r.Regex, namePrefix) {
+		if from := max(0, groups[0]-maxPrefix); r.goesByName {
 			groups[0] = from + len(strings.TrimRight(text[from:groups[0]], nameBytes))
 		}
 		secret := text[at.from:at.to]

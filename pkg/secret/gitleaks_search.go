@@ -26,6 +26,10 @@ func (w *walker) findLeaks(r *results) {
 		return
 	}
 	for _, m := range l.distinct(w.nearKeywords(l, r.text)) {
+		isKnownForm := !l.Rules[m.rule].goesByName && !commitForm().MatchString(r.text[m.from:m.to])
+		if !isKnownForm && (w.isInImage(r.text, m.from) || w.isTag(r.text)) {
+			continue
+		}
 		if line := r.line(m.from); r.worst[line] == clean {
 			r.found = append(r.found, result{leakPrefix + l.Rules[m.rule].ID, m.from, line, literal})
 		}

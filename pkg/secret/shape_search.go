@@ -176,7 +176,11 @@ func (w *walker) try(s *shape, r *results, name string, part span) {
 		}
 		m.before, m.lead = r.text[max(0, start-2*maxName):start], r.text[start:at]
 		m.before = m.before[strings.LastIndexByte(m.before, '\n')+1:]
-		if v := s.check(m); v != clean && s.compiledBefore().MatchString(m.before[max(0, len(m.before)-maxBefore):]) {
+		v := s.check(m)
+		if v == clean || !s.compiledBefore().MatchString(m.before[max(0, len(m.before)-maxBefore):]) {
+			continue
+		}
+		if s.rule != RuleAssignment || !w.isInImage(r.text, at) {
 			r.add(s.rule, at, v)
 		}
 	}

@@ -21,6 +21,9 @@ var (
 	placeholderForm = lazy(`^(<[^<>]+>|[xX]{3,}|\.{3,}|__\w+__|@@?[A-Za-z][\w.-]*@@?|\[REDACTED\]|REDACTED|redacted|` +
 		`(CHANGE|REPLACE)[_-]ME|PLACEHOLDER|placeholder(-overridden-by-env)?|TODO|TBD|FIXME|` +
 		`YOUR_(PASSWORD|TOKEN|SECRET|API_KEY)|your-(password|token|secret|api-key))$`)
+	// dummyForm matches the words that people give to a client that demands a key, although its server needs none.
+	dummyForm = lazy(`(?i)^(sk-)?(dummy|fake|unused|ignored|empty|placeholder|n/a|not[-_ ]?(used|needed|required|set)|` +
+		`not[-_ ]a[-_ ](secret|key)|no[-_ ]key([-_ ](needed|required))?)([-_ ]?(api[-_ ]?)?(key|token|secret|password|value))?$`)
 	// pemForm matches a PEM block around one short line, as found in documentation.
 	pemForm = lazy(`^-----BEGIN [A-Z ]+-----(?:\s|\\n)*([^\n]{0,80}?)(?:\s|\\n)*-----END [A-Z ]+-----(?:\\n)?$`)
 
@@ -77,6 +80,9 @@ func isTrivial(s string) bool {
 func isPlaceholder(s string) bool {
 	if strings.HasPrefix(s, pemBegin) {
 		s = pemForm().ReplaceAllString(s, "$1")
+	}
+	if dummyForm().MatchString(s) {
+		return true
 	}
 	return placeholderForm().MatchString(s) && (s[0] != '<' || !looksGenerated(s[1:len(s)-1]))
 }

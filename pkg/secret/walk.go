@@ -118,6 +118,9 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 			w.report(RulePrivateKey, literal)
 		case k == "auths" && w.auths(v):
 		case isDockerKey(k) && w.dockerConfig(v):
+		case isString && w.isListedImage(s), k == "value" && isImagePatch(m):
+			w.label = label{name: "image"}
+			w.entry(RuleNamedKey, plain, v, m, depth)
 		case k == valueKey:
 			t := w.tier(pair)
 			if t == plain && outer != secretOrName { // entries under a key like "credentials" can be user names

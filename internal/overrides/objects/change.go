@@ -209,5 +209,5 @@ func (a *appChange) commands(edited *overrides.EditResult) []string {
 		return inEditor
 	}
 	byFlags := a.command("values", strings.Join(slices.Concat(flags, slices.Compact(followFlags)), " "))
-	return slices.Insert(inEditor, 0, edited.Hidden.Text(byFlags))
+	return slices.Insert(inEditor, 0, edited.Hidden.Sentence(byFlags))
 }

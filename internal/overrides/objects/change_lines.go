@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -15,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -65,7 +65,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	for _, w := range wanted {
 		var missed []merge.Path
 		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
-			a.outcome.Missed = append(a.outcome.Missed, w.missed(miss.Field, a.files.Secrets.Hide(a.whyNoLine(miss))))
+			a.outcome.Missed = append(a.outcome.Missed, w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(miss))))
 			missed = append(missed, miss.Field)
 		}
 		if rest, isWanted := w.without(missed); isWanted {
@@ -96,7 +96,7 @@ func (a *appChange) describeFields(w wantedObject) {
 		if merge.IsAbsent(c.After) {
 			verb = customedit.Delete
 		}
-		a.files.Clauses.Add(string(verb), a.files.Secrets.Hide(a.shownPath(field)+" in "+w.Name()))
+		a.files.Clauses.Add(string(verb), mask.HideInName(a.files.Secrets, a.shownPath(field)+" in "+w.Name()))
 	}
 }
 
@@ -150,8 +150,7 @@ func (t Target) maskedTexts(ctx context.Context) (texts secret.Texts, err error)
 // addedSecret returns a refusal if the wanted object has a secret that the rendered one lacks, or else "".
 func (w wantedObject) addedSecret() string {
 	detector := w.app.Detector
-	known := detector.Texts(w.want.Before)
-	added := slices.DeleteFunc(detector.Texts(w.want.After), func(text string) bool { return slices.Contains(known, text) })
+	known, added := mask.AddedTexts(detector, w.want.Before, w.want.After)
 	for _, hit := range detector.Scan(w.want.After) {
 		field := itempath.ByIdentity(w.want.After, itempath.Of(hit.Path))
 		value := merge.At(w.want.After, field)

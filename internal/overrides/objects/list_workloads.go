@@ -100,7 +100,7 @@ func listContainers(ctx context.Context, r *renderedApp) (items []ListedContaine
 	for _, t := range workloads {
 		shared := ListedContainer{
 			APIVersion: "kubectl-apl/v1", Kind: "Container", App: r.Name,
-			Namespace: hidden.Text(t.namespace()), Workload: hidden.Text(workload.NameOf(t.Object.ID)),
+			Namespace: hidden.Name(t.namespace()), Workload: hidden.Name(workload.NameOf(t.Object.ID)),
 			Scale: workload.ScaleOf(t.Object, autoscalers[t.namespace()]),
 		}
 		pod, _ := workload.PodOf(t.Object)
@@ -116,7 +116,7 @@ func listContainers(ctx context.Context, r *renderedApp) (items []ListedContaine
 
 // with returns a copy of the item that has the name and the resources of a container.
 func (item ListedContainer) with(container workload.Container, hidden overrides.Hider) ListedContainer {
-	item.Container = hidden.Text(container.Name)
+	item.Container = hidden.Name(container.Name)
 	item.Init = container.IsInit
 	item.OtherResources = map[string]string{}
 	for name, amount := range container.Amounts {
@@ -131,7 +131,7 @@ func (item ListedContainer) with(container workload.Container, hidden overrides.
 		case "limits.memory":
 			item.MemoryLimit = shown
 		default:
-			item.OtherResources[hidden.Text(name)] = shown
+			item.OtherResources[hidden.Name(name)] = shown
 		}
 	}
 	return item

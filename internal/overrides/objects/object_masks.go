@@ -45,6 +45,7 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	}
 	// Then mask by content: the texts of secrets in any other field.
 	masker := mask.New(r.Detector, o.Tree)
+	masker.ByLine = true
 	masker.AddTexts(slices.Concat(secretvalues.Texts(generated), r.Detector.Texts(release.Supplied)))
 	r.maskedObjects[o.ID], _ = masker.Tree(nil, concealed).(map[string]any)
 	return r.maskedObjects[o.ID], ctx.Err()
@@ -109,8 +110,24 @@ func withMasksOf(value, plain, masked any) any {
 		if v == plain && strings.Contains(maskedText, redact.Mask) { // A text can have a mask in only some of its lines.
 			return maskedText
 		}
+		plainText, _ := plain.(string)
+		return linesWithMasksOf(v, plainText, maskedText)
 	}
 	return redact.Mask
+}
+
+// linesWithMasksOf is withMasksOf for a text that has masks of its own. It masks the whole text unless the lines can be paired.
+func linesWithMasksOf(text, plain, masked string) string {
+	lines, plainLines, maskedLines := strings.Split(text, "\n"), strings.Split(plain, "\n"), strings.Split(masked, "\n")
+	if len(plainLines) != len(lines) || len(maskedLines) != len(lines) {
+		return redact.Mask
+	}
+	for i := range lines {
+		if maskedLines[i] != plainLines[i] {
+			lines[i] = redact.Mask
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // fieldsWithMasksOf is withMasksOf for a map. It also masks a key that is in plain but not in masked.

@@ -141,7 +141,7 @@ func (a *appChange) movedImages(edited *overrides.EditResult) (moved []overrides
 	for _, w := range a.reached {
 		for _, image := range w.imagesIn(nil) {
 			to := w.mirrors.Move(image)
-			entry := overrides.MovedImage{App: a.Name, From: hidden.Text(a.hide(image)), To: hidden.Text(a.hide(to))}
+			entry := overrides.MovedImage{App: a.Name, From: hidden.Name(a.hide(image)), To: hidden.Name(a.hide(to))}
 			if key := a.keyThatPins(to); key != nil && !edited.Chosen.HasMirrors(itempath.Key(key)) {
 				entry.PinnedBy = hidden.Path(key)
 			}

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -82,8 +83,10 @@ func (r *renderedApp) renderWith(ctx context.Context, supplied map[string]any) (
 // objectName returns the KIND/NAME of an object, with secrets masked.
 func (r *renderedApp) objectName(id manifest.ID) string { return r.hide(workload.NameOf(id)) }
 
-// hide returns a text of a rendered object, with a mask in place of each secret that the scan finds in the app's values.
-func (r *renderedApp) hide(text string) string { return r.Detector.Texts(r.input.Values).Hide(text) }
+// hide returns a text with names from rendered objects, with a mask in place of each secret that the scan finds in the app's values.
+func (r *renderedApp) hide(text string) string {
+	return mask.HideInName(r.Detector.Texts(r.input.Values), text)
+}
 
 // shownPath returns the path of a key or a field, with a mask in place of each name that the scan takes for a secret.
 func (r *renderedApp) shownPath(path merge.Path) string {

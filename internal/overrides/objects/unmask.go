@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aymanbagabas/go-udiff"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -40,6 +42,12 @@ func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error)
 			renderedItems, _ := rendered.([]any)
 			return u.items(at, s, draftItems, renderedItems)
 		}
+	case string:
+		draftText, _ := draft.(string)
+		renderedText, _ := rendered.(string)
+		if text, isRestored := withMaskedLines(s, draftText, renderedText); isRestored {
+			return text, nil
+		}
 	}
 	masksOf := func(value any) int { return strings.Count(phrase.JSON(value), redact.Mask) }
 	switch {
@@ -49,6 +57,36 @@ func (u *unmasker) value(at merge.Path, saved, draft, rendered any) (any, error)
 		return nil, fmt.Errorf("%s has the mask %s, which stands for no value there; keep a masked field as it is, or refer to a Secret", itempath.String(at), redact.Mask)
 	}
 	return saved, nil
+}
+
+// withMaskedLines returns a saved text with the real lines in place of the masked ones. It reports false if the draft has no
+// masked line, or if the user has changed, moved, added or deleted one: masks look alike, so it is not known which was meant.
+func withMaskedLines(saved, draft, rendered string) (string, bool) {
+	draftLines, realLines := strings.SplitAfter(draft, "\n"), strings.SplitAfter(rendered, "\n")
+	if draft == rendered || len(draftLines) != len(realLines) || len(draftLines) == 1 {
+		return "", false
+	}
+	var out strings.Builder
+	line, offset := 0, 0
+	// advance passes the lines of the draft up to an offset, and returns the real ones.
+	advance := func(to int) string {
+		first := line
+		for ; offset < to; line++ {
+			offset += len(draftLines[line])
+		}
+		return strings.Join(realLines[first:line], "")
+	}
+	for _, edit := range udiff.Lines(draft, saved) {
+		out.WriteString(advance(edit.Start))
+		removed := draft[edit.Start:edit.End]
+		addsMask := strings.Count(edit.New, redact.Mask) > strings.Count(removed, redact.Mask)
+		if advance(edit.End) != removed || addsMask {
+			return "", false
+		}
+		out.WriteString(edit.New)
+	}
+	out.WriteString(advance(len(draft)))
+	return out.String(), true
 }
 
 // recordReplaced records that the user has changed a masked field. Only the first such field is recorded.

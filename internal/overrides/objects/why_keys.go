@@ -146,5 +146,5 @@ func (d keyDescriber) commandFor(source keysearch.Source) string {
 	default:
 		flag = "--set " + phrase.ShellQuote(name+"=VALUE")
 	}
-	return d.hidden.Text(d.app.command("values", flag))
+	return d.hidden.Name(d.app.command("values", flag))
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -40,7 +41,7 @@ func (t Target) addLines(ctx context.Context, result *FieldOrigin, field merge.P
 		isMasked := !values.Equal(scalar.Value, merge.At(t.Object.Tree, path))
 		for i, place := range traced.Places {
 			key := FieldKey{
-				Fields: []string{t.app.shownPath(path)}, Key: secrets.Hide(t.app.shownPath(place.Path)), Set: true, Value: place.Value,
+				Fields: []string{t.app.shownPath(path)}, Key: mask.HideInName(secrets, t.app.shownPath(place.Path)), Set: true, Value: place.Value,
 				Origin: new(originOf(place)), ValuePast: t.app.repo.PastOfLine(ctx, t.app.App, originOf(place), secrets.Hide),
 				Command: "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " --app " + phrase.ShellQuote(t.app.Name),
 			}

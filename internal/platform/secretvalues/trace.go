@@ -28,7 +28,7 @@ func NewTracer(ctx context.Context, releases ...helmtemplate.Input) Tracer {
 }
 
 // among returns the candidates that the chart writes to a Secret when it is rendered with the supplied values.
-// If the render fails, it returns all candidates, and known is false.
+// If the render fails, it returns the candidates that may be secret, and known is false.
 func among(ctx context.Context, release helmtemplate.Input, supplied map[string]any, candidates []marker.Value) (secrets []marker.Value, known bool) {
 	if len(candidates) == 0 {
 		return nil, true
@@ -38,7 +38,7 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 	release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
 	secrets, err := secretsOf(ctx, release, candidates)
 	if err != nil {
-		return candidates, false
+		return slices.DeleteFunc(slices.Clone(candidates), isPublic), false
 	}
 	if len(release.UnknownAPIs()) == 0 || len(release.Chart.FilesWith("Secret")) == 0 {
 		return secrets, true

@@ -51,6 +51,7 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 			d := Document{Source: text.Source, StandIns: standIns(random, text.Source, o.ID)}
 			tree := o.Tree
 			if m != nil {
+				m.ByLine = selected == o.ID
 				tree, d.MasksMore = m.Masked(o)
 				d.Source = m.Hide(d.Source)
 				for i, field := range d.StandIns {

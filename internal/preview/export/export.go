@@ -33,7 +33,8 @@ type Options struct {
 	// Namespace selects the apps with that destination, unless it is empty.
 	Namespace string
 	// Object limits MaskedObjects to one object, unless it is zero. Fewer other apps then have to be searched for its secrets.
-	// Its Document keeps the trees, for a caller that masks the same fields in its own copy.
+	// Its Document keeps the trees, for a caller that masks the same fields in its own copy. A text then keeps
+	// the lines that have no secret, so that they can be edited.
 	Object manifest.ID
 }
 

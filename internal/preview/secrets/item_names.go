@@ -31,7 +31,7 @@ func (m *Masker) namedPath(id manifest.ID, at values.Path, before, after object,
 	if written == 0 {
 		return ""
 	}
-	return found.Hide(text.String() + continued(masked, written, len(masked)))
+	return found.Name(text.String() + continued(masked, written, len(masked)))
 }
 
 // continued returns the text that some steps add to those before them.

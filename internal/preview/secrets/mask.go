@@ -116,7 +116,7 @@ func maskField(d manifest.Difference, found *mask.Masker, mayShow func(string) b
 		lenient.Contents = found.Contents.Without(isPlainWord)
 		found = &lenient
 	}
-	f := result.Field{Path: found.Hide(found.Path(d.Path).String())}
+	f := result.Field{Path: found.Name(found.Path(d.Path).String())}
 	a, b := redact.Mask, redact.Mask
 	before, after, ok := found.Changed(d.Path, d.Before, d.After)
 	onlySecretsDiffer := before != nil && values.Equal(before, after)
@@ -139,7 +139,7 @@ func maskField(d manifest.Difference, found *mask.Masker, mayShow func(string) b
 
 // ID returns an ID without secrets. A secret that is a word is masked only in a name that was made from it.
 func (m *Masker) ID(id manifest.ID) manifest.ID {
-	hide := m.Hide
+	hide := m.Name
 	if m.Fields.Renamed(id) {
 		hide = m.hideFollowed
 	}

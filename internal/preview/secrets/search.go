@@ -86,7 +86,7 @@ func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []
 		texts = append(texts, unreadInputs(p.After)...)
 	}
 	texts = append(texts, inputsOfChildren(subjects, others)...)
-	contents := mask.NewContents(texts)
+	contents := mask.NewContents(withoutImageTags(texts, apps))
 	maskers := make([]*Masker, len(apps))
 	_ = concurrent.Each(ctx, subjects, func(i int, c *subject) {
 		maskers[i] = c.newMasker(ctx, contents, secrets)

@@ -40,8 +40,8 @@ type search struct {
 // Secrets returns the candidates that reach the data of a Secret, or of a Secret template in another object. The
 // candidates must be from Values(r.Effective). If none of them does, that takes one or two renders, and none without a Secret.
 //
-// A candidate that cannot be tested counts as a secret: the chart rejects all its markers, the search is at its limit,
-// or ctx is done.
+// A part of a rendered image is no secret. A candidate that cannot be tested counts as a secret: the chart rejects all its
+// markers, the search is at its limit, or ctx is done.
 func (r Release) Secrets(ctx context.Context, candidates []Value) []Value {
 	if len(candidates) == 0 {
 		return nil
@@ -64,7 +64,7 @@ func (r Release) Secrets(ctx context.Context, candidates []Value) []Value {
 		}
 	}
 	copies, open := s.splitCopies(ctx, open)
-	return slices.Concat(secrets, copies, s.bisect(ctx, open))
+	return r.withoutImages(slices.Concat(secrets, copies, s.bisect(ctx, open)))
 }
 
 // holdsVerbatim reports whether a Secret has the very text of a value, and cannot have it by chance.

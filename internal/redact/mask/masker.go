@@ -14,6 +14,8 @@ type Masker struct {
 	Secrets
 	// Contents holds what is known to be in a Secret, whatever the detector finds.
 	Contents Contents
+	// ByLine makes Tree mask only the lines of a text that have a secret, where it can tell them.
+	ByLine   bool
 	detector *secret.Detector
 }
 
@@ -56,14 +58,21 @@ func (m *Masker) Without(drop func(text string) bool) (_ *Masker, dropped []stri
 	return other, dropped
 }
 
-// Hide masks the secrets in a name, a path or a sentence.
-func (m *Masker) Hide(text string) string { return m.Contents.HideTokens(m.Secrets.Hide(text)) }
+// Hide masks the secrets in a sentence, which can have names and paths.
+func (m *Masker) Hide(text string) string {
+	return m.Contents.HideTokens(HideInSentence(m.presentIn(text), text))
+}
+
+// Name masks the secrets in a name or a path.
+func (m *Masker) Name(text string) string {
+	return m.Contents.HideTokens(HideInName(m.presentIn(text), text))
+}
 
 // Path returns a copy of path with the secrets in its keys masked.
 func (m *Masker) Path(path values.Path) values.Path {
 	out := m.detector.MaskPath(path)
 	for i := range out {
-		out[i].Key = m.Hide(out[i].Key)
+		out[i].Key = m.Name(out[i].Key)
 	}
 	return out
 }
@@ -73,7 +82,7 @@ func (m *Masker) PathText(path values.Path) string {
 	if len(path) == 0 {
 		return ""
 	}
-	return m.Hide(m.detector.MaskPath(path).String())
+	return m.Name(m.detector.MaskPath(path).String())
 }
 
 // Covers reports whether one of the values that a path has is a secret, is part of one, or contains one.
@@ -87,9 +96,11 @@ func (m *Masker) Reveals(path values.Path, value any) bool {
 	if value == nil {
 		return false
 	}
-	if m.Covers(path, value) {
-		return true
-	}
+	return m.Covers(path, value) || looksSecret(m.detector, path, value)
+}
+
+// looksSecret reports whether the detector finds a secret in a value, given only the keys above it.
+func looksSecret(detector *secret.Detector, path values.Path, value any) bool {
 	tree := value
 	for _, step := range slices.Backward(path) {
 		if step.IsIndex {
@@ -98,11 +109,14 @@ func (m *Masker) Reveals(path values.Path, value any) bool {
 		}
 		tree = map[string]any{step.Key: tree}
 	}
-	if root, ok := tree.(map[string]any); ok && len(m.detector.Scan(root)) > 0 {
+	if root, ok := tree.(map[string]any); ok && len(detector.Scan(root)) > 0 {
 		return true
 	}
 	text, ok := value.(string)
-	return ok && len(m.detector.ScanText(text)) > 0
+	if ok && holdsImage(path) { // Only its key tells shop-token:1f5ee7c from a token with its name.
+		text = "image: " + text
+	}
+	return ok && len(detector.ScanText(text)) > 0
 }
 
 // Changed returns copies of the two values of a changed field, without secrets. It reports false if neither may be

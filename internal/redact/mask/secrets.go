@@ -16,6 +16,8 @@ type Secrets struct {
 	Paths []values.Path // sorted
 	texts secret.Texts
 	index redact.Index
+	// inNames is the index without the plain words, which names have by chance.
+	inNames redact.Index
 }
 
 // Find searches trees for secrets. Placeholders do not count.
@@ -41,23 +43,34 @@ func Find(detector *secret.Detector, trees ...map[string]any) (s Secrets) {
 func (s *Secrets) AddTexts(texts secret.Texts) {
 	s.texts = slices.Concat(s.texts, texts)
 	s.index = redact.NewIndex(s.texts)
+	s.inNames = redact.NewIndex(withoutWords(s.texts))
 }
 
 // In reports whether a value contains the text of a secret.
 func (s Secrets) In(value any) bool { return s.index.In(value) }
 
-// Hide masks the secrets in a text.
-func (s Secrets) Hide(text string) string {
-	if !s.In(text) {
-		return text
+// InValueAt is like In for the value at a path. A plain word does not count in a name, a label or an image.
+func (s Secrets) InValueAt(path values.Path, value any) bool {
+	if holdsName(path) {
+		return s.inNames.In(value)
 	}
-	var present secret.Texts // Hide sorts its texts, of which there can be thousands.
+	return s.In(value)
+}
+
+// Hide masks the secrets in a text.
+func (s Secrets) Hide(text string) string { return s.presentIn(text).Hide(text) }
+
+// presentIn returns the secrets that a text has. Masking sorts its texts, of which there can be thousands.
+func (s Secrets) presentIn(text string) (present secret.Texts) {
+	if !s.In(text) {
+		return nil
+	}
 	for _, known := range s.texts {
 		if strings.Contains(text, known) {
 			present = append(present, known)
 		}
 	}
-	return present.Hide(text)
+	return present
 }
 
 // Add marks the value at path as secret.
@@ -88,5 +101,5 @@ func (s Secrets) Below(path values.Path) []values.Path {
 
 // Hides reports whether a value at path must be masked: it is a secret, is part of one, or contains one.
 func (s Secrets) Hides(path values.Path, value any) bool {
-	return s.At(path) || len(s.Below(path)) > 0 || s.In(value)
+	return s.At(path) || len(s.Below(path)) > 0 || s.InValueAt(path, value)
 }

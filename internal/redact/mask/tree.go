@@ -45,6 +45,11 @@ type counterpart struct {
 // if the counterpart has an equal value at this path. If the counterpart lacks the path, any equal secret in it counts.
 func (m *Masker) masked(path values.Path, v any, other counterpart) any {
 	if m.isSecret(path, v) || m.changesContents(v, other) {
+		if text, isText := v.(string); isText && m.ByLine {
+			if lines, hasLines := m.Lines(path, text); hasLines {
+				return lines
+			}
+		}
 		if other.mark == "" || other.present && values.Equal(v, other.value) || !other.present && other.secrets[phrase.JSON(v)] {
 			return redact.Mask
 		}
@@ -89,7 +94,7 @@ func (m *Masker) isSecret(path values.Path, v any) bool {
 	case map[string]any, []any:
 		return false
 	}
-	return m.In(v) || slices.ContainsFunc(Spellings(v), m.Contents.HasToken)
+	return m.InValueAt(path, v) || slices.ContainsFunc(Spellings(v), m.Contents.HasToken)
 }
 
 // changesContents reports whether a scalar differs from its counterpart, and either has the contents of a Secret. A

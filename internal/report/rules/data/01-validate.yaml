@@ -99,7 +99,7 @@ rules:
     kind, including Applications. Anyone who can read the repo can read the secret, and it stays in git history.
 
 
-    A well-known default is a warning. A placeholder, or a finding listed in `.apl.yaml`, is an info. SealedSecrets,
+    A well-known default is a warning. A placeholder such as `dummy`, or a finding listed in `.apl.yaml`, is an info. SealedSecrets,
     ExternalSecrets, references and public certificates pass.
   fix: >-
     Use a SealedSecret or an ExternalSecret, and rotate the secret if it was committed.

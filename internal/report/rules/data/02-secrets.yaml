@@ -158,7 +158,7 @@ rules:
 
 
     References, placeholders, paths, digests, plain names under `generic-api-key`, and commit ids in a file that
-    mentions sourcegraph are ignored. Rules for `.tf`, `.php`, `nuget.config` and `.p12` files do not apply.
+    mentions sourcegraph are ignored. So are an image and its tag, unless they hold a token of a known form. Rules for `.tf`, `.php`, `nuget.config` and `.p12` files do not apply.
   fix: >-
     Use a reference, and revoke the secret if it was ever pushed. Accept a false positive by its full rule id in
     `.apl.yaml`. A `gitleaks:allow` comment has no effect.

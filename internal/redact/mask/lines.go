@@ -1,0 +1,94 @@
+package mask
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// splitBySecrets returns the lines of a text that have a detected secret or continue one, and the other lines.
+func splitBySecrets(detector *secret.Detector, text string) (secrets, others []string) {
+	masked := strings.Split(detector.Mask(text), "\n")
+	for i, line := range strings.Split(text, "\n") {
+		if masked[i] == redact.Mask {
+			secrets = append(secrets, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	return secrets, others
+}
+
+// secretLines returns the lines that make the text at a path a secret. It reports false if the text has only one line, or
+// would be a secret without those lines too, as it is under the key password.
+func secretLines(detector *secret.Detector, path values.Path, text string) (lines []string, areAll bool) {
+	if !strings.Contains(strings.TrimSpace(text), "\n") {
+		return nil, false
+	}
+	lines, others := splitBySecrets(detector, text)
+	return lines, !looksSecret(detector, path, strings.Join(others, "\n"))
+}
+
+// AddedTexts compares the secrets of two versions of a tree. It returns those of the first, and those that only the second has.
+// Of a text with several lines, only the lines with a secret count, so an edit of another line adds none.
+func AddedTexts(detector *secret.Detector, before, after map[string]any) (known, added secret.Texts) {
+	textsOf := func(tree map[string]any) (texts secret.Texts) {
+		for _, hit := range detector.Scan(tree) {
+			value, _ := values.Lookup(tree, hit.Path)
+			if hit.Severity != finding.Error || len(Spellings(value)) == 0 {
+				continue
+			}
+			text := Spellings(value)[0]
+			parts, areAll := secretLines(detector, hit.Path, text)
+			if !areAll || len(parts) == 0 {
+				parts = []string{text}
+			}
+			for _, part := range parts {
+				texts = append(texts, strings.TrimSpace(part))
+			}
+		}
+		return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
+	}
+	known = textsOf(before)
+	return known, slices.DeleteFunc(textsOf(after), func(text string) bool { return slices.Contains(known, text) })
+}
+
+// Lines returns the text at a path with a mask in place of each line that has a secret. It reports false if no single
+// lines are the cause, so that the whole text has to be masked.
+func (m *Masker) Lines(path values.Path, text string) (string, bool) {
+	secrets, areAll := secretLines(m.detector, path, text)
+	if !areAll {
+		return "", false
+	}
+	known := redact.NewIndex(m.textsWithoutNeighbours())
+	isDetected := map[string]bool{}
+	for _, line := range secrets {
+		isDetected[line] = true
+	}
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if isDetected[line] || known.In(line) || m.Contents.HasToken(line) {
+			lines[i] = redact.Mask
+		}
+	}
+	return strings.Join(lines, "\n"), slices.Contains(lines, redact.Mask)
+}
+
+// textsWithoutNeighbours returns the secret texts, but for the lines that count only because they share a text with a secret.
+func (m *Masker) textsWithoutNeighbours() []string {
+	isNeighbour := map[string]bool{}
+	for _, text := range m.texts {
+		if !strings.Contains(text, "\n") {
+			continue
+		}
+		secrets, others := splitBySecrets(m.detector, text)
+		for _, line := range others {
+			isNeighbour[strings.TrimSpace(line)] = len(secrets) > 0
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(m.texts), func(text string) bool { return isNeighbour[text] })
+}
