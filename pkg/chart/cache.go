@@ -20,6 +20,7 @@ import (
 //	trees/sha256-<digest>   an unpacked package
 //	trees/files-<digest>    a pull from an OCI registry
 //	refs/<digest>.json      a resolved reference
+//	sums/<tree>             the checksum of a tree's files
 //	summaries/              what package render has found in each package
 //	tmp/                    unfinished writes
 type cache struct{ dir string }
@@ -47,7 +48,7 @@ func (c cache) has(tree string) bool {
 
 // tempDir creates a private folder under tmp/. The caller must remove it.
 func (c cache) tempDir() (string, error) {
-	for _, name := range []string{"tmp", "trees", "refs"} {
+	for _, name := range []string{"tmp", "trees", "refs", "sums"} {
 		if err := os.MkdirAll(filepath.Join(c.dir, name), 0o700); err != nil {
 			return "", fmt.Errorf("create the chart cache: %w", err)
 		}
@@ -90,6 +91,9 @@ func (c cache) fill(write func(dir string) (tree string, err error)) error {
 	}
 	tree, err := write(target)
 	if err != nil {
+		return err
+	}
+	if err := c.saveChecksum(tree, target); err != nil {
 		return err
 	}
 	if err := os.Rename(target, c.treeDir(tree)); err != nil && !c.has(tree) {

@@ -12,6 +12,7 @@ import (
 	"helm.sh/helm/v3/pkg/repo"
 	"oras.land/oras-go/v2/errdef"
 	"oras.land/oras-go/v2/registry/remote/errcode"
+	"oras.land/oras-go/v2/registry/remote/retry"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
@@ -32,9 +33,13 @@ type transport func(*http.Request) (*http.Response, error)
 
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }
 
+// bounded returns a transport with the limits of time and size. It tries a request again after a 429 or a 5xx, as oras does.
+// All tries together have the time for which a server may be silent.
 func bounded(ctx context.Context, policy trust.Policy, client *http.Client, limit int64) transport {
+	retrying := *client
+	retrying.Transport = retry.NewTransport(client.Transport)
 	return func(request *http.Request) (*http.Response, error) {
-		response, err := fetch.Do(ctx, client, request)
+		response, err := fetch.Do(ctx, &retrying, request)
 		if err != nil {
 			return nil, err
 		}

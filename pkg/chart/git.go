@@ -25,7 +25,7 @@ func (s *Store) fromGit(ctx context.Context, source Source) (resolved, error) {
 		return resolved{}, fmt.Errorf("%w: fetching from git is not enabled", ErrUnreachable)
 	}
 	commit, err := s.git.Resolve(ctx, source.RepoURL, source.Revision)
-	if err == nil && !s.cache.has(gitTree(commit)) {
+	if err == nil && !s.cache.hasIntact(gitTree(commit)) {
 		err = s.cache.fill(func(dir string) (string, error) {
 			// The branch may have moved since Resolve, so use the fetched commit.
 			if commit, err = s.git.Fetch(ctx, source.RepoURL, source.Revision, dir); err == nil && !isCommit(commit) {

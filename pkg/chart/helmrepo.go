@@ -64,7 +64,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 	}
 	// Helm does not check the index's digest, so it may be wrong. It saves the download only if the last one matched it.
 	listed := answer(strings.ToLower(strings.TrimPrefix(version.Digest, "sha256:")))
-	if last, _, _ := s.cache.loadRef(s.key(source)); last == listed && s.cache.has(last.Tree) {
+	if last, _, _ := s.cache.loadRef(s.key(source)); last == listed && s.cache.hasIntact(last.Tree) {
 		return last, nil
 	}
 	address, err := repo.ResolveReferenceURL(entry.URL, version.URLs[0])

@@ -52,7 +52,7 @@ func (s *Store) fromRegistry(ctx context.Context, source reference) (resolved, e
 		Tree: "files-" + digestOf([]byte(digest)), Origin: fmt.Sprintf("%s, %.19s", name, digest),
 		Fixed: source.Revision == digest,
 	}
-	if s.cache.has(answer.Tree) {
+	if s.cache.hasIntact(answer.Tree) {
 		return answer, nil
 	}
 	data, isChart, err := pull(name+"@"+digest, options)

@@ -99,7 +99,7 @@ func (s *Store) Local(source Source) bool { return s.folder != nil && source.kin
 
 // Locate makes a source's chart available on disk. Each Store resolves a branch, tag or range once, and downloads the
 // result unless it is cached. An offline Store uses the last cached resolution. As in Argo CD, an exact version of a Helm
-// repository or a registry needs no request once it is cached.
+// repository or a registry needs no request once it is cached. A Store that is online replaces a damaged chart.
 //
 // The error wraps ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit, and never contains credentials.
 func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err error) {
@@ -184,7 +184,7 @@ func (s *Store) lookUp(ctx context.Context, source reference, key string) (*stor
 	if s.offline || fetch.IsCacheOnly(ctx) {
 		return s.fromCache(source, key)
 	}
-	if cached, err := s.fromCache(source, key); err == nil && source.isPinned() {
+	if cached, err := s.fromCache(source, key); err == nil && source.isPinned() && s.cache.hasIntact(filepath.Base(cached.dir)) {
 		return cached, nil
 	}
 	download := func(ctx context.Context) (resolved, error) { return s.download(ctx, source) }

@@ -22,7 +22,7 @@ func packageTree(digest string) string { return "sha256-" + digest }
 
 // unpack extracts an archive into the cache as a tree. It strips the top folder of a chart package.
 func (c cache) unpack(data []byte, tree string, isChart bool) error {
-	if c.has(tree) {
+	if c.hasIntact(tree) {
 		return nil
 	}
 	return c.fill(func(dir string) (string, error) {
