@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
-// TestInterruptedPush holds that whoever interrupts a push is told that the commit stands: that goes for every commit
-// that is not pushed.
+// TestInterruptedPush holds that whoever interrupts a push is told that the commit stands, and that the remote may
+// have it: a server can take a push after its client has gone.
 //
 //test:race-all
 func TestInterruptedPush(t *testing.T) {
@@ -52,7 +52,8 @@ func TestInterruptedPush(t *testing.T) {
 	}, plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &errOut}, plugin.Env{
 		Now: time.Now, Lookup: func(name string) (string, bool) { value, set := environment[name]; return value, set },
 	})
-	if code != plugin.ExitFailed || !strings.Contains(errOut.String(), "not pushed to origin/main") || !strings.Contains(errOut.String(), "is kept locally") {
+	isUncertain := strings.Contains(errOut.String(), "is kept locally, and origin/main") && strings.Contains(errOut.String(), "may have it")
+	if code != plugin.ExitFailed || !isUncertain || strings.Contains(errOut.String(), "not pushed") {
 		t.Errorf("it ended with %d, and said:\n%s", code, errOut.String())
 	}
 }

@@ -91,6 +91,7 @@ func testRepeatedEdits(t *testing.T, site *editSite, skipped *regexp.Regexp) {
 			if want == site.pushed() {
 				t.Fatal("a good run has pushed no change")
 			}
+			t.Run("a colleague pushes before the repeat", func(t *testing.T) { site.copy(t).repeatAfterColleague(line, good) })
 			for name, failure := range failures {
 				if skipped != nil && skipped.MatchString(failure.flags) {
 					continue
@@ -120,6 +121,26 @@ func testRepeatedEdits(t *testing.T, site *editSite, skipped *regexp.Regexp) {
 				})
 			}
 		})
+	}
+}
+
+// repeatAfterColleague holds a command whose push was rejected to a first run, once a colleague has changed another line of
+// the same files. The site good has had a good run.
+func (s *editSite) repeatAfterColleague(line string, good *editSite) {
+	files := strings.Fields(good.mustType("git diff --name-only --diff-filter=M HEAD~ -- ':!*managed*'"))
+	colleague := "git clone -q ../origin.git ../other && cd ../other && for file in " + strings.Join(files, " ") +
+		`; do { echo '# Checked.'; git show HEAD:$file; } >$file; done; git commit -q --allow-empty -am Check && git push -q`
+	command := "kubectl apl " + line + " --push"
+	first := s.copy(s.t)
+	first.mustType(colleague)
+	wantCode, _ := first.typeLine(command)
+
+	s.addHook("origin.git/hooks/pre-receive", `rm "$0"; exit 1`)
+	s.typeLine(command)
+	s.mustType(colleague)
+	code, report := s.typeLine(command)
+	if diff := cmp.Diff(first.pushed(), s.pushed()); diff != "" || code != wantCode {
+		s.t.Errorf("it exits %d, and a first run %d; the remote (-first run +got):\n%s\n%s", code, wantCode, diff, report)
 	}
 }
 

@@ -276,6 +276,7 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 		return err
 	}
 	hasEarlierCommits := base != ""
+	e.Override.repeatsPush = hasEarlierCommits && isUnpushedEdit(ctx, repo.Head, request.Command)
 	hasEffect := e.ChangesValues() || hasEarlierCommits
 	if e.Refused() || !hasEffect {
 		return nil

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -114,4 +115,12 @@ func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, files []string) bool {
 	}
 	log := repo.FileLog()
 	return slices.ContainsFunc(files, func(file string) bool { return !log.SameAt(upstream, log.Head, file) })
+}
+
+// isUnpushedEdit reports whether an earlier run of a command has made one of the commits that the upstream branch lacks.
+func isUnpushedEdit(ctx context.Context, repo *gitrepo.Repo, command string) bool {
+	if Unfinished(repo, command) == nil {
+		return false
+	}
+	return HasUnpushed(ctx, repo, slices.Collect(maps.Keys(readUnfinished(repo, command).Files)))
 }

@@ -24,6 +24,8 @@ type OverrideRequest struct {
 	edits []*EditResult
 	// shown is nil unless the edit is to be pushed, and has been previewed.
 	shown *shownEffect
+	// repeatsPush is true if an earlier run of the command has committed the edit, and has failed to push it.
+	repeatsPush bool
 }
 
 // Override writes the edited files, commits, pushes, and waits until the cluster has the changed fields.
@@ -106,7 +108,7 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (git.Plan, error) {
 // inputsOf returns the files whose change on the remote stops the push of an app's edit. Outside a values repo, several apps
 // often have their values in one chart's folder or in one file, so a complete preview decides alone.
 func (r OverrideRequest) inputsOf(edited *EditResult) []string {
-	changesStack := edited.files.inputs != nil && edited.Changes
+	changesStack := edited.files.inputs != nil && (edited.Changes || r.repeatsPush)
 	if changesStack && r.shown != nil && r.shown.isComplete {
 		return nil
 	}

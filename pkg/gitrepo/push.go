@@ -43,7 +43,8 @@ type Pushed struct {
 // the index and the work tree. Rebasing requires the git binary. If commit is "" and the remote is ahead, Push fails if
 // the remote has changed an input.
 //
-// It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
+// It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. After a push that was cut off, the
+// error says that the remote may have the commit. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
 	return r.PushChecked(ctx, commit, inputs, nil)
 }
@@ -75,6 +76,10 @@ func (r *Repo) PushChecked(ctx context.Context, commit string, inputs []string, 
 		if errors.Is(err, errStaleInputs) {
 			return fmt.Errorf("%w to %s: %w; run %s and retry", ErrNotPushed, p.Upstream, err, p.pull(""))
 		}
+		if err != nil && p.mayHaveArrived {
+			const format = "%w (commit %.10s is kept locally, and %s may have it already); keep the commit and retry"
+			return uncertainPushError{fmt.Errorf(format, cutOffCause(err), p.Commit, p.Upstream)}
+		}
 		if err != nil && p.Onto == "" {
 			const format = "%w to %s: %w (commit %.10s is kept locally); %s"
 			return fmt.Errorf(format, ErrNotPushed, p.Upstream, err, p.Commit, p.next)
@@ -90,6 +95,8 @@ type push struct {
 	head Head
 	idle bool   // whether the caller has made no commit
 	next string // the next step to suggest if the current stage fails
+	// mayHaveArrived is true if the last try was cut off before the server had answered.
+	mayHaveArrived bool
 
 	check func(parent, commit string) error // It can be nil.
 }
@@ -101,9 +108,8 @@ func (p *push) pullFirst() string {
 var (
 	errRemoteMoved = errors.New("the remote has new commits")
 	errStaleInputs = errors.New("this clone needs no change, but new remote commits change files that it has compared")
-	// remoteMoved matches git's report of a branch that moved before or during the push.
-	remoteMoved = regexp.MustCompile(`(?m)^!\t.*\t.*(fetch first|non-fast-forward|cannot lock ref|failed to update ref|` +
-		`incorrect old value|reference already exists)`)
+	// rejectedByGit matches git's report of a push that it has not sent, because that is no fast-forward.
+	rejectedByGit = regexp.MustCompile(`(?m)^!\t.*\t\[rejected\]`)
 	// remoteRejected matches git's report of a push that the server refused.
 	remoteRejected = regexp.MustCompile(`(?m)^!\t.*\t\[remote rejected\] \((.*)\)$`)
 )
@@ -123,17 +129,19 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 	report, err := stall.Run(ctx, limit, func(ctx context.Context, progress io.Writer) (string, error) {
 		return p.repo.git.WithProgress(progress).Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
 	})
-	if rejected := remoteRejected.FindStringSubmatch(report); err != nil && rejected != nil {
-		err = p.refusal(rejected[1], err)
-	} else if err != nil && !hooked { // a hook's lines stay as they are
-		err = p.repo.masked(err)
-	}
-	if err != nil && remoteMoved.MatchString(report) {
-		return fmt.Errorf("%w: %w", errRemoteMoved, err)
-	}
 	if err == nil {
 		p.Already = strings.Contains(report, "=\t"+spec+"\t")
 		return nil
+	}
+	rejected := remoteRejected.FindStringSubmatch(report)
+	p.mayHaveArrived = rejected == nil && isCutOff(ctx, err)
+	if rejected != nil {
+		err = p.refusal(rejected[1], err)
+	} else if !hooked { // a hook's lines stay as they are
+		err = p.repo.masked(err)
+	}
+	if rejectedByGit.MatchString(report) || (rejected != nil && p.hasBranchMoved(ctx, commit)) {
+		return fmt.Errorf("%w: %w", errRemoteMoved, err)
 	}
 	if len(p.repo.pushURLs(p.remote)) > 1 {
 		p.next = "one of the URLs may have it, so do not undo it; " + p.next
@@ -143,6 +151,32 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 	}
 	return err
 }
+
+// hasBranchMoved reports whether the remote's branch has a commit that a rejected commit lacks. Each server has its own
+// words for a lost race, so only the branch tells that from a rule. It reports false if the branch cannot be read.
+func (p *push) hasBranchMoved(ctx context.Context, commit string) bool {
+	refs, _ := p.repo.listRemote(ctx, p.remote) // The rejection is reported then.
+	tip := refs[branchPrefix+p.Branch]
+	return tip != "" && p.repo.git.Run(ctx, "merge-base", "--is-ancestor", tip, commit) != nil && ctx.Err() == nil
+}
+
+// isCutOff reports whether a signal or a limit of time has ended a push, so that the server's answer is unknown.
+func isCutOff(ctx context.Context, err error) bool {
+	return ctx.Err() != nil || errors.Is(err, stall.ErrStalled)
+}
+
+// cutOffCause returns the error of a push that was cut off, in the words of a person who has pressed Ctrl-C.
+func cutOffCause(err error) error {
+	if errors.Is(err, context.Canceled) {
+		return &remoteError{"interrupted", err}
+	}
+	return err
+}
+
+// uncertainPushError is the error of a push that was cut off. It matches ErrNotPushed without saying those words.
+type uncertainPushError struct{ error }
+
+func (e uncertainPushError) Unwrap() []error { return []error{e.error, ErrNotPushed} }
 
 // refusal returns the reason for which the server refused a push, and what its hooks printed, on one line.
 func (p *push) refusal(reason string, err error) error {
@@ -171,6 +205,7 @@ func (p *push) withGoGit(ctx context.Context) error {
 		})
 		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
 		if err != nil && !p.Already {
+			p.mayHaveArrived = isCutOff(ctx, err)
 			if status, _, _ := strings.Cut(err.Error(), "; remote: "); strings.Contains(status, "non-fast-forward") {
 				p.next = p.pullFirst()
 				err = errRemoteMoved

@@ -464,6 +464,26 @@ func TestPushLosesRace(t *testing.T) {
 	}
 }
 
+// A server can refuse a push in any words. Only a branch that has moved is tried again.
+func TestPushAfterRejection(t *testing.T) {
+	for name, hasRival := range map[string]bool{"a lost race": true, "a rule": false} {
+		r := newRemote(t)
+		base := r.at(t)
+		tip := base
+		if hasRival {
+			r.others(t, map[string]string{"new/c": "1\n"})
+			tip = r.at(t)
+			r.Git(t, "--git-dir="+r.bare, "update-ref", "refs/heads/main", base)
+		}
+		hookAt(t, r.bare, "update", `rm "$0"; git update-ref refs/heads/main `+tip+`; echo cannot lock ref; exit 1`)
+		repo := openTest(t, r.Repo)
+		pushed, err := repo.Push(t.Context(), save(t, repo, map[string]string{"env/a": "2\n"}), nil)
+		if (err == nil) != hasRival || (pushed.Commit == r.at(t)) != hasRival {
+			t.Errorf("%s: got %+v and %v", name, pushed, err)
+		}
+	}
+}
+
 func TestPushFromReftable(t *testing.T) {
 	r := newRemote(t)
 	if _, err := r.Try(nil, "clone", "-q", "--ref-format=reftable", r.bare, "../reftable"); err != nil {
