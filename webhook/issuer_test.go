@@ -18,6 +18,11 @@ func TestHostWithPort(t *testing.T) {
 		if err := options.complete(); (err == nil) != valid {
 			t.Errorf("%s: got %v", host, err)
 		}
+		options.Hosts = nil
+		options.BindAddress = host
+		if err := options.complete(); (err == nil) != valid {
+			t.Errorf("the bind address %s: got %v", host, err)
+		}
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -155,7 +157,8 @@ func (s *server) serveWebhooks(ctx context.Context) error {
 			return err
 		}
 	}
-	return s.listen(ctx, "webhook", fmt.Sprintf(":%d", o.Port), closing(&s.stopping, mux), tlsConfig(s.certificate))
+	address := net.JoinHostPort(strings.Trim(o.BindAddress, "[]"), strconv.Itoa(o.Port))
+	return s.listen(ctx, "webhook", address, closing(&s.stopping, mux), tlsConfig(s.certificate))
 }
 
 // listen binds the address immediately, so that a conflict fails at startup, and adds the server to the manager.

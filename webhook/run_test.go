@@ -10,9 +10,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -80,6 +82,10 @@ func TestRun(t *testing.T) {
 	r := start(t, cluster, nil)
 	eventually(t, "ready", r.ready)
 	configure(t, cluster, r.options.Port)
+	dialer := net.Dialer{Timeout: time.Second}
+	if connection, err := dialer.DialContext(t.Context(), "tcp", fmt.Sprint("127.0.0.2:", r.options.Port)); err == nil {
+		t.Error("the webhook also listens beside its bind address:", connection.Close())
+	}
 
 	if err := refused(submit(cluster, "replicas: 2\n"), "docs-wiki"); err != nil {
 		t.Errorf("values of an app that there is not: %v", err)

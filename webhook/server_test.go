@@ -54,6 +54,7 @@ func start(t testing.TB, cluster *testcluster.Cluster, edit func(*Options)) *run
 	options.Config, options.Now, options.Log = account(cluster), time.Now, slog.New(slog.NewJSONHandler(&everything, nil))
 	options.Hosts = []string{"localhost", "127.0.0.1"}
 	options.TrustDelay, options.ShutdownDelay = 2*time.Second, 2*time.Second
+	options.BindAddress = "127.0.0.1"
 	options.Port = testcluster.FreePort(t)
 	options.HealthAddress, options.MetricsAddress = fmt.Sprintf("localhost:%d", testcluster.FreePort(t)), fmt.Sprintf("localhost:%d", testcluster.FreePort(t))
 	if edit != nil {

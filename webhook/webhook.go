@@ -61,6 +61,7 @@ type Options struct {
 	TrustDelay time.Duration
 
 	Port           int    // serves admission requests
+	BindAddress    string // the IP address that has Port; "" means all
 	HealthAddress  string // serves /healthz and /readyz
 	MetricsAddress string // serves /metrics
 	// ShutdownDelay is how long the server keeps serving after its context is done. Meanwhile /readyz fails, so that
@@ -108,6 +109,8 @@ func (o *Options) complete() error {
 		return errors.New("--engine and --cluster-releases need --instances")
 	case o.Port < 1 || o.Port > 65535:
 		return fmt.Errorf("invalid port %d", o.Port)
+	case o.BindAddress != "" && addressOf(o.BindAddress) == nil:
+		return fmt.Errorf("invalid bind address %q: use an IP address without a port, such as 127.0.0.1", o.BindAddress)
 	case o.Namespace == "" || o.Configuration == "":
 		return errors.New("namespace and configuration must not be empty")
 	}

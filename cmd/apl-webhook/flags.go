@@ -19,6 +19,7 @@ func newFlagSet(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 	flags.StringVar(&o.Configuration, "configuration", o.Configuration, "ValidatingWebhookConfiguration to inject the CA into")
 	flags.StringSliceVar(&o.Hosts, "host", o.Hosts, "names or IP addresses for the certificate (default apl-webhook.NAMESPACE.svc)")
 	flags.IntVar(&o.Port, "webhook-port", o.Port, "port of the webhook")
+	flags.StringVar(&o.BindAddress, "webhook-bind-address", o.BindAddress, "IP address on which the webhook listens (default all)")
 	flags.StringVar(&o.HealthAddress, "health-address", o.HealthAddress, "address of /healthz and /readyz")
 	flags.StringVar(&o.MetricsAddress, "metrics-address", o.MetricsAddress, "address of /metrics")
 	flags.DurationVar(&o.ShutdownDelay, "shutdown-delay", o.ShutdownDelay, "how long to keep serving after a shutdown signal")

@@ -5,6 +5,7 @@ package demo
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -42,7 +43,21 @@ func TestCluster(t *testing.T) {
 	script.Env = append(os.Environ(), "DEMO_KUBECONFIG="+kubeconfig, "TMPDIR="+t.TempDir())
 	script.Stdin, script.Stdout, script.Stderr = os.Stdin, os.Stdout, os.Stderr
 	script.Cancel = func() error { return script.Process.Signal(syscall.SIGTERM) }
-	fixture.Check(t, script.Run())
+	err := script.Run()
+	endIfInterrupted(ctx, t, err)
+	fixture.Check(t, err)
+}
+
+// endIfInterrupted ends the demo without a failure after Ctrl-C. The script gets that signal too, and can end before this
+// process has noticed it, so its error counts as well. The error may be nil.
+func endIfInterrupted(ctx context.Context, t *testing.T, scriptErr error) {
+	t.Helper()
+	const afterInterrupt = 128 + int(syscall.SIGINT)
+	exit, hasExited := errors.AsType[*exec.ExitError](scriptErr)
+	if ctx.Err() != nil || (hasExited && exit.ExitCode() == afterInterrupt) {
+		fmt.Println("Interrupted. Stopping the servers.")
+		t.SkipNow()
+	}
 }
 
 // startWebhook runs the built apl-webhook until the test ends, and waits until the API server gets its answers.
@@ -55,14 +70,17 @@ func startWebhook(ctx context.Context, t *testing.T, cluster *testcluster.Cluste
 	cluster.Webhooks(t, manifests, "https://127.0.0.1:"+port, nil)
 
 	webhook := exec.CommandContext(ctx, "../../bin/apl-webhook", "--mode", "enforce", "--host", "127.0.0.1", "--trust-delay", "1s",
-		"--webhook-port", port, "--health-address", "127.0.0.1:"+freePort(), "--metrics-address", "127.0.0.1:"+freePort())
+		"--webhook-bind-address", "127.0.0.1", "--webhook-port", port,
+		"--health-address", "127.0.0.1:"+freePort(), "--metrics-address", "127.0.0.1:"+freePort())
 	webhook.Env = []string{"KUBECONFIG=" + kubeconfig}
-	fixture.Check(t, webhook.Start())
+	err := webhook.Start()
+	endIfInterrupted(ctx, t, nil)
+	fixture.Check(t, err)
 	t.Cleanup(func() { _ = webhook.Wait() }) // The end of the test kills it.
 
 	home := t.TempDir()
 	await.NoError(t, "apl-webhook", func() error {
-		fixture.Check(t, context.Cause(ctx))
+		endIfInterrupted(ctx, t, nil)
 		probe := exec.CommandContext(ctx, os.Getenv("KUBECTL"), "apply", "--server-side", "--dry-run=server", "-f", testdata+"demo/apply/swapped-files.yaml")
 		probe.Env = []string{"KUBECONFIG=" + kubeconfig, "HOME=" + home}
 		answer, _ := probe.CombinedOutput() // The wanted answer is a failure.

@@ -33,7 +33,7 @@ func (p *platform) admission() {
 	port, installed := p.freePort(), manifests("")
 	p.Install(t, installed)
 	p.Webhooks(t, installed, "https://localhost:"+port, nil)
-	webhook := p.serve("apl-webhook --mode enforce --namespace apl-webhook --host localhost --trust-delay 1s --webhook-port " + port +
+	webhook := p.serve("apl-webhook --mode enforce --namespace apl-webhook --host localhost --webhook-bind-address 127.0.0.1 --trust-delay 1s --webhook-port " + port +
 		" --health-address 127.0.0.1:" + p.freePort() + " --metrics-address 127.0.0.1:" + p.freePort())
 	p.edit("docs-wiki", "releaseName: wiki", "releaseName: wiki\n      ignoreMissingValueFiles: true")
 	p.refusedAlone("enforcing", "denied the request")

@@ -92,7 +92,7 @@ func (u *unattended) installWebhook() {
 	u.Install(u.t, manifests)
 	u.Webhooks(u.t, manifests, "https://localhost:"+port, nil)
 	u.serve("env KUBECONFIG=" + u.login("apl-webhook", "apl-webhook") + " apl-webhook --mode enforce --namespace apl-webhook" +
-		" --host localhost --trust-delay 1s --webhook-port " + port + " --health-address 127.0.0.1:" + health + " --metrics-address 127.0.0.1:" + u.freePort())
+		" --host localhost --webhook-bind-address 127.0.0.1 --trust-delay 1s --webhook-port " + port + " --health-address 127.0.0.1:" + health + " --metrics-address 127.0.0.1:" + u.freePort())
 	u.eventually(func() error { _, err := get(u.t.Context(), "http://127.0.0.1:"+health+"/readyz"); return err })
 }
 

@@ -41,7 +41,7 @@ func startInstances(t *testing.T) (*platform, string) {
 	port, health, manifests := p.freePort(), p.freePort(), p.read(p.dir+"/manifests.yaml")
 	p.Install(t, manifests)
 	p.Webhooks(t, manifests, "https://localhost:"+port, nil)
-	p.serve("env KUBECONFIG=webhook.kubeconfig apl-webhook --instances --host localhost --trust-delay 1s --webhook-port " + port +
+	p.serve("env KUBECONFIG=webhook.kubeconfig apl-webhook --instances --host localhost --webhook-bind-address 127.0.0.1 --trust-delay 1s --webhook-port " + port +
 		" --namespace apl-webhook --health-address 127.0.0.1:" + health + " --metrics-address 127.0.0.1:" + p.freePort())
 	p.serve(`kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 --controllers deployment-controller,replicaset-controller,job-controller`)
 	p.Namespace(t, "ops")
