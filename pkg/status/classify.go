@@ -165,7 +165,11 @@ func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 		return r.wanted == nil || anyMoved
 	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.
 		hasStalled := r.rootFailure != nil && r.rootFailure.Stalled != nil
-		return hasStalled && (r.wanted == nil || anyMoved)
+		cannotCompare := r.root != nil && r.root.Reported().Sync == "Unknown"
+		if r.wanted != nil {
+			return hasStalled && anyMoved
+		}
+		return hasStalled || cannotCompare
 	case githost.Rule: // Someone may have chosen that risk.
 		return false
 	}
