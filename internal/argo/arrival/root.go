@@ -84,7 +84,7 @@ func hasFailedForGood(a *argocd.Application) bool {
 			return revision == liveapps.Revision(a)
 		}
 	}
-	return true // Without a result, Argo CD starts no sync of any commit.
+	return true // A sync by hand names no commit, and may have failed before it read one.
 }
 
 func (f *RootFailure) stalledList() string { return phrase.List(f.Stalled, 3) }

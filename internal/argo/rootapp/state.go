@@ -94,10 +94,16 @@ func (w *waiter) checkRootSync(ctx context.Context) (pending, error) {
 	case failure == nil:
 		return pending{}, nil
 	case failure.HasEnded:
-		return pending{}, fmt.Errorf("%w: %s", ErrStuck, w.explain(failure))
+		return pending{}, rootGaveUpError("the apps have synced, but " + w.explain(failure))
 	}
 	return pending{awaited: "the root app " + w.RootApp + " fails to sync, and is tried again", explained: w.explain(failure)}, nil
 }
+
+// rootGaveUpError matches ErrStuck, whose own words would deny that the values have arrived.
+type rootGaveUpError string
+
+func (e rootGaveUpError) Error() string { return string(e) }
+func (rootGaveUpError) Unwrap() error   { return ErrStuck }
 
 const checkController = "check that argocd-application-controller runs"
 
