@@ -59,3 +59,25 @@ func TestUnmask(t *testing.T) {
 		})
 	}
 }
+
+func TestWithMaskedLines(t *testing.T) {
+	const rendered, draft = "a\nfirst secret\nb\nc\nsecond secret\n", "a\n***\nb\nc\n***\n"
+	for name, test := range map[string]struct {
+		saved string
+		// want is "" if the masks cannot be paired.
+		want string
+	}{
+		"a line changes":         {"a\n***\nB\nc\n***\n", "a\nfirst secret\nB\nc\nsecond secret\n"},
+		"lines come and go":      {"new\n***\nb\nc\n***\nend\n", "new\nfirst secret\nb\nc\nsecond secret\nend\n"},
+		"the masks come to meet": {"a\n***\n***\n", "a\nfirst secret\nsecond secret\n"},
+		"a mask is deleted":      {"a\nb\nc\n***\n", ""},
+		"a mask is replaced":     {"a\nx\nb\nc\n***\n", ""},
+		"a mask is copied":       {"a\n***\nb\n***\nc\n***\n", ""},
+		"a mask moves":           {"a\nb\nc\n***\n***\n", ""},
+	} {
+		got, isRestored := withMaskedLines(test.saved, draft, rendered)
+		if got != test.want || isRestored != (test.want != "") {
+			t.Errorf("%s: got %q and %t, want %q", name, got, isRestored, test.want)
+		}
+	}
+}

@@ -174,15 +174,15 @@ func (w *validObject) name(at values.Path, text string) string {
 // text masks free text, or those of its lines that have a secret.
 func (w *validObject) text(at values.Path, text string) any {
 	_, isInField := w.fields.Has(w.object.ID, at)
-	if isInField || w.rareWords.In(text) {
+	if isInField {
 		return maskAt(at)
 	}
-	if w.found.Reveals(at, text) {
+	if w.rareWords.In(text) || w.found.Reveals(at, text) {
 		if !w.ByLine {
 			return maskAt(at)
 		}
 		var hasLines bool
-		text, hasLines = w.found.Lines(at, text)
+		text, hasLines = w.found.Lines(at, text, w.rareWords...)
 		if !hasLines {
 			return maskAt(at)
 		}

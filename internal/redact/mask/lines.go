@@ -54,17 +54,18 @@ func AddedTexts(detector *secret.Detector, before, after map[string]any) (known,
 		return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
 	}
 	known = textsOf(before)
-	return known, slices.DeleteFunc(textsOf(after), func(text string) bool { return slices.Contains(known, text) })
+	added = slices.DeleteFunc(textsOf(after), func(text string) bool { return slices.Contains(known, text) })
+	return slices.DeleteFunc(known, func(text string) bool { return len(text) < shortest }), added
 }
 
 // Lines returns the text at a path with a mask in place of each line that has a secret. It reports false if no single
-// lines are the cause, so that the whole text has to be masked.
-func (m *Masker) Lines(path values.Path, text string) (string, bool) {
+// lines are the cause, so that the whole text has to be masked. The caller can name further secrets.
+func (m *Masker) Lines(path values.Path, text string, further ...string) (string, bool) {
 	secrets, areAll := secretLines(m.detector, path, text)
 	if !areAll {
 		return "", false
 	}
-	known := redact.NewIndex(m.textsWithoutNeighbours())
+	known := redact.NewIndex(append(m.textsWithoutNeighbours(), further...))
 	isDetected := map[string]bool{}
 	for _, line := range secrets {
 		isDetected[line] = true
