@@ -1,6 +1,7 @@
 package mask
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -10,11 +11,33 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// entryStart matches the indentation and the key of an entry in YAML, and captures that indentation.
+var entryStart = regexp.MustCompile(`^([ -]*)[\w.-]+:(?:\s|$)`)
+
 // splitBySecrets returns the lines of a text that have a detected secret or continue one, and the other lines.
 func splitBySecrets(detector *secret.Detector, text string) (secrets, others []string) {
 	masked := strings.Split(detector.Mask(text), "\n")
+	isHit := map[int]bool{}
+	for _, hit := range detector.ScanText(text) {
+		isHit[hit.Line-1] = true
+	}
+	// Detector.Mask also takes the entries that follow a map's first one. A key's headers look like entries, so they all stay.
+	mayEndEarly := !strings.Contains(text, "-----BEGIN ")
+	depth := -1 // It is the indentation of the last entry with a secret.
+	hasEnded := false
 	for i, line := range strings.Split(text, "\n") {
-		if masked[i] == redact.Mask {
+		entry := entryStart.FindStringSubmatch(line)
+		switch {
+		case isHit[i] && entry != nil:
+			depth = len(entry[1])
+			hasEnded = false
+		case isHit[i]:
+			depth = -1
+			hasEnded = false
+		case entry != nil && len(entry[1]) <= depth:
+			hasEnded = mayEndEarly
+		}
+		if masked[i] == redact.Mask && !hasEnded {
 			secrets = append(secrets, line)
 		} else {
 			others = append(others, line)

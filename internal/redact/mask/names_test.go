@@ -39,7 +39,8 @@ func TestLines(t *testing.T) {
 		want string
 	}{
 		"one line has the secret":            {"config", "rows = 500\npassword = Xk29abcd\n", "rows = 500\n***\n"},
-		"a document has it":                  {"config", "rows: 500\ndb:\n  password: Xk29abcd\n", "rows: 500\ndb:\n***\n"},
+		"a document has it":                  {"config", "db:\n  password: Xk29abcd\n  host: db\n", "db:\n***\n  host: db\n"},
+		"a block has it":                     {"config", "password: |\n  Xk29abcd\n  and more\nrows: 5\n", "password: |\n***\n***\nrows: 5\n"},
 		"a key has several lines":            {"config", "rows = 500\n" + pem + "\nend", "rows = 500\n***\n***\n***\nend"},
 		"another value's secret is repeated": {"config", "rows = 500\nuse Qm48zzRt here\n", "rows = 500\n***\n"},
 		"the key makes all of it a secret":   {"password", "first line\npassword = Xk29abcd\n", ""},
