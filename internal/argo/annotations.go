@@ -19,3 +19,6 @@ const (
 
 // SkipMarker makes Argo CD skip any file of a folder that contains it (Argo CD 3.2, reposerver/repository).
 const SkipMarker = "+argocd:skip-file-rendering"
+
+// FieldManager is the field manager with which Argo CD applies the objects of an Application (ArgoCDSSAManager).
+const FieldManager = "argocd-controller"

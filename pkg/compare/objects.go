@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
@@ -17,9 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
-
-// manager is the field manager that Argo CD uses for server-side apply.
-const manager = "argocd-controller"
 
 // parallel limits concurrent requests, because the API server divides its capacity among users.
 const parallel = 8
@@ -147,7 +145,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	if !o.ServerSide {
 		return predicted()
 	}
-	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: manager, DryRun: true}, true)
+	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: argo.FieldManager, DryRun: true}, true)
 	if errors.Is(err, cluster.ErrRefused) {
 		if object, _ := predicted(); object != nil && object.answer.Refused() {
 			return object, nil // The answer explains why the dry run failed, without quoting a value.

@@ -7,11 +7,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
-
-// applier is the field manager that Argo CD uses for server-side apply.
-const applier = "argocd-controller"
 
 // appliedServerSide returns the fields of a live object that only Argo CD owns. A server-side apply that omits such a
 // field deletes it. The result is nil if metadata.managedFields records no apply by Argo CD.
@@ -23,7 +21,7 @@ func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	for _, m := range managers {
 		manager, _ := m.(map[string]any)
 		fields, _ := manager["fieldsV1"].(map[string]any)
-		if manager["manager"] == applier && manager["operation"] == "Apply" {
+		if manager["manager"] == argo.FieldManager && manager["operation"] == "Apply" {
 			own = fields
 		} else {
 			others = append(others, fields)

@@ -16,9 +16,6 @@ import (
 )
 
 const (
-	// argoManager is the field manager that Argo CD uses to apply the resources of an Application.
-	argoManager = "argocd-controller"
-
 	operationApply = "Apply"
 )
 
@@ -86,7 +83,7 @@ func chooseOwner(e backup.Entry, live *argocd.Application, override string) (arg
 
 func rank(m argocd.Manager) int {
 	switch {
-	case m.Operation == operationApply && m.Name != argoManager:
+	case m.Operation == operationApply && m.Name != argo.FieldManager:
 		return 0
 	case m.Operation == operationApply:
 		return 1
@@ -98,7 +95,7 @@ func rank(m argocd.Manager) int {
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	for _, e := range managedFields(a) {
 		m := argocd.Manager{Name: kube.NestedString(e, "manager"), Operation: kube.NestedString(e, "operation")}
-		if m.Operation == operationApply && m.Name != argoManager && kube.NestedMap(e, "fieldsV1", "f:spec") != nil {
+		if m.Operation == operationApply && m.Name != argo.FieldManager && kube.NestedMap(e, "fieldsV1", "f:spec") != nil {
 			list = append(list, m)
 		}
 	}
@@ -122,7 +119,12 @@ func (t target) ownsSource(live *argocd.Application) bool {
 // fromMigration reports whether a managedFields entry was added by the root app or by kubectl apl.
 func (t target) fromMigration(entry map[string]any) bool {
 	name := kube.NestedString(entry, "manager")
-	return kube.NestedString(entry, "subresource") == "" && (name == argoManager || name == steps.Manager) && name != t.owner.Name && !onlyAllowInline(entry)
+	isOfSubresource := kube.NestedString(entry, "subresource") != ""
+	isArgoOrOurs := name == argo.FieldManager || name == steps.Manager
+	if isOfSubresource || !isArgoOrOurs {
+		return false
+	}
+	return name != t.owner.Name && !onlyAllowInline(entry)
 }
 
 // onlyAllowInline reports whether a managedFields entry owns only the allow-inline annotation. Such an entry disappears

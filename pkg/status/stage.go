@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -77,7 +78,7 @@ func hasSource(a *argocd.Application) bool {
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {
-		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != argoManager })
+		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != argo.FieldManager })
 	}
 	var last argocd.Write
 	for _, w := range a.Writes("spec", "source") {
@@ -88,6 +89,3 @@ func reverter(a *argocd.Application) string {
 	}
 	return last.Name
 }
-
-// argoManager is the field manager that Argo CD syncs with (ArgoCDSSAManager).
-const argoManager = "argocd-controller"

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
@@ -82,7 +83,7 @@ func (c comparison) mayKeep(m manager) bool {
 
 // IsArgoCD reports whether a field manager is Argo CD's.
 func IsArgoCD(manager string) bool {
-	return manager == "argocd-controller" || manager == "argocd-application-controller"
+	return manager == argo.FieldManager || manager == "argocd-application-controller"
 }
 
 // concerns reports whether a difference from the live object is related to an edit. drift is the change that a sync would
