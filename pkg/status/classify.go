@@ -155,16 +155,14 @@ func (r *reporter) report(ids []app.ID) *Report {
 // operator does, or a finding about the controller or the root app if one of them depends on it.
 func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 	switch f.Rule {
-	case ruleControllerStopped, ruleControllerFailing, ruleControllerSuspended:
+	case ruleControllerStopped, ruleControllerFailing, ruleControllerSuspended, ruleRootFailing:
 		return r.wanted == nil || anyMoved
 	case preflight.RulePaused:
 		return f.Severity != finding.Info && anyMoved
 	case ruleOperatorFailing: // No app gets what the settings say.
 		return true
-	case ruleRootFailing:
-		return r.wanted == nil || anyMoved
 	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.
-		hasStalled := r.rootFailure != nil && r.rootFailure.Stalled != nil
+		hasStalled := r.rootFailure.IsStall()
 		cannotCompare := r.root != nil && r.root.Reported().Sync == "Unknown"
 		if r.wanted != nil {
 			return hasStalled && anyMoved

@@ -29,7 +29,7 @@ func (r *reporter) rootFindings() (out []finding.Finding) {
 			Rule: ruleRootFailing, Severity: finding.Warning,
 			Message: "root app " + r.in.RootApp + " " + failure.Cause, Next: failure.Step() + r.in.ClusterFlags,
 		}
-		if failure.Stalled != nil {
+		if failure.IsStall() {
 			found.Rule = preflight.RuleRootStalls
 		}
 		out = append(out, found)

@@ -105,8 +105,8 @@ func (r *reporter) notPushed(name string) reason {
 // rootFailing explains why the root app has no comparison. Argo CD names the object and the cause at the end of a long message.
 func (r *reporter) rootFailing(root *argocd.Application) reason {
 	subject := "the root app " + root.Name()
-	if failure := r.rootFailure; failure != nil && failure.Stalled != nil {
-		return reason{codeRootAppFailing, subject + " has stalled", failure.Step() + r.in.ClusterFlags, true}
+	if r.rootFailure.IsStall() {
+		return reason{codeRootAppFailing, subject + " has stalled", r.rootFailure.Step() + r.in.ClusterFlags, true}
 	}
 	detail := r.detail(root)
 	if refusal, isFailing := arrival.Failing(root); isFailing {

@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -78,21 +79,21 @@ func hasFailedForGood(a *argocd.Application) bool {
 	}
 	result := kube.NestedMap(a.Object(), "status", "operationState", "syncResult")
 	requested := kube.NestedMap(a.Object(), "status", "operationState", "operation", "sync")
-	for _, sync := range []map[string]any{result, requested} {
-		revision := append(kube.NestedStrings(sync, "revisions"), kube.NestedString(sync, "revision"))[0]
-		if revision != "" {
-			return revision == liveapps.Revision(a)
-		}
+	if revision := cmp.Or(liveapps.RevisionIn(result), liveapps.RevisionIn(requested)); revision != "" {
+		return revision == liveapps.Revision(a)
 	}
 	return true // A sync by hand names no commit, and may have failed before it read one.
 }
+
+// IsStall reports whether there is a failure, and it is a stall. The receiver can be nil.
+func (f *RootFailure) IsStall() bool { return f != nil && f.Stalled != nil }
 
 func (f *RootFailure) stalledList() string { return phrase.List(f.Stalled, 3) }
 
 // Step returns what a person can do about the failure. It ends in a command.
 func (f *RootFailure) Step() string {
 	switch {
-	case f.Stalled != nil:
+	case f.IsStall():
 		return f.resetCommand()
 	case f.HasEnded:
 		return "fix the cause; if that takes no commit, let Argo CD try again: " + f.resetCommand()

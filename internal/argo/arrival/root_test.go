@@ -6,22 +6,13 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 func applicationWith(t *testing.T, metadata, status string) *argocd.Application {
 	t.Helper()
-	text := fmt.Sprintf("{apiVersion: %s, kind: Application, metadata: {namespace: argocd, %s}, spec: {}, status: {%s}}", argocd.APIVersion, metadata, status)
-	object, err := values.DecodeObject("", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	a, err := argocd.New(object)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
+	return fixture.Application(t, fmt.Sprintf("{metadata: {namespace: argocd, %s}, spec: {}, status: {%s}}", metadata, status))
 }
 
 func TestRootFailureOf(t *testing.T) {

@@ -86,11 +86,15 @@ func (b Branch) SwitchCommand(git string, old Branch) string {
 
 // Revision returns the commit of its first source that an Application was last compared with, or "".
 func Revision(a *argocd.Application) string {
-	sync := kube.NestedMap(a.Object(), "status", "sync")
-	if revisions := kube.Nested[[]any](sync, "revisions"); len(revisions) > 0 { // The other field can be stale then.
+	return RevisionIn(kube.NestedMap(a.Object(), "status", "sync"))
+}
+
+// RevisionIn returns the commit of the first source in Argo CD's record of a comparison or a sync, or "".
+func RevisionIn(record any) string {
+	if revisions := kube.Nested[[]any](record, "revisions"); len(revisions) > 0 { // The other field can be stale then.
 		return kube.NestedString(revisions[0])
 	}
-	return kube.NestedString(sync, "revision")
+	return kube.NestedString(record, "revision")
 }
 
 // HasRead reports whether Argo CD has ever synced an Application from a branch, as far as its history tells.

@@ -87,9 +87,7 @@ func (r *refresher) hasSyncedHead() bool {
 	if len(history) == 0 {
 		return r.first.Compared() && liveapps.Revision(r.first) == head
 	}
-	last := history[len(history)-1]
-	synced := append(kube.NestedStrings(last, "revisions"), kube.NestedString(last, "revision"))
-	return synced[0] == head
+	return liveapps.RevisionIn(history[len(history)-1]) == head
 }
 
 // isOutOfSync reports whether git has another version of an Application than the cluster, as the root app last saw it.

@@ -64,7 +64,7 @@ func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress P
 // AwaitApps is like AwaitRoot, but also waits until each named Application has the spec.sources of its file, has read
 // the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new values
 // with its old chart. Names without a file are skipped. The timeout covers the whole call. The wait does not succeed while
-// the root app has a failure (see arrival.RootFailureOf).
+// the root app itself shows a failure (see arrival.RootFailureOf).
 //
 // Every named app is refreshed at least once, because Synced can come from Argo CD's cache (see package arrival). It can
 // also be stale after a push during a render: Argo CD resolves the branch once for the chart's value files, and again

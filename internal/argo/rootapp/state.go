@@ -60,43 +60,39 @@ func (p pending) after(text string) pending {
 	return p
 }
 
-// rootFailure returns why the root app cannot sync, or nil. The other apps are read only if the root app itself shows a stall.
-func (w *waiter) rootFailure(ctx context.Context) *arrival.RootFailure {
-	failure := arrival.RootFailureOf(w.root, nil)
-	if failure == nil || failure.Stalled == nil {
-		return failure
+// explain returns the cause of a root app's failure, and the next step. For a stall, it reads the other apps to name them all.
+func (w *waiter) explain(ctx context.Context, failure *arrival.RootFailure) string {
+	subject := "the root app " + w.RootApp + " "
+	if !failure.IsStall() {
+		return subject + failure.Cause + " [root-app-failing]; " + failure.Step()
 	}
 	apps, _ := w.Cluster.Applications(ctx, cluster.ListOptions{Namespace: w.Namespace}) // Without them, the step names one app.
-	return arrival.RootFailureOf(w.root, apps)
-}
-
-// explain returns the cause of a root app's failure, and the next step.
-func (w *waiter) explain(failure *arrival.RootFailure) string {
-	text := "the root app " + w.RootApp + " " + failure.Cause
-	if failure.Stalled != nil {
-		return text + " [root-app-stalls]; end the stall with: " + failure.Step()
-	}
-	return text + " [root-app-failing]; " + failure.Step()
+	stall := arrival.RootFailureOf(w.root, apps)
+	return subject + stall.Cause + " [root-app-stalls]; end the stall with: " + stall.Step()
 }
 
 // orStall returns a state as it is, unless the root app has stalled. Then only the step that ends the stall can help.
 func (w *waiter) orStall(ctx context.Context, state pending) pending {
-	if failure := w.rootFailure(ctx); failure != nil && failure.Stalled != nil {
-		state.explained = w.explain(failure)
+	if failure := arrival.RootFailureOf(w.root, nil); failure.IsStall() {
+		state.explained = w.explain(ctx, failure)
 	}
 	return state
 }
 
 // checkRootSync returns a state while the sync of the root app fails. The error wraps ErrStuck once Argo CD has given up.
 func (w *waiter) checkRootSync(ctx context.Context) (pending, error) {
-	failure := w.rootFailure(ctx)
+	failure := arrival.RootFailureOf(w.root, nil)
 	switch {
 	case failure == nil:
 		return pending{}, nil
 	case failure.HasEnded:
-		return pending{}, rootGaveUpError("the apps have synced, but " + w.explain(failure))
+		return pending{}, rootGaveUpError("the apps have synced, but " + w.explain(ctx, failure))
 	}
-	return pending{awaited: "the root app " + w.RootApp + " fails to sync, and is tried again", explained: w.explain(failure)}, nil
+	state := awaiting("the root app " + w.RootApp + " fails to sync, and is tried again")
+	if !failure.IsStall() { // orStall explains a stall in any state.
+		state.explained = w.explain(ctx, failure)
+	}
+	return state, nil
 }
 
 // rootGaveUpError matches ErrStuck, whose own words would deny that the values have arrived.
