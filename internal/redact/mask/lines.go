@@ -60,9 +60,12 @@ func secretLines(detector *secret.Detector, path values.Path, text string) (line
 // Of a text with several lines, only the lines with a secret count, so an edit of another line adds none.
 func AddedTexts(detector *secret.Detector, before, after map[string]any) (known, added secret.Texts) {
 	textsOf := func(tree map[string]any) (texts secret.Texts) {
-		for _, hit := range detector.Scan(tree) {
+		hits := slices.DeleteFunc(detector.Scan(tree), func(hit secret.Hit) bool { return hit.Severity != finding.Error })
+		// A document in a string has a hit for each of its secrets, and is split only once.
+		hits = slices.CompactFunc(hits, func(a, b secret.Hit) bool { return slices.Equal(a.Path, b.Path) })
+		for _, hit := range hits {
 			value, _ := values.Lookup(tree, hit.Path)
-			if hit.Severity != finding.Error || len(Spellings(value)) == 0 {
+			if len(Spellings(value)) == 0 {
 				continue
 			}
 			text := Spellings(value)[0]

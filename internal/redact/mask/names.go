@@ -71,5 +71,7 @@ func holdsImage(path values.Path) bool {
 // holdsName reports whether a path leads to a name, a label or an image.
 func holdsName(path values.Path) bool {
 	last := len(path) - 1
-	return (last >= 0 && nameKey.MatchString(path[last].Key)) || (last >= 1 && labelsKey.MatchString(path[last-1].Key))
+	isName := last >= 0 && nameKey.MatchString(path[last].Key)
+	isLabel := last >= 1 && labelsKey.MatchString(path[last-1].Key)
+	return isName || isLabel
 }
