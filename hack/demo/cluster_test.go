@@ -44,23 +44,23 @@ func TestCluster(t *testing.T) {
 	script.Stdin, script.Stdout, script.Stderr = os.Stdin, os.Stdout, os.Stderr
 	script.Cancel = func() error { return script.Process.Signal(syscall.SIGTERM) }
 	err := script.Run()
-	endIfInterrupted(ctx, t, err)
+	if isInterrupted(ctx, err) {
+		fmt.Println("Interrupted. Stopping the servers.")
+		return
+	}
 	fixture.Check(t, err)
 }
 
-// endIfInterrupted ends the demo without a failure after Ctrl-C. The script gets that signal too, and can end before this
-// process has noticed it, so its error counts as well. The error may be nil.
-func endIfInterrupted(ctx context.Context, t *testing.T, scriptErr error) {
-	t.Helper()
+// isInterrupted reports whether a signal has ended the demo. The script gets Ctrl-C too, and can end before this process has
+// noticed it, so its error counts as well.
+func isInterrupted(ctx context.Context, scriptErr error) bool {
 	const afterInterrupt = 128 + int(syscall.SIGINT)
 	exit, hasExited := errors.AsType[*exec.ExitError](scriptErr)
-	if ctx.Err() != nil || (hasExited && exit.ExitCode() == afterInterrupt) {
-		fmt.Println("Interrupted. Stopping the servers.")
-		t.SkipNow()
-	}
+	return ctx.Err() != nil || (hasExited && exit.ExitCode() == afterInterrupt)
 }
 
 // startWebhook runs the built apl-webhook until the test ends, and waits until the API server gets its answers.
+// After a signal it returns early.
 func startWebhook(ctx context.Context, t *testing.T, cluster *testcluster.Cluster, kubeconfig string) {
 	t.Helper()
 	freePort := func() string { return strconv.Itoa(testcluster.FreePort(t)) }
@@ -74,17 +74,18 @@ func startWebhook(ctx context.Context, t *testing.T, cluster *testcluster.Cluste
 		"--health-address", "127.0.0.1:"+freePort(), "--metrics-address", "127.0.0.1:"+freePort())
 	webhook.Env = []string{"KUBECONFIG=" + kubeconfig}
 	err := webhook.Start()
-	endIfInterrupted(ctx, t, nil)
+	if errors.Is(err, context.Canceled) {
+		return
+	}
 	fixture.Check(t, err)
 	t.Cleanup(func() { _ = webhook.Wait() }) // The end of the test kills it.
 
 	home := t.TempDir()
 	await.NoError(t, "apl-webhook", func() error {
-		endIfInterrupted(ctx, t, nil)
 		probe := exec.CommandContext(ctx, os.Getenv("KUBECTL"), "apply", "--server-side", "--dry-run=server", "-f", testdata+"demo/apply/swapped-files.yaml")
 		probe.Env = []string{"KUBECONFIG=" + kubeconfig, "HOME=" + home}
 		answer, _ := probe.CombinedOutput() // The wanted answer is a failure.
-		if !strings.Contains(string(answer), "denied the request") {
+		if ctx.Err() == nil && !strings.Contains(string(answer), "denied the request") {
 			return fmt.Errorf("kubectl printed: %s", answer)
 		}
 		return nil
