@@ -258,12 +258,23 @@ func (u *unattended) changeSyncPolicy() {
 		u.operator.lastRound = time.Time{}
 	})
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(name)), option) })
-	u.eventually(func() error {
-		return contains(field(u.app(argocd.RootApp), "status", "sync", "revisions"), u.git.Head(u.t))
-	})
+	u.eventually(func() error { return u.keepsSyncOption(name, option) })
 	u.waitUntilSynced()
-	u.check(contains(field(u.app(name), "spec", "syncPolicy", "syncOptions"), option))
 	u.onlyCommit(before, "syncPolicy")
+}
+
+// keepsSyncOption returns nil if an Application has a sync option, and no sync of an older commit can revert it any more.
+//
+// The root app's sync status cannot tell that. Argo CD compares a new commit while it still syncs an older one, and
+// shows that result for a moment after the sync has reverted the option.
+func (u *unattended) keepsSyncOption(name, option string) error {
+	root := u.app(argocd.RootApp)
+	hasHead := strings.Contains(field(root, "status", "sync", "revisions"), u.git.Head(u.t))
+	if !hasHead || root.Object["operation"] != nil {
+		return errors.New("the root app may still sync an older commit: " + describeApplication(root))
+	}
+	// The Application is read last, since a revert could otherwise come between the two reads.
+	return contains(field(u.app(name), "spec", "syncPolicy", "syncOptions"), option)
 }
 
 // deleteApplication shows that the controller takes a missing Application for no sign that the app is disabled.

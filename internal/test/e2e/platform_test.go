@@ -168,6 +168,8 @@ func (p *platform) push() {
 }
 
 // waitUntilSynced waits until Argo CD has compared every Application in its present form, and has nothing left to do.
+// Synced can be older than the end of a sync that was running during a push. To see the result of such a push, wait for
+// the object itself.
 func (p *platform) waitUntilSynced() {
 	p.t.Helper()
 	p.eventually(func() error {
