@@ -30,7 +30,7 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 	case o.format == formatName:
 		data = printSourceNames(list)
 	case o.output.noHeaders:
-		table := o.view().SourceTable(list)
+		table := o.view().SourceTable(list.Items)
 		table.Header = nil
 		r = &report.Report{Groups: []report.Group{table}}
 	}

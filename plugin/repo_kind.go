@@ -38,7 +38,15 @@ func (c *command) findArgoRepo(ctx context.Context) string {
 	}
 	// A chart can have its Applications from the dependency argocd-apps.
 	const declaration = `kind["']?[[:space:]]*:[[:space:]]*["']?Application(Set)?([^[:alnum:]]|$)|name:[[:space:]]*["']?argocd-apps`
-	if gitcmd.FindReader(root).Run(ctx, "grep", "--quiet", "--untracked", "--extended-regexp", declaration, "--", ":!*.md") != nil {
+	git := gitcmd.FindReader(root)
+	if git.Run(ctx, "grep", "--quiet", "--untracked", "--extended-regexp", declaration, "--", ":!*.md") == nil {
+		return root
+	}
+	if c.cmd.Annotations[worksAnywhere] == "" || isValuesRepo(root) {
+		return ""
+	}
+	// The Applications of these can all be elsewhere.
+	if found, _ := git.Output(ctx, "ls-files", "--", "*kustomization.yaml", "*kustomization.yml", "*Chart.yaml"); found == "" {
 		return ""
 	}
 	return root

@@ -218,5 +218,4 @@ func TestWhyAndValidateNameOneLine(t *testing.T) {
 	r := newRemoteRepo(t, files)
 	r.expect(t, "why deployment/web replicas", 0, `comes from prod/kustomization.yaml:5\..*Ada.*It hides 2 of base/web.yaml:6`)
 	r.expect(t, "validate", 1, "prod/kustomization.yaml:5:")
-	r.expect(t, "get", 0, "prod kustomize "+strings.Repeat("prod ", 2)+"prod/")
 }

@@ -47,8 +47,8 @@ type validateOptions struct {
 	filenames     []string
 	known         facts.Cluster
 	argo          argoFlags
-	// unchecked counts the apps of another Argo CD repository that could not be rendered.
-	unchecked int
+	// unchecked counts the apps of another Argo CD repository that could not be rendered, and others those that are not known.
+	unchecked, others int
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -166,7 +166,8 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	if o.unchecked > 0 {
 		leftOut = "That leaves out " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
 	}
-	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, o.known.Age(o.env.Now()))
+	assumed := view.AssumedApps(o.others, "get -o wide")
+	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, assumed, o.known.Age(o.env.Now()))
 	data := customData{run, func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) }}
 	return o.finish(r, data, r.Failed, outcome{})
 }

@@ -89,6 +89,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 		return nil, err
 	}
 	o.unchecked = found.Unchecked
+	o.others = found.Others
 	return &found.Result, nil
 }
 

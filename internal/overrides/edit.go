@@ -68,6 +68,8 @@ type EditResult struct {
 	files  appFiles
 	// listed holds the files whose changed lines the report has, by their paths.
 	listed map[string]file
+	// owned holds the names that the preview gives the app and those that it owns. It is nil in a values repo.
+	owned []string
 	// writtenKeys holds the keys that the edit writes to the user's values.
 	writtenKeys []values.Path
 	clauses     []customedit.Clause
@@ -138,6 +140,18 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 		edited.NewSecrets = newSecrets
 	}
 	return edited, nil
+}
+
+// WhyAssumed says what git does not show of the edited app, or returns "" if its Application is known.
+func (e *EditResult) WhyAssumed() string {
+	switch a := e.before.Argo; {
+	case a == nil || !a.IsAssumed():
+		return ""
+	case a.Pair.Root().StandsFor != nil:
+		return "this is for all apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " that git does not show"
+	default:
+		return "no known Application applies " + a.Pair.Root().Name()
+	}
 }
 
 // changesAnyFile reports whether a file of the app differs after the edit.

@@ -80,9 +80,9 @@ func (r Repo) PastOfLine(ctx context.Context, a App, at origin.Origin, hide func
 
 // appWithoutChart returns the app that has exactly a name, and reports whether it has only files, and loads.
 func (r Repo) appWithoutChart(ctx context.Context, name string) (App, bool) {
-	_, isPlatform := r.PlatformFiles()
-	for _, ref := range r.Deployed() {
-		if !isPlatform && ref.Name == name && !ref.isChart {
+	refs, _ := r.Named(name, "") // The edit reports an unknown name.
+	for _, ref := range refs {
+		if ref.argo != nil && ref.Name == name && !ref.argo.IsChart() {
 			a, err := r.Load(ctx, r, ref)
 			return a, err == nil
 		}

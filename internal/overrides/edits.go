@@ -285,6 +285,13 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 	if err != nil {
 		return err
 	}
+	if err := e.refuseOthers(ctx, repo, request, hasEarlierCommits); err != nil {
+		return err
+	}
+	if e.Refused() {
+		e.Effect = nil
+		return ctx.Err()
+	}
 	// OnlyImmutable means that changes of immutable fields are the only problem.
 	onlyImmutable := e.Effect.OnlyImmutable()
 	e.judge(ctx, hasEarlierCommits, request.AllowImmutable)

@@ -41,9 +41,12 @@ func (e *Edits) OwnEffect() (own *result.Report, rest []result.App) {
 
 // holdsInlineValues reports whether a changed object is the Application of an edited app, whose own entry shows the change.
 func (e *Edits) holdsInlineValues(o result.Object) bool {
+	return e.isEditedApplication(o) && len(o.Risks) == 0
+}
+
+func (e *Edits) isEditedApplication(o result.Object) bool {
 	isEdited := func(edited *EditResult) bool {
 		return edited.before.Argo != nil && edited.before.Argo.Pair.After.Name == o.Name
 	}
-	isPlainChange := o.Change == manifest.Changed && len(o.Risks) == 0
-	return o.Kind == argocd.Kind && isPlainChange && slices.ContainsFunc(e.Apps, isEdited)
+	return o.Kind == argocd.Kind && o.Change == manifest.Changed && slices.ContainsFunc(e.Apps, isEdited)
 }

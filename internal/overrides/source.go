@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -22,8 +23,8 @@ type Ref struct {
 	// Namespace is that of the app's destination.
 	Namespace string
 
-	// isChart tells an entry of helmCharts from its kustomization, which can have the same name.
-	isChart bool
+	// argo is nil in a values repo.
+	argo *argoapps.App
 }
 
 // Source has all that differs between a values repo and any other Argo CD repository: where the apps and their layers come
@@ -31,6 +32,10 @@ type Ref struct {
 type Source interface {
 	// Deployed returns the apps that have an Application.
 	Deployed() []Ref
+	// Others returns the apps without a known Application that may have an object of a name.
+	Others(object string) []Ref
+	// Readers returns the apps of all kinds that read a file.
+	Readers(file string) []Ref
 	// IsApp reports whether a name or a pattern fits an app. That wins over an object of the same name.
 	IsApp(name string) bool
 	// Named returns the apps that a name or a pattern means. Only a pattern can mean several Applications. The namespace

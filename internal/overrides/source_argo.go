@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
@@ -21,46 +22,78 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// argoSource is the Source of an Argo CD repository that is no values repo. Its apps come from the preview's graph.
+// argoSource is the Source of an Argo CD repository that is no values repo. Its apps come from the preview's map.
 type argoSource struct {
 	index *argoapps.Index
-	// apps holds the apps that --app leaves to choose from.
-	apps  []*argoapps.App
-	byRef map[Ref]*argoapps.App
+	// chosen holds the apps of --app. It is nil without that flag.
+	chosen []*argoapps.App
 }
 
 // NewArgoSource returns the Source of any Argo CD repository. It takes over the index, which Repo.Close closes.
-func NewArgoSource(index *argoapps.Index) Source {
-	s := argoSource{index: index, apps: index.Apps, byRef: map[Ref]*argoapps.App{}}
-	for _, a := range slices.Concat(index.Apps, argoapps.ChartsAmong(index.Apps...)) {
-		s.byRef[refOfApp(a)] = a
+func NewArgoSource(index *argoapps.Index) Source { return argoSource{index: index} }
+
+// apps returns the chosen apps, or else the known ones.
+func (s argoSource) apps() []*argoapps.App {
+	if s.chosen != nil {
+		return s.chosen
 	}
-	return s
+	return s.index.Apps
+}
+
+// appsFor returns the apps among which a name or a pattern chooses.
+func (s argoSource) appsFor(name string) []*argoapps.App {
+	if s.chosen != nil {
+		return s.chosen
+	}
+	return s.index.AppsFor(name)
 }
 
 // ListSources describes the apps that some names fit, or all, in a repository with the Source of NewArgoSource.
 func ListSources(r Repo, names []string, namespace string) (*argoapps.List, error) {
 	s, _ := r.Source.(argoSource)
 	apps, err := s.list(names, namespace)
-	return argoapps.ListApps(apps), err
+	list := argoapps.ListApps(apps)
+	if len(names) == 0 && s.chosen == nil {
+		isInNamespace := func(item argoapps.Listed) bool { return namespace == "" || item.Namespace == namespace }
+		list.Assumed = group.Where(s.index.ListOthers(), isInNamespace)
+	}
+	return list, err
 }
 
-// List implements Source.
+// List implements Source. A set without known apps gives way to those that are assumed for it.
 func (s argoSource) List(names []string, namespace string) ([]Ref, error) {
+	if len(names) == 0 {
+		names = []string{"*"}
+	}
 	apps, err := s.list(names, namespace)
 	return refsOfApps(apps), err
 }
 
-func (s argoSource) list(names []string, namespace string) ([]*argoapps.App, error) {
-	apps, err := argoapps.Named(s.apps, names)
-	if err != nil || namespace == "" {
-		return apps, err
+func (s argoSource) list(names []string, namespace string) (apps []*argoapps.App, err error) {
+	if len(names) == 0 {
+		apps = s.apps()
 	}
-	return group.Where(apps, func(a *argoapps.App) bool { return a.Namespace() == namespace }), nil
+	for _, name := range names {
+		named, err := argoapps.Named(s.appsFor(name), name)
+		if err != nil {
+			return nil, err
+		}
+		apps = append(apps, named...)
+	}
+	return group.Where(byName(apps), func(a *argoapps.App) bool { return namespace == "" || a.Namespace() == namespace }), nil
+}
+
+// byName returns some apps sorted by their names, each once.
+func byName(apps []*argoapps.App) (sorted []*argoapps.App) {
+	for _, same := range group.By(apps, func(a *argoapps.App) *argoapps.App { return a }) {
+		sorted = append(sorted, same[0])
+	}
+	slices.SortStableFunc(sorted, func(a, b *argoapps.App) int { return strings.Compare(a.Name, b.Name) })
+	return sorted
 }
 
 func refOfApp(a *argoapps.App) Ref {
-	return Ref{Name: a.Name, Application: a.Pair.Name(), Namespace: a.Namespace(), isChart: a.IsChart()}
+	return Ref{Name: a.Name, Application: a.Pair.Name(), Namespace: a.Namespace(), argo: a}
 }
 
 func refsOfApps(apps []*argoapps.App) (refs []Ref) {
@@ -71,30 +104,51 @@ func refsOfApps(apps []*argoapps.App) (refs []Ref) {
 }
 
 // Deployed implements Source.
-func (s argoSource) Deployed() []Ref { return refsOfApps(s.apps) }
+func (s argoSource) Deployed() []Ref { return refsOfApps(s.apps()) }
 
-// IsApp implements Source.
-func (s argoSource) IsApp(name string) bool { return len(argoapps.Matching(s.apps, name)) > 0 }
+// Others implements Source.
+func (s argoSource) Others(object string) []Ref {
+	if s.chosen != nil {
+		return nil
+	}
+	return refsOfApps(s.index.Others(object))
+}
+
+// Readers implements Source.
+func (s argoSource) Readers(file string) []Ref { return refsOfApps(s.index.ReadersOf(file)) }
+
+// IsApp implements Source. The name of an assumed app counts only if it is a path, since a folder often has the name of a workload.
+func (s argoSource) IsApp(name string) bool {
+	if len(argoapps.Matching(s.apps(), name)) > 0 {
+		return true
+	}
+	mayBeAssumed := strings.ContainsAny(name, "/@") && !workload.ParseName(name).HasBuiltInKind()
+	return mayBeAssumed && len(argoapps.Matching(s.appsFor(name), name)) > 0
+}
 
 // Named implements Source.
 func (s argoSource) Named(name, _ string) ([]Ref, error) {
-	selected, err := argoapps.Select(s.apps, []string{name})
+	selected, err := argoapps.Select(s.appsFor(name), name)
 	return refsOfApps(selected), err
 }
 
 func (s argoSource) charts(name string) ([]Ref, error) {
-	charts, err := argoapps.Charts(s.apps, name)
+	charts, err := argoapps.Charts(s.appsFor(name), name)
 	return refsOfApps(charts), err
 }
 
 func (s argoSource) only(refs []Ref) Source {
-	s.apps = group.Where(s.apps, func(a *argoapps.App) bool { return slices.Contains(refs, refOfApp(a)) })
+	var chosen []*argoapps.App
+	for _, ref := range refs {
+		chosen = append(chosen, ref.argo)
+	}
+	s.chosen = byName(chosen)
 	return s
 }
 
 // Similar implements Source.
 func (s argoSource) Similar(name string) string {
-	return phrase.Suggest(name, argoapps.ApplicationNames(s.apps))
+	return phrase.Suggest(name, argoapps.ApplicationNames(s.apps()))
 }
 
 // Likeliest implements Source. No app is likelier, because each environment can have the object under any release name, and
@@ -108,10 +162,11 @@ func (argoSource) Export(ctx context.Context, _ Repo, a App, id manifest.ID) ([]
 
 // searchKeys takes the merged values of an app's layers for its custom ones.
 func (s argoSource) searchKeys(ctx context.Context, r Repo, query editor.Query) (*editor.KeyList, error) {
-	charts := argoapps.ChartsAmong(s.apps...)
-	if len(query.Apps) > 0 {
-		charts = group.Where(charts, func(a *argoapps.App) bool { return slices.Contains(query.Apps, a.Name) })
+	apps, err := s.list(query.Apps, "")
+	if err != nil {
+		return nil, err
 	}
+	charts := group.Where(argoapps.ChartsAmong(apps...), func(a *argoapps.App) bool { return len(query.Apps) == 0 || slices.Contains(query.Apps, a.Name) })
 	result := editor.NewKeyList(query)
 	for _, source := range charts {
 		a, err := r.loadArgoApp(source)
@@ -133,9 +188,14 @@ func (s argoSource) searchKeys(ctx context.Context, r Repo, query editor.Query) 
 // preview also has the objects of each edited app recorded, because a generator or a parent chart can read an edited file too.
 func (s argoSource) preview(ctx context.Context, _ Repo, edits []*EditResult, _ bool) (source.Options, preview.Request) {
 	request := s.index.Request
-	request.LongNames = true
+	for _, edited := range edits {
+		if a := edited.before.Argo; a.Pair.IsOnDemand() {
+			request.Assumed = append(request.Assumed, a.Pair.Name())
+		}
+	}
 	request.Inspect = func(pairs []*graph.Pair) {
 		for _, edited := range edits {
+			edited.owned = edited.before.Argo.WithOwnedAmong(pairs)
 			if texts, isRendered := edited.before.Argo.ObjectsAmong(ctx, pairs); isRendered && edited.Previewed == nil {
 				edited.Previewed = texts
 			}

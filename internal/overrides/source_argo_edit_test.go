@@ -368,7 +368,7 @@ func drawStack(t *rapid.T) previewtest.Files {
 
 // renderedValues returns the values that the templates of an app get from Helm.
 func renderedValues(t *rapid.T, repo Repo, name string) map[string]any {
-	texts, err := argoapps.Matching(repo.Source.(argoSource).apps, name)[0].Objects(t.Context())
+	texts, err := argoapps.Matching(repo.Source.(argoSource).apps(), name)[0].Objects(t.Context())
 	fixture.Check(t, err)
 	return fixture.Tree(t, kube.NestedString(fixture.Must(manifest.Objects(texts))[0].Tree, "data", "all"))
 }

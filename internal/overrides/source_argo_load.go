@@ -12,11 +12,11 @@ import (
 )
 
 // Load implements Source.
-func (s argoSource) Load(_ context.Context, r Repo, ref Ref) (App, error) {
-	return r.loadArgoApp(s.byRef[ref])
+func (argoSource) Load(_ context.Context, r Repo, ref Ref) (App, error) {
+	return r.loadArgoApp(ref.argo)
 }
 
-// loadArgoApp returns an app with its chart and layers. An app of another tool has neither.
+// loadArgoApp returns an app with its chart and layers. An app of another tool has neither, and neither has one with an error.
 func (r Repo) loadArgoApp(source *argoapps.App) (App, error) {
 	settings, err := r.Tree.Config()
 	if err != nil {
@@ -27,7 +27,7 @@ func (r Repo) loadArgoApp(source *argoapps.App) (App, error) {
 	rules := NewRules(settings, r.Schemas, &blame.Repo{Cluster: r.Cluster})
 	a, err := App{Cluster: r.Cluster, Rules: rules}.loadedFrom(source)
 	if err != nil {
-		return App{}, fmt.Errorf("%s: %w", source.Name, err)
+		return App{Name: source.Name, Argo: source}, fmt.Errorf("%s: %w", source.Name, err)
 	}
 	return a, nil
 }

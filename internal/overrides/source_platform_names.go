@@ -39,6 +39,12 @@ func (s platformSource) deployed() []app.ID {
 	})
 }
 
+// Others implements Source. A values repo has all its Applications.
+func (platformSource) Others(string) []Ref { return nil }
+
+// Readers implements Source. No command chooses an app of the platform by a file.
+func (platformSource) Readers(string) []Ref { return nil }
+
 // IsApp implements Source.
 func (s platformSource) IsApp(name string) bool { return len(appname.Fitting(name, s.apps)) > 0 }
 

@@ -36,8 +36,8 @@ type ValidateRequest struct {
 // Validation is the result of Validate.
 type Validation struct {
 	check.Result
-	// Unchecked counts the apps that could not be rendered here.
-	Unchecked int
+	// Unchecked counts the apps that could not be rendered here, and Others those that a check of the whole repo has not looked at.
+	Unchecked, Others int
 }
 
 // validator checks the layers of the apps whose objects the preview has checked. It is safe for concurrent use.
@@ -83,7 +83,7 @@ func Validate(ctx context.Context, sides *source.Repo, request ValidateRequest) 
 	isOn := func(f finding.Finding) bool { return f.Severity != config.Off }
 	findings := group.Where(slices.Concat(slices.Concat(found...), added), isOn)
 	checked := check.Result{Findings: findings, Checked: previewed.Checked, Rendered: len(previewed.Checked), Objects: previewed.Objects}
-	return &Validation{Result: checked, Unchecked: previewed.Unchecked}, ctx.Err()
+	return &Validation{Result: checked, Unchecked: previewed.Unchecked, Others: previewed.Others}, ctx.Err()
 }
 
 func newValidator(sides *source.Repo, previewed *preview.Validation, request ValidateRequest) *validator {

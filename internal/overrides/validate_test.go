@@ -116,7 +116,10 @@ data:
 			committed: files{appsFile: remote}, changed: files{ownFile: password}, isHook: true,
 			want: []string{"error values-secret values/shop.yaml:2", "warning app-unchecked apps.yaml:1"},
 		},
-		"and no app": {changed: files{"values/edge.yaml": password}, isHook: true, want: []string{"error values-secret values/edge.yaml:2"}},
+		"and no app": {
+			changed: files{"values/edge.yaml": password}, isHook: true,
+			want: []string{"error values-secret values/edge.yaml:2", "warning app-unchecked values/edge.yaml:0"},
+		},
 		"it reads a parameter": {
 			changed: files{appsFile: shopAndBlog("own", "parameters:\n- name: db.password\n  value: warm-kettle-19\n")}, isHook: true, want: []string{"error values-secret apps.yaml:22"},
 		},

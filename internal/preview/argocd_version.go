@@ -53,7 +53,7 @@ func assumeVersion(report, older *result.Report) {
 	sortEntries(report)
 }
 
-func entryKey(a result.App) string { return a.Name + "\n" + a.File }
+func entryKey(a result.App) string { return fmt.Sprintln(a.Name, a.File, a.IsAssumed) }
 
 // effectsByEntry returns a text for each app that is equal in two reports if the change does the same to it. The text is
 // empty if the change does nothing.

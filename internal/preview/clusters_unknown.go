@@ -1,7 +1,6 @@
 package preview
 
 import (
-	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
@@ -63,7 +62,7 @@ func hasUnread(apps *graph.Graph, s *graph.Side, objects, others []manifest.Obje
 // reportClusters lists the sets with a cluster generator that the change can affect in more ways than their apps show.
 // One is an unread cluster. The other is a file that an app would read for a cluster that is not known; any set can
 // have such an app, so those are only listed if the report would otherwise say that nothing happens.
-func reportClusters(ctx context.Context, apps *graph.Graph, report *result.Report, pairs []*graph.Pair, comparisons []*rendered.Comparison) {
+func reportClusters(apps *graph.Graph, report *result.Report, pairs []*graph.Pair, comparisons []*rendered.Comparison) {
 	sets := slices.DeleteFunc(slices.Clone(pairs), func(p *graph.Pair) bool {
 		readsClusters := p.After != nil && p.After.Clusters != nil && p.After.Broken == nil
 		return p.Interest == graph.Unselected || !readsClusters
@@ -88,7 +87,7 @@ func reportClusters(ctx context.Context, apps *graph.Graph, report *result.Repor
 			entry.Reason = unread
 		case !isQuiet, listed >= 0:
 			continue
-		case p.After.AssumesClusters() && p.After.MayReachOtherClusters(ctx):
+		case p.After.AssumesClusters() && p.After.MayReachOtherClusters():
 			entry.Reason = graph.ClustersError("its apps for clusters that are not known may read a changed file").Error()
 		default:
 			continue

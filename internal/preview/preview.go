@@ -37,6 +37,8 @@ type object = map[string]any
 type Request struct {
 	// Apps holds names of Applications, ApplicationSets or releases. If it is empty, all apps are compared.
 	Apps []string
+	// Assumed holds names of apps that are not known. They are compared besides the others, even if nothing seems to deploy them.
+	Assumed []string
 	// FetchFor holds the names of the apps that the question is about; see graph.FetchScope. If it is empty, all may fetch.
 	FetchFor []string
 	// Cluster holds what is known of the cluster apart from git. If that lacks the version of Argo CD, the report says
@@ -78,8 +80,10 @@ type Request struct {
 
 	// isNew selects the apps that Validate takes for new. It is nil in a preview of a change.
 	isNew func(*graph.Pair) bool
-	// described is called with all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
-	described func([]*graph.Pair, []*description, dryrun.Definitions)
+	// checksChange is true if Validate selects by the changed files.
+	checksChange bool
+	// described is called with the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
+	described func(*assume.Map, []*graph.Pair, []*description, dryrun.Definitions)
 	argoCD    argoversion.Version // the version of one comparison
 }
 
@@ -127,9 +131,10 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	empty := graph.New(repo, changed, request.loader(repo, workers), request.optionsWith(operated))
 	apps, base, work := request.findForests(ctx, empty, request.isComparedUnnamed)
 
-	// 4. Pair the two trees, and guess an app for the changed files that no known app reads.
+	// 4. Pair the two trees, and add the other apps of the map that read the changed files.
 	// 5. List the changed files that are still unread.
-	pairs, unread, err := request.selectPairs(ctx, apps, base, work)
+	found := assume.NewMap(ctx, apps, base, work)
+	pairs, unread, err := request.selectPairs(ctx, found)
 	if err != nil {
 		return nil, err
 	}
@@ -186,9 +191,9 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	reportUnreadKeys(descriptions)
 	reportIdleTemplates(descriptions)
 	if request.described != nil {
-		request.described(pairs, descriptions, judge.Definitions)
+		request.described(found, pairs, descriptions, judge.Definitions)
 	}
-	report := request.startReport(apps, others)
+	report := request.startReport(found, others)
 	report.Apps = append(report.Apps, entries(descriptions)...)
 	if len(request.Apps) == 0 {
 		report.Apps = append(report.Apps, unread...)
@@ -196,7 +201,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	report.Notes = branchNotes(apps, pairs)
 	operated.addTo(report, pairs)
 	excuseRootCharts(apps, report, pairs)
-	reportClusters(ctx, apps, report, pairs, comparisons)
+	reportClusters(apps, report, pairs, comparisons)
 	secrets.HideInReport(report, contents)
 	sortEntries(report)
 	return report, nil

@@ -7,15 +7,18 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
-// Apps holds the Applications and sets of a work tree, each after its owner. They render on demand.
+// Apps holds the apps of a work tree. They render on demand.
 type Apps struct {
+	// Pairs holds the known Applications and sets, each after its owner, and the other apps that a question has led to.
 	Pairs   []*graph.Pair
+	Map     *assume.Map
 	Workers *tools.Tools
 }
 
@@ -28,9 +31,13 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 	found := &Apps{Workers: tools.New(request.Worker)}
 	empty := graph.New(repo, changeset.New(repo), request.loader(repo, found.Workers), request.options())
 	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
-	found.Pairs = currentPairs(ctx, apps, base, work)
+	found.Map = assume.NewMap(ctx, apps, base, work)
+	found.Pairs = found.Map.Deployed()
+	if request.LongNames {
+		found.Map.UseLongNames(found.Pairs)
+	}
 	err := ctx.Err()
-	if err == nil && len(found.Pairs) == 0 {
+	if err == nil && len(found.Pairs) == 0 && len(found.Map.Others()) == 0 {
 		err = errNoApps(repo)
 	}
 	if err != nil {
@@ -56,6 +63,10 @@ func Render(ctx context.Context, repo *source.Repo, request Request, options exp
 		return nil, err
 	}
 	defer found.Close()
+	found.Pairs = slices.Concat(found.Pairs, found.Map.Load(namedOthers(found.Map, found.Pairs, request.Apps)))
+	if len(found.Pairs) == 0 && len(request.Apps) == 0 {
+		return nil, errNoApps(repo)
+	}
 	if err := graph.Select(found.Pairs, request.Apps); err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package preview
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -72,28 +73,36 @@ func (r Request) isComparedUnnamed(p *graph.Pair) bool {
 	return len(r.Apps) == 0 && !p.SameInput()
 }
 
-// selectPairs returns all pairs with their interest set, and an entry for each changed file that none of them reads.
-func (r Request) selectPairs(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) (pairs []*graph.Pair, unread []result.App, err error) {
+// selectPairs returns the known pairs, and the others that are named or that the change affects, with their interest set. It also
+// returns an entry for each changed file that none of them reads. The others come last, so that a guess never changes what happens
+// to a known app.
+func (r Request) selectPairs(ctx context.Context, found *assume.Map) (pairs []*graph.Pair, unread []result.App, err error) {
+	known := found.Known
 	if r.isNew != nil {
-		pairs = currentPairs(ctx, apps, base, work)
-	} else {
-		var failedGuesses map[string]error
-		pairs, failedGuesses = pairApps(ctx, apps, base, work, r.Apps)
-		unread = accountForFiles(apps, pairs, failedGuesses)
+		known = found.Deployed()
 	}
+	if r.LongNames {
+		found.UseLongNames(known)
+	}
+	others := found.Load(namedOthers(found, known, slices.Concat(r.Apps, r.Assumed)))
+	followsChange := len(r.Apps) == 0 && (r.isNew == nil || r.checksChange)
+	if followsChange {
+		affected, failedGuesses := found.Affected()
+		others = withFurther(others, affected)
+		unread = accountForFiles(found.Graph, slices.Concat(found.Known, others), failedGuesses)
+	}
+	if r.isNew != nil {
+		others = group.Where(others, (*graph.Pair).IsCurrent)
+	}
+	pairs = slices.Concat(known, others)
 	if err := ctx.Err(); err != nil {
 		return nil, nil, err
 	}
-	isEmpty := len(pairs)+len(unread)+len(apps.Operator.Inputs) == 0
-	mayAssumeApps := r.isNew == nil && len(r.Apps) == 0
-	if isEmpty && (!mayAssumeApps || !changeset.HasManifests(apps.Work.Tree)) {
-		return nil, nil, errNoApps(apps.Repo)
+	isEmpty := len(pairs)+len(unread)+len(found.Operator.Inputs) == 0
+	if isEmpty && (!followsChange || !changeset.HasManifests(found.Work.Tree)) {
+		return nil, nil, errNoApps(found.Repo)
 	}
-	if r.LongNames {
-		graph.UseLongNames(pairs)
-	} else {
-		graph.TellApart(pairs)
-	}
+	graph.TellApart(pairs)
 	if err := graph.Select(pairs, r.Apps); err != nil {
 		return nil, nil, err
 	}
@@ -103,21 +112,24 @@ func (r Request) selectPairs(ctx context.Context, apps *graph.Graph, base, work 
 	return pairs, unread, nil
 }
 
-// currentPairs returns the Applications and sets that the work tree deploys, each after its owner.
-func currentPairs(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) []*graph.Pair {
-	return apps.Deployed(group.Where(apps.PairOwners(ctx, base, work).Current(), (*graph.Pair).IsCurrent))
+// namedOthers returns the apps that are not known, for each of some names that fits no known Application.
+func namedOthers(found *assume.Map, known []*graph.Pair, names []string) (others []*graph.Pair) {
+	graph.TellApart(known)
+	for _, name := range names {
+		if !slices.ContainsFunc(graph.Named(known, name), func(p *graph.Pair) bool { return !p.IsSet() }) {
+			others = append(others, found.Named(name)...)
+		}
+	}
+	return others
 }
 
-// pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it
-// assumes apps for unowned files. It does so last, so that a guess never changes what happens to a known app.
-func pairApps(ctx context.Context, apps *graph.Graph, base, work *graph.Forest, names []string) (pairs []*graph.Pair, failedGuesses map[string]error) {
-	paired := apps.PairOwners(ctx, base, work)
-	if len(names) > 0 {
-		return paired.Current(), nil
+// withFurther appends the pairs that a list lacks, each with the root that it belongs to. A root of the same name counts as the same.
+func withFurther(pairs, further []*graph.Pair) []*graph.Pair {
+	has := map[string]bool{}
+	for _, p := range pairs {
+		has[p.Root().LongName()] = true
 	}
-	roots, failedGuesses := assume.Owners(ctx, apps, paired.Current())
-	paired.AddAssumed(ctx, roots)
-	return paired.Current(), failedGuesses
+	return append(pairs, group.Where(further, func(p *graph.Pair) bool { return !has[p.Root().LongName()] })...)
 }
 
 // splitPairs returns the pairs that are rendered on both sides, and the rest.
@@ -179,7 +191,12 @@ func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, 
 }
 
 // startReport returns a report that has only the selected apps that were not rendered.
-func (r Request) startReport(apps *graph.Graph, others []*graph.Pair) *result.Report {
+func (r Request) startReport(found *assume.Map, others []*graph.Pair) *result.Report {
+	apps := found.Graph
+	isKnown := map[*graph.Pair]bool{}
+	for _, p := range found.Deployed() {
+		isKnown[p] = assume.IsKnownApp(p)
+	}
 	report := result.NewReport()
 	report.Base = apps.Repo.Commit
 	report.Behind = apps.Repo.Behind
@@ -188,12 +205,13 @@ func (r Request) startReport(apps *graph.Graph, others []*graph.Pair) *result.Re
 	report.Recorded = r.Cluster.Time
 	report.ArgoCD = r.argoCD.String()
 	for _, p := range others {
-		if p.Interest != graph.Selected || p.Orphan {
+		if p.Interest != graph.Selected || p.Orphan || p.IsShownByOthers() {
 			continue
 		}
 		if entry, isListed := unrendered(p, apps.Changes, r.Detector); isListed {
+			entry.IsUncounted = entry.Untouched && !isKnown[p]
 			report.Apps = append(report.Apps, entry)
-		} else if !p.IsSet() {
+		} else if isKnown[p] {
 			report.Unchanged++
 		}
 	}

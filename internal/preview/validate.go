@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -45,7 +46,9 @@ type Validation struct {
 	// Checked lacks the apps that could not be rendered here, which Unchecked counts.
 	Checked   []finding.Unit
 	Unchecked int
-	Objects   gate.Counts
+	// Others counts the apps of the map that are not known, if the whole repo was checked.
+	Others  int
+	Objects gate.Counts
 }
 
 // Entry holds the findings about one app.
@@ -73,6 +76,10 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	request.KeysChecked = true // Without an earlier state, no key is new.
 	// An app often has the name of its folder.
 	request.FetchFor = slices.Concat(request.Apps, selection.Paths)
+	request.checksChange = selection.OnlyChanged
+	if !selection.OnlyChanged {
+		request.Assumed = selection.Paths
+	}
 	isSelected := map[string]bool{}
 	request.isNew = func(p *graph.Pair) bool {
 		isSelected[p.Name()] = selection.has(p, request.Apps)
@@ -80,10 +87,11 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	}
 	v := &Validation{Apps: &Apps{Workers: tools.New(request.Worker)}}
 	described := map[string]*description{}
-	request.described = func(pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
-		if v.Pairs != nil { // A second comparison is for an older Argo CD.
+	request.described = func(found *assume.Map, pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
+		if v.Map != nil { // A second comparison is for an older Argo CD.
 			return
 		}
+		v.Map = found
 		v.Pairs = pairs
 		v.Definitions = definitions
 		for _, c := range descriptions {
@@ -95,18 +103,35 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		v.Close()
 		return nil, err
 	}
+	if !selection.OnlyChanged && len(request.Apps)+len(selection.Paths) == 0 {
+		v.Others = len(v.Map.Others())
+	}
 	for _, a := range report.Apps {
-		// An app that is not selected has an entry if a selected one breaks it.
-		if isSelected[a.Name] || a.Result != result.NotCompared {
-			v.add(ctx, a, described[entryKey(a)+a.Application], selection)
+		switch c := described[entryKey(a)+a.Application]; {
+		case c == nil && a.IsFile():
+			v.addUnread(a, selection)
+		case isSelected[a.Name], a.Result != result.NotCompared: // An app that is not selected has an entry if a selected one breaks it.
+			v.add(ctx, a, c, selection)
 		}
 	}
 	return v, nil
 }
 
+// addUnread warns of a changed file that an app may deploy, and that no app of the map reads.
+func (v *Validation) addUnread(a result.App, selection Selection) {
+	named := changeset.Paths{}
+	named.Add(selection.Paths...)
+	if a.Untouched || a.MayHideApps || a.Reason == "" || (len(named) > 0 && !named.Covers(a.File)) {
+		return
+	}
+	f := notChecked(a, true)
+	f.File = a.File
+	v.Entries = append(v.Entries, Entry{Findings: []Finding{{Finding: f}}})
+}
+
 // has reports whether a pair is selected. graph.Select has marked the pairs of the named apps.
 func (s Selection) has(p *graph.Pair, names []string) bool {
-	isChanged := !p.SameInput() || !p.SameSpec() || p.After.MayBeReached()
+	isChanged := !p.SameInput() || !p.SameSpec() || (p.After.MayBeReached() && !p.IsShownByOthers())
 	if s.OnlyChanged && !isChanged && !p.After.ChangesUnderOtherURL() {
 		return false
 	}
@@ -142,21 +167,30 @@ func (v *Validation) add(ctx context.Context, a result.App, c *description, sele
 		entry.Hide = c.mask.Hide
 		entry.Findings = c.findingsWithSubjects(ctx, a)
 	}
+	isAssumed := c != nil && c.Pair.IsOnDemand()
+	isCounted := v.Others == 0 || c == nil || assume.IsKnownApp(c.Pair)
 	if entry.IsChecked {
-		v.Checked = append(v.Checked, finding.Unit{App: a.Name, File: a.File})
+		if isCounted {
+			v.Checked = append(v.Checked, finding.Unit{App: a.Name, File: a.File})
+		}
 		v.Objects.Add(a.Judged)
 		if a.Result == result.Failed {
 			v.Objects.FailedRenders++
 		}
 	} else {
-		v.Unchecked++
-		entry.Findings = append(entry.Findings, Finding{Finding: notChecked(a, selection)})
+		if isCounted {
+			v.Unchecked++
+		}
+		entry.Findings = append(entry.Findings, Finding{Finding: notChecked(a, selection.MayLackCharts || isAssumed)})
 	}
 	for i := range entry.Findings {
 		f := &entry.Findings[i]
 		f.App = a.Name
 		if f.File == "" {
 			f.File, f.Line = a.File, a.Line
+		}
+		if isAssumed && c.Pair.Root().StandsFor == nil && f.Severity == finding.Error {
+			f.Next = phrase.Join("; ", f.Next, result.IgnoreAdvice(c.Pair.Root().Name()))
 		}
 	}
 	v.Entries = append(v.Entries, entry)
@@ -165,7 +199,11 @@ func (v *Validation) add(ctx context.Context, a result.App, c *description, sele
 // withDoubtOfRepo marks an app as not checked if the server's copy of this repo may have been rendered in place of the work
 // tree. If the app's files have changed here, that counts like a missing chart.
 func withDoubtOfRepo(a result.App, n *graph.Node) result.App {
-	if doubt := n.DoubtOfRepo(); doubt != nil {
+	doubt := n.DoubtOfRepo()
+	if a.Cause == result.CauseUnavailable {
+		doubt = n.OtherURL()
+	}
+	if doubt != nil {
 		a.Reason = doubt.Error()
 	}
 	if n.ChangesUnderOtherURL() {
@@ -192,6 +230,9 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 	for i, o := range a.Objects {
 		plain := c.synced.Objects[i]
 		for j, r := range o.Risks {
+			if r.Kind == assess.Immutable && c.Pair.Before != nil { // Only the preview judges an update.
+				continue
+			}
 			subject := Subject{Object: plain.After}
 			if paths := plain.Risks[j].Paths; len(paths) > 0 {
 				subject.Field = paths[0]
@@ -202,10 +243,10 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 	return found
 }
 
-func notChecked(a result.App, selection Selection) finding.Finding {
+func notChecked(a result.App, mayLackCharts bool) finding.Finding {
 	cause, next, _ := strings.Cut(a.Reason, "; ")
 	f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, Message: "not checked: " + cause, Next: next}
-	if a.Cause == result.CauseUnavailable && !selection.MayLackCharts {
+	if a.Cause == result.CauseUnavailable && !mayLackCharts {
 		f.Rule = ruleUnavailable
 		f.Severity = finding.Error
 	}

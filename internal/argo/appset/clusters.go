@@ -30,14 +30,7 @@ type clusterGenerator struct {
 
 // cluster runs a cluster generator.
 func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
-	if g.clusters == nil {
-		return nil, fmt.Errorf("clusters is %w by this command", ErrUnsupported)
-	}
-	registered, err := g.clusters()
-	if err != nil {
-		return nil, err
-	}
-	list, err := g.selectClusters(registered, gen.Selector, gen.FlatList)
+	list, err := g.findClusters(gen)
 	if err != nil {
 		return nil, err
 	}
@@ -53,6 +46,21 @@ func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
 		return []object{{"clusters": list}}, nil
 	}
 	return list, nil
+}
+
+// findClusters returns the parameters of the generator's clusters, without its values.
+func (g *generation) findClusters(gen *clusterGenerator) ([]object, error) {
+	switch {
+	case g.assumesUnknown:
+		return []object{g.unknownCluster(gen.Selector)}, nil
+	case g.clusters == nil:
+		return nil, fmt.Errorf("clusters is %w by this command", ErrUnsupported)
+	}
+	registered, err := g.clusters()
+	if err != nil {
+		return nil, err
+	}
+	return g.selectClusters(registered, gen.Selector, gen.FlatList)
 }
 
 // selectClusters returns the parameters of the clusters that a selector matches, in the order of the names of their

@@ -38,6 +38,8 @@ type generation struct {
 	files    Files
 	repos    map[[2]string]*repo // by URL and revision
 	mergo    func(object, ...object) (any, error)
+	// assumesUnknown is true for GenerateUnknown.
+	assumesUnknown bool
 }
 
 // Generate returns the Applications that the controller of Argo CD generates for a set with list, git, matrix and
@@ -49,20 +51,15 @@ func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.A
 
 // GenerateForClusters is like Generate for a version of Argo CD, and also runs cluster generators. Only those call clusters.
 func GenerateForClusters(ctx context.Context, version argoversion.Version, set map[string]any, files Files, clusters Clusters) ([]*argocd.Application, error) {
-	spec := kube.NestedMap(set, "spec")
-	g := generation{renderer: newRenderer(ctx, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
-	g.mergo = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // as in the controller
+	g := newGeneration(ctx, version, set, files, clusters)
 	defer g.timer.Stop()
 	apps := map[string]*argocd.Application{}
-	for i, item := range kube.Nested[[]any](spec, "generators") {
+	for i, item := range kube.Nested[[]any](g.spec, "generators") {
 		list, err := g.parameters(item, nil, 0)
 		if err = cmp.Or(err, checkCount(len(apps)+len(list))); err != nil {
 			return nil, fmt.Errorf("spec.generators[%d]: %w", i, err)
 		}
-		template := kube.NestedMap(spec, "template")
-		for _, generator := range kube.NestedMap(item) {
-			template = fill(kube.NestedMap(generator, "template"), template)
-		}
+		template := g.templateFor(item)
 		for _, params := range list {
 			a, err := g.application(template, params, kube.NestedString(set, "metadata", "namespace"))
 			if err != nil {
@@ -76,6 +73,23 @@ func GenerateForClusters(ctx context.Context, version argoversion.Version, set m
 	}
 	byName := func(a, b *argocd.Application) int { return cmp.Compare(a.Name(), b.Name()) }
 	return slices.SortedFunc(maps.Values(apps), byName), nil
+}
+
+// newGeneration returns a generation whose timer runs. The caller must stop it.
+func newGeneration(ctx context.Context, version argoversion.Version, set object, files Files, clusters Clusters) *generation {
+	spec := kube.NestedMap(set, "spec")
+	g := &generation{renderer: newRenderer(ctx, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
+	g.mergo = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // as in the controller
+	return g
+}
+
+// templateFor returns the template for an item of spec.generators.
+func (g *generation) templateFor(item any) object {
+	template := kube.NestedMap(g.spec, "template")
+	for _, generator := range kube.NestedMap(item) {
+		template = fill(kube.NestedMap(generator, "template"), template)
+	}
+	return template
 }
 
 // fill returns a generator's own template, with its empty fields taken from the set's template.

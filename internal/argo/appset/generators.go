@@ -51,6 +51,14 @@ type matrixGenerator struct {
 
 // parameters runs a generator. In a matrix, outer holds the parameters that the first generator gives to the second.
 func (g *generation) parameters(item any, outer object, depth int) ([]object, error) {
+	list, err := g.runItem(item, outer, depth)
+	if err != nil && g.assumesUnknown {
+		return []object{{ranNoGenerator: UnknownValue}}, nil
+	}
+	return list, err
+}
+
+func (g *generation) runItem(item any, outer object, depth int) ([]object, error) {
 	gen, err := readGenerator(item)
 	if err != nil {
 		return nil, err
@@ -249,7 +257,8 @@ func (g *generation) selected(list []object, selector *metav1.LabelSelector) ([]
 			if !found {
 				value, found = g.inTexts(params, rule.Key)
 			}
-			return wanted != (found && (len(rule.Values) == 0 || slices.Contains(rule.Values, value)))
+			isUnknown := g.assumesUnknown && (!found || UnknownPart.MatchString(value))
+			return !isUnknown && wanted != (found && (len(rule.Values) == 0 || slices.Contains(rule.Values, value)))
 		})
 		if err := g.spend(0); err != nil {
 			return nil, err

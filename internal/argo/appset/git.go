@@ -89,6 +89,9 @@ func (g *generation) git(gen *gitGenerator) (list []object, err error) {
 	for _, name := range names {
 		matched := map[bool]bool{} // by Exclude
 		for _, p := range patterns {
+			if g.assumesUnknown {
+				p.Path = UnknownPart.ReplaceAllString(p.Path, "*")
+			}
 			ok, err := match(p.Path, name)
 			if err = cmp.Or(err, g.spend(0)); err != nil {
 				return nil, err

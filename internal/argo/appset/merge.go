@@ -34,7 +34,8 @@ func (g *generation) merge(gen *mergeGenerator, depth int) ([]object, error) {
 		}
 		for key, other := range others {
 			at, found := positions[key]
-			if !found {
+			mayDiffer := g.assumesUnknown && UnknownPart.MatchString(key)
+			if !found || mayDiffer {
 				continue
 			}
 			merged[at], err = g.override(merged[at], overrides[other])

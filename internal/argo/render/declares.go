@@ -114,11 +114,17 @@ var (
 	libraryChart = regexp.MustCompile(`type:\s*["']?library`)
 )
 
+// IsLibrary reports whether the chart in a folder cannot be installed.
+func IsLibrary(files fs.FS, dir string) bool {
+	metadata, _ := fs.ReadFile(files, path.Join(dir, ChartFile)) // Loading the chart reports this error.
+	return libraryChart.Match(metadata)
+}
+
 // DeclaresApps reports whether the chart in a folder is installable, and is known to be written for Applications.
 func DeclaresApps(files fs.FS, dir string) (found bool) {
 	metadata := File{Name: path.Join(dir, ChartFile)}
 	metadata.Text, _ = fs.ReadFile(files, metadata.Name) // A file that cannot be read declares nothing.
-	if libraryChart.Match(metadata.Text) {
+	if IsLibrary(files, dir) {
 		return false
 	}
 	found = slices.ContainsFunc(dependenciesIn(metadata), isAppsChart)

@@ -97,7 +97,7 @@ func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Doc
 // loadHelm reads the files of a chart and its value files. It reads the value files in other repos even if the chart is
 // missing. It also records in s.Declares how likely the source is to declare Applications.
 func (s *loading) loadHelm(ctx context.Context) {
-	isKnownChart := s.checkout.Files != nil || s.Chart != "" || s.options.Helm != nil // Otherwise it may be any folder.
+	s.IsToolUnknown = s.checkout.Files == nil && s.Chart == "" && s.options.Helm == nil
 	if s.options.Helm == nil {
 		s.options.Helm = &helmOptions{}
 	}
@@ -110,7 +110,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 	s.ValueFiles = s.readValueFiles(ctx)
 	s.replaceEncrypted()
 	s.parameterFiles = s.readParameterFiles(ctx)
-	if isKnownChart {
+	if !s.IsToolUnknown {
 		s.fail(s.checkHelmOptions())
 	}
 	s.Charts = append(s.Charts, s.chartInput())

@@ -94,6 +94,8 @@ type Source struct {
 	Err error
 	// Tool is the tool that renders the source, such as ToolHelm. A source whose files are not available counts as a chart.
 	Tool string
+	// IsToolUnknown is true if it may be any folder for that reason.
+	IsToolUnknown bool
 	// Options identifies the settings of the source, after override files and variables are applied.
 	Options string
 	// Overrides and ValueFiles hold the override files and the value files, in the order in which they apply.

@@ -56,7 +56,7 @@ func (x *Index) checkedOut(ctx context.Context) string {
 
 // branchesOf returns the known branches of this repo that a pair reads. The pair may be nil.
 func (x *Index) branchesOf(p *graph.Pair) (branches []string) {
-	if p == nil || p.After.Guessed {
+	if p == nil || (p.After.Guessed && p.StandsFor == nil) {
 		return nil
 	}
 	for _, reader := range p.After.Readers() {

@@ -37,7 +37,11 @@ func (x *Index) atHead(ctx context.Context, in Input) *Index {
 // committedPlaces returns HEAD's text of each uncommitted file that can take an edit. A file that an edit can create has none.
 func (x *Index) committedPlaces(in Input) map[string][]byte {
 	texts := map[string][]byte{}
-	for _, a := range slices.Concat(ChartsAmong(x.Apps...), group.Where(x.Apps, func(a *App) bool { return !a.IsChart() })) {
+	apps := slices.Clone(x.Apps)
+	for _, file := range x.uncommitted {
+		apps = append(apps, group.Where(x.ReadersOf(file), (*App).IsAssumed)...)
+	}
+	for _, a := range slices.Concat(ChartsAmong(apps...), group.Where(apps, func(a *App) bool { return !a.IsChart() })) {
 		if len(a.Uncommitted()) == 0 {
 			continue
 		}

@@ -37,17 +37,10 @@ func (a *App) PlaceOf(file string) Place {
 	if file == n.File && !slices.Contains(a.Input.Reads.Paths, file) {
 		return a.placeOfField(render.ToolKustomize, inlineValues)
 	}
-	isFile := func(f render.File) bool { return f.Name == file }
-	place := Place{File: file, UnknownAppsOf: a.Pair.SetOfUnknownReaders(file), Obstacle: obstacleOf(n, a.Input, file, true)}
-	place.Apps = slices.Clone(a.index.readersOf(file, valueFile))
-	for _, other := range a.index.Apps {
-		if other.Input != nil && slices.ContainsFunc(other.Input.Manifests, isFile) {
-			place.Apps = append(place.Apps, other.Name)
-		}
-	}
+	place := a.placeWith(file, valueFile, a.index.ReadersOf(file))
 	slices.Sort(place.Apps)
-	place.Apps = slices.Compact(place.Apps)
-	if slices.ContainsFunc(a.Input.Overrides, isFile) {
+	place.Obstacle = obstacleOf(n, a.Input, file, true)
+	if slices.ContainsFunc(a.Input.Overrides, func(f render.File) bool { return f.Name == file }) {
 		place.Obstacle = isOverrideFile
 	}
 	return place
@@ -73,6 +66,8 @@ func (a *App) WhyNoFiles() string {
 		return fmt.Sprintf("its source is %s, whose result is not known here; edit the files there", a.Source())
 	case doubt != nil:
 		return doubt.Error()
+	case a.Files() == nil && a.Pair.After.OtherURL() != nil:
+		return a.Pair.After.OtherURL().Error()
 	case a.Files() == nil:
 		return fmt.Sprintf("its source is %s, at %s; edit the files there", a.Source(), cmp.Or(a.Input.TargetRevision, "HEAD"))
 	}
@@ -102,7 +97,8 @@ func (a *App) WhyNoLine() string {
 	return "it may come from " + strings.Join(causes, ", or ")
 }
 
-// editFolder returns the folder whose files take the edits of an app without a chart, or "".
+// editFolder returns the folder whose files take the edits of an app without a chart. It returns "" if an edit can go elsewhere,
+// as to a base that no other app reads, and if the folder is shared.
 func (a *App) editFolder() string {
 	if a.Input == nil || a.IsChart() || !a.isInThisRepo() {
 		return ""
@@ -111,5 +107,20 @@ func (a *App) editFolder() string {
 	if hasOnlyJsonnet || a.WhyNoFiles() != "" {
 		return ""
 	}
-	return path.Clean(a.Input.Path)
+	folder := path.Clean(a.Input.Path)
+	hasOwnFile := false
+	for _, file := range a.Files() {
+		isInside := changeset.Paths{folder: true}.Covers(file)
+		if (isInside && hasOwnFile) || !a.PlaceOf(file).takesEdit("") {
+			continue
+		}
+		if !isInside {
+			return ""
+		}
+		hasOwnFile = true
+	}
+	if !hasOwnFile {
+		return ""
+	}
+	return folder
 }

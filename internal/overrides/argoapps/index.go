@@ -1,5 +1,5 @@
 // Package argoapps gives the apps of any Argo CD repository to the commands that read and edit values. It takes them from the
-// preview's graph, lists the layers of each, chooses the layer that takes an edit, and edits its text. It writes no file.
+// preview's map, lists the layers of each, chooses the layer that takes an edit, and edits its text. It writes no file.
 package argoapps
 
 import (
@@ -7,12 +7,11 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"maps"
-	"path"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -26,7 +25,7 @@ import (
 
 // Index holds the apps of a work tree. It is not safe for concurrent use, but its apps can be loaded and rendered in parallel.
 type Index struct {
-	// Apps is sorted by name.
+	// Apps holds the known apps, and the sets of which none is known. It is sorted by name.
 	Apps []*App
 	// Request holds what is known of the cluster, and Options opens the repo again for a preview.
 	Request preview.Request
@@ -40,19 +39,10 @@ type Index struct {
 	read func(file string) ([]byte, error)
 	// replaced holds the files that count with another text than they have on disk. One that is to be created has none.
 	replaced map[string][]byte
-	// readers holds the names of the apps that read each file, and owned those of each owner's apps.
-	readers map[string][]string
-	owned   map[*graph.Pair][]string
-	// users holds the apps that are made from each manifest.
-	users map[*graph.Declaration][]*App
+	// owned holds the known apps of each owner.
+	owned map[*graph.Pair][]*App
 	// byPair holds the sources of each Application, also of one that is only assumed to exist.
-	byPair map[*graph.Pair][]*App
-	// charts holds the charts of each listed app by its name, and each entry of helmCharts by its own.
-	charts map[string][]*App
-	// generatorFiles holds the files that the generators of sets read.
-	generatorFiles changeset.Paths
-	// broken holds the Applications and sets that yield no source, so that it is unknown what they read.
-	broken []*App
+	byPair *concurrent.Cache[*graph.Pair, []*App]
 	// branch caches the result of checkedOut.
 	branch *string
 }
@@ -72,8 +62,6 @@ type App struct {
 	index *Index
 	// chart is nil unless the app is a chart.
 	chart *render.ChartInput
-	// reads holds the files of the work tree from which the app can take values.
-	reads map[string]bool
 }
 
 // Input is what Open needs.
@@ -92,6 +80,7 @@ type Input struct {
 // Open finds the apps of a work tree. It loads only the charts that may render Applications. The caller must call Close.
 func Open(ctx context.Context, in Input) (*Index, error) {
 	in.Request.Parsed = &graph.ParsedFiles{} // The preview of an edit reads the same manifests.
+	in.Request.LongNames = true
 	empty := Index{Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read}
 	replaced := map[string][]byte{}
 	if _, err := in.Read(in.File); in.File != "" && errors.Is(err, fs.ErrNotExist) {
@@ -114,34 +103,18 @@ func (x *Index) find(ctx context.Context, replaced map[string][]byte) (_ *Index,
 		return nil, err
 	}
 	index.Request.Workers = index.found.Workers // Kustomize takes longer to start than to build one app.
-	graph.UseLongNames(index.found.Pairs)
-	index.addAll(index.found.Pairs)
+	index.listKnown()
 	return index, nil
 }
 
-func (x *Index) addAll(pairs []*graph.Pair) {
-	x.readers = map[string][]string{}
-	x.owned = map[*graph.Pair][]string{}
-	x.users = map[*graph.Declaration][]*App{}
-	x.byPair = map[*graph.Pair][]*App{}
-	x.generatorFiles = changeset.Paths{}
-	for _, p := range pairs {
-		if p.IsSet() {
-			maps.Copy(x.generatorFiles, p.ReadPaths())
+func (x *Index) listKnown() {
+	x.owned = map[*graph.Pair][]*App{}
+	x.byPair = &concurrent.Cache[*graph.Pair, []*App]{}
+	for _, p := range x.found.Map.Deployed() {
+		if !p.After.Guessed {
+			x.Apps = append(x.Apps, x.appsOf(p)...)
+			x.owned[p.Owner] = append(x.owned[p.Owner], x.appsOf(p)...)
 		}
-		x.byPair[p] = x.appsOf(p)
-		for _, a := range x.byPair[p] {
-			x.add(a)
-		}
-	}
-	x.charts = map[string][]*App{}
-	for _, a := range slices.Concat(x.Apps, ChartsAmong(x.Apps...)) {
-		if charts := ChartsAmong(a); charts != nil {
-			x.charts[a.Name] = charts
-		}
-	}
-	for file, readers := range x.readers {
-		x.readers[file] = x.byEntry(readers, file)
 	}
 	slices.SortStableFunc(x.Apps, func(a, b *App) int { return strings.Compare(a.Name, b.Name) })
 }
@@ -154,56 +127,41 @@ func (x *Index) Close() {
 	}
 }
 
-// appsOf returns an app for each source of a pair, or one without a source if the pair's sources or apps are unknown.
-func (x *Index) appsOf(p *graph.Pair) (apps []*App) {
-	n := p.After
-	lacksClusters := n.AssumesClusters() && len(n.Children) == 0
-	if n.Broken != nil || lacksClusters {
-		return []*App{{Name: p.Name(), Pair: p, index: x}}
-	}
-	for i, name := range p.SourceNames() {
-		apps = append(apps, &App{Name: name, Pair: p, Input: n.Inputs[i], index: x})
+// appsOf returns an app for each source of a loaded pair, or one without a source if the pair's sources or apps are unknown.
+func (x *Index) appsOf(p *graph.Pair) []*App {
+	return x.byPair.Get(p, func() (apps []*App) {
+		n := p.After
+		if n.Broken != nil || n.LacksApps() {
+			return []*App{{Name: p.Name(), Pair: p, index: x}}
+		}
+		for i, name := range p.SourceNames() {
+			a := &App{Name: name, Pair: p, Input: n.Inputs[i], index: x}
+			a.addCharts()
+			apps = append(apps, a)
+		}
+		return apps
+	})
+}
+
+// load returns the apps of some pairs that are not known.
+func (x *Index) load(others []*graph.Pair) (apps []*App) {
+	x.found.Map.Load(others)
+	for _, p := range others {
+		apps = append(apps, x.appsOf(p)...)
 	}
 	return apps
 }
 
-// add records what an app reads. It lists the app unless its Application is only assumed to exist.
-func (x *Index) add(a *App) {
-	n := a.Pair.After
-	if !n.Guessed {
-		x.Apps = append(x.Apps, a)
-		x.owned[a.Pair.Owner] = append(x.owned[a.Pair.Owner], a.Name)
-	}
-	if written, _ := n.Written(); written != nil {
-		x.users[written] = append(x.users[written], a)
-	}
-	if a.Input == nil {
-		x.broken = append(x.broken, a)
-		return
-	}
-	if a.Input.Tool == render.ToolDirectory && !a.Input.HasJsonnet { // It opens each file of its folder, and passes over values.
-		return
-	}
-	a.reads = map[string]bool{}
-	for _, read := range slices.Concat(a.Input.Reads.Paths, a.Input.Reads.Missing) {
-		// A chart's folder counts as read whole, but of the value files in it Helm takes only values.yaml by itself.
-		for _, file := range []string{read, path.Join(read, defaultsFile)} {
-			if !a.reads[file] {
-				a.reads[file] = true
-				x.readers[file] = append(x.readers[file], a.Name)
-			}
-		}
-	}
-	a.addCharts()
-}
-
 func (a *App) addCharts() {
+	if a.Input.IsToolUnknown {
+		return
+	}
 	for i, name := range a.Input.ChartNames(a.Name) {
 		switch chart := a.Input.Charts[i]; a.Input.Tool {
 		case render.ToolHelm:
 			a.chart = chart
 		case render.ToolKustomize:
-			a.Kustomized = append(a.Kustomized, &App{Name: name, Pair: a.Pair, Input: a.Input, index: a.index, reads: a.reads, chart: chart})
+			a.Kustomized = append(a.Kustomized, &App{Name: name, Pair: a.Pair, Input: a.Input, index: a.index, chart: chart})
 		}
 	}
 }
@@ -239,15 +197,6 @@ func (a *App) Inputs() (paths []string) {
 	return slices.Compact(paths)
 }
 
-// HasNeighbourWith reports whether the files of another source for the same namespace and cluster have a word.
-func (a *App) HasNeighbourWith(word string) bool {
-	return slices.ContainsFunc(a.index.Apps, func(other *App) bool {
-		isOther := other.Input != nil && other.Input != a.Input
-		isBeside := other.Namespace() == a.Namespace() && other.Pair.After.Cluster() == a.Pair.After.Cluster()
-		return isOther && isBeside && a.Pair.After.Side.Graph.Loader.Mentions(other.Input.Source, word)
-	})
-}
-
 // Uncommitted returns the files among the app's Inputs that differ from HEAD.
 func (a *App) Uncommitted() []string {
 	inputs := changeset.Paths{}
@@ -259,10 +208,27 @@ func (a *App) Uncommitted() []string {
 func (a *App) Err() error { return a.withoutSecrets(a.failure()) }
 
 func (a *App) failure() error {
-	if a.Input != nil {
-		return a.Input.Err
+	if a.Input == nil {
+		return cmp.Or[error](a.Pair.After.Broken, graph.ErrNoCluster)
 	}
-	return cmp.Or[error](a.Pair.After.Broken, graph.ErrNoCluster)
+	if errors.Is(a.Input.Err, source.ErrUnavailable) && len(a.Input.Reads.Elsewhere) > 0 {
+		return cmp.Or(a.Pair.After.OtherURL(), a.Input.Err)
+	}
+	return a.Input.Err
+}
+
+// IsAssumed reports whether no Application in git or in -f is known to deploy the app.
+func (a *App) IsAssumed() bool { return a.Pair.After.Guessed || a.Pair.IsOnDemand() }
+
+// Assumptions returns a sentence for each thing that is taken for granted of an app that IsAssumed.
+func (a *App) Assumptions() (sentences []string) {
+	if !a.IsAssumed() {
+		return nil
+	}
+	for _, assumption := range a.Pair.Root().After.Assumptions {
+		sentences = append(sentences, "It is assumed that "+assumption.Detail+".")
+	}
+	return sentences
 }
 
 // withoutSecrets returns an error with a mask in place of each secret of the app's manifest. The error may be nil.
@@ -295,9 +261,23 @@ func (a *App) ObjectsAmong(ctx context.Context, pairs []*graph.Pair) ([]manifest
 	return nil, false
 }
 
+// WithOwnedAmong returns the names that the app's Application and all that it owns have in a preview with preview.Request.LongNames.
+func (a *App) WithOwnedAmong(pairs []*graph.Pair) (names []string) {
+	for _, p := range pairs {
+		if p.IsAtOrBelow(func(above *graph.Pair) bool { return above.Name() == a.Pair.Name() }) {
+			names = append(names, p.Name())
+		}
+	}
+	return names
+}
+
 // Export returns the app's Application as kubectl apl render prints it, but with only one object.
 func (a *App) Export(ctx context.Context, id manifest.ID) ([]export.App, error) {
 	a.Pair.Interest = graph.Selected
 	defer func() { a.Pair.Interest = graph.Unselected }()
-	return export.Apps(ctx, a.index.found.Pairs, export.Options{Form: export.MaskedObjects, Object: id, Detector: a.index.Request.Detector})
+	pairs := a.index.found.Pairs
+	if a.Pair.IsOnDemand() {
+		pairs = append(slices.Clip(pairs), a.Pair)
+	}
+	return export.Apps(ctx, pairs, export.Options{Form: export.MaskedObjects, Object: id, Detector: a.index.Request.Detector})
 }

@@ -1,7 +1,6 @@
 package argoapps
 
 import (
-	"bytes"
 	"cmp"
 	"io/fs"
 	"path"
@@ -9,13 +8,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -31,10 +28,13 @@ type Place struct {
 	Apps []string `json:"apps"`
 	// UnknownAppsOf names an ApplicationSet whose apps for the clusters that git does not show read the place too.
 	UnknownAppsOf string `json:"unknownAppsOf,omitempty"`
+	// Assumed holds the folders and value files among the readers that no known Application deploys.
+	Assumed []string `json:"assumed,omitempty"`
 	// Obstacle says why the place is never written, as in "it is encrypted", or is "".
 	Obstacle string `json:"obstacle,omitempty"`
 
-	kind placeKind
+	kind    placeKind
+	readers []*App
 	// isNew is true for an optional value file that does not exist yet.
 	isNew bool
 }
@@ -69,7 +69,15 @@ func (p Place) String() string {
 }
 
 // IsShared reports whether the only thing that keeps the place from taking an edit is that other apps read it.
-func (p Place) IsShared() bool { return p.Obstacle == "" && (len(p.Apps) > 1 || p.UnknownAppsOf != "") }
+func (p Place) IsShared() bool { return p.Obstacle == "" && len(p.Apps) > 1 }
+
+// IgnoreAdvice says how to take the Assumed readers off the map, or returns "" if there are none.
+func (p Place) IgnoreAdvice() string {
+	if len(p.Assumed) == 0 {
+		return ""
+	}
+	return result.IgnoreAdvice(p.Assumed[0])
+}
 
 // IsPlainText reports whether this repository has the values of the place, and not in an encrypted form.
 func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstacle != isElsewhere }
@@ -158,12 +166,12 @@ func helmOptions(c rendered.Chart) map[string]any {
 }
 
 func (a *App) placeOfFile(c rendered.Chart, file string, kind placeKind) Place {
-	place := Place{File: file, kind: kind, Apps: []string{a.Name}}
-	isOfWorkTree := a.reads[file]
+	readers := []*App{a}
+	isOfWorkTree := a.reads(file)
 	if isOfWorkTree {
-		place.Apps = a.index.readersOf(file, kind)
-		place.UnknownAppsOf = a.Pair.SetOfUnknownReaders(file)
+		readers = a.index.ReadersOf(file)
 	}
+	place := a.placeWith(file, kind, readers)
 	place.Obstacle = obstacleOf(c.Of, c.In, file, isOfWorkTree)
 	return place
 }
@@ -190,77 +198,50 @@ func obstacleOf(n *graph.Node, in *graph.Input, file string, isOfWorkTree bool) 
 	return ""
 }
 
-// readersOf returns the names of the apps that read a file. A broken Application or set counts if it may read the file once
-// it is mended.
-func (x *Index) readersOf(file string, kind placeKind) []string {
-	readers := x.readers[file]
-	for _, broken := range x.broken {
-		if broken.mayRead(file, kind) {
-			readers = append(slices.Clip(readers), broken.Name)
-		}
-	}
-	return readers
-}
-
-// byEntry replaces each kustomization among the readers of a file by those of its helmCharts that take values from it.
-func (x *Index) byEntry(readers []string, file string) (names []string) {
-	takesValues := func(entry *App) bool {
-		isSlot := slices.ContainsFunc(entry.chart.Slots, func(s render.Slot) bool { return s.Name == file })
-		return isSlot || file == path.Join(entry.chart.Folder, defaultsFile)
-	}
-	for _, name := range readers {
-		if charts := x.charts[name]; len(charts) > 1 && slices.ContainsFunc(charts, takesValues) {
-			names = append(names, Names(group.Where(charts, takesValues))...)
-		} else {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
-// mayRead reports whether the manifest of a broken app names a value file, or the chart of a values.yaml.
-func (a *App) mayRead(file string, kind placeKind) bool {
-	n := a.Pair.After
-	text, _ := n.Side.Tree.ReadFile(n.File) // A generated manifest has no file.
-	if n.Tree != nil {
-		text = []byte(phrase.JSON(n.Tree))
-	}
-	namesFolder := bytes.Contains(text, []byte(path.Dir(file)))
-	if kind != chartDefaults {
-		return namesFolder && bytes.Contains(text, []byte(path.Base(file)))
-	}
-	scope := changeset.Paths{}
-	scope.Add(n.ScopedPaths()...)
-	return namesFolder || scope.Covers(file)
-}
-
 // placeOfField returns the place of a field of the Application's Helm options.
 func (a *App) placeOfField(field string, kind placeKind) Place {
 	n := a.Pair.After
-	place := Place{File: n.File, Field: field, Apps: []string{a.Name}, UnknownAppsOf: a.Pair.SetOfUnknownReaders(n.File), kind: kind}
+	readers := []*App{a}
 	written, _ := n.Written()
-	for _, user := range a.index.users[written] { // Two overlays can each make an Application of one manifest.
-		if user.Pair != a.Pair {
-			place.Apps = append(place.Apps, user.Name)
+	if written != nil {
+		for _, other := range a.index.found.Map.AlsoMadeFrom(a.Pair) {
+			readers = append(readers, a.index.appsOf(other)...)
 		}
 	}
+	place := a.placeWith(n.File, kind, readers)
+	place.Field = field
 	text, _ := n.Side.Tree.ReadFile(n.File) // A missing file has no manifest.
 	switch override := overrideOf(a.Input, field); {
 	case override != "":
 		place.File = override
 		place.Obstacle = isOverrideFile
+	case a.Pair.StandsFor != nil:
+		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.StandsFor.Name()
 	case a.Pair.HasSetAsOwner():
 		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.Owner.Name()
-		place.Apps = a.index.owned[a.Pair.Owner]
+		place.setReaders(a.withSiblings())
 	case written == nil && a.Pair.Owner != nil:
 		place.Obstacle = a.Pair.Owner.Name() + " generates the Application"
-		place.Apps = a.index.owned[a.Pair.Owner]
+		place.setReaders(a.withSiblings())
 	case written == nil:
 		place.Obstacle = "the Application is not in this repository"
 	case isGenerated(text):
 		place.Obstacle = hasGeneratedHeader
 	}
 	return place
+}
+
+// withSiblings returns the known apps that have the app's owner, or else the app itself.
+func (a *App) withSiblings() []*App {
+	if siblings := a.index.owned[a.Pair.Owner]; siblings != nil {
+		return siblings
+	}
+	return []*App{a}
+}
+
+func (p *Place) setReaders(readers []*App) {
+	p.readers = readers
+	p.Apps = Names(readers)
 }
 
 // overrideOf returns the last override file, such as .argocd-source.yaml, that replaces a field of the Helm options, or "".
@@ -307,7 +288,7 @@ func placeForNewKey(places []Place, named string) int {
 // FileOfOnly returns the best of some shared places that no apps read but the given ones, or "". A chart's defaults never count.
 func FileOfOnly(places []Place, apps []string) (file string) {
 	for _, p := range places {
-		hasOtherReader := p.UnknownAppsOf != "" || slices.ContainsFunc(p.Apps, func(name string) bool { return !slices.Contains(apps, name) })
+		hasOtherReader := slices.ContainsFunc(p.Apps, func(name string) bool { return !slices.Contains(apps, name) })
 		ranksFirst := file == "" || p.kind == valueFile
 		mayTake := p.IsShared() && p.kind != chartDefaults
 		if mayTake && !hasOtherReader && ranksFirst {

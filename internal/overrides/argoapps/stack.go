@@ -82,7 +82,8 @@ func (a *App) layersOf(c rendered.Chart, parsed []render.Layer, merged map[strin
 		layers = append(layers, Layer{Layer: layer, Place: place})
 	}
 	for _, layer := range located {
-		place := Place{File: layer.File, Apps: []string{a.Name}, Obstacle: "it is a file parameter", kind: parameters}
+		place := a.placeWith(layer.File, parameters, []*App{a})
+		place.Obstacle = "it is a file parameter"
 		if layer.Field == render.FieldParameters {
 			place = a.placeOfField(layer.Field, parameters)
 		}

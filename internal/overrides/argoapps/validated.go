@@ -8,20 +8,25 @@ import (
 // Of returns the index of apps that are found already. It is for checking them: it takes no edit, and is not closed.
 func Of(found *preview.Apps, request preview.Request) *Index {
 	x := &Index{Request: request, found: found}
-	x.addAll(found.Pairs)
+	x.listKnown()
 	return x
 }
 
-// ChartsOf returns the charts of an Application.
-func (x *Index) ChartsOf(p *graph.Pair) []*App { return ChartsAmong(x.byPair[p]...) }
+// ChartsOf returns the charts of an Application, which may be nil.
+func (x *Index) ChartsOf(p *graph.Pair) []*App {
+	if p == nil {
+		return nil
+	}
+	return ChartsAmong(x.appsOf(p)...)
+}
 
 // Readers returns the charts that get the values of a layer, and reports whether nothing else can use a key of it.
 func (s *Stack) Readers(layer Layer) (charts []*App, areAll bool) {
-	x := s.App.index
-	areAll = !x.generatorFiles[layer.File] || layer.Field != ""
-	for _, name := range layer.Place.Apps {
-		areAll = areAll && x.charts[name] != nil
-		charts = append(charts, x.charts[name]...)
+	areAll = layer.Field != "" || !s.App.index.found.Map.IsReadAsData(layer.File)
+	for _, reader := range layer.Place.readers {
+		own := ChartsAmong(reader)
+		areAll = areAll && own != nil
+		charts = append(charts, own...)
 	}
 	return charts, areAll
 }

@@ -113,16 +113,16 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 }
 
 func (a *appChange) whyNotWritten(file string) string {
-	withFile := "add --file " + phrase.ShellQuote(file)
+	withFile := "to change them all, add --file " + phrase.ShellQuote(file)
 	switch place := a.Argo.PlaceOf(file); {
 	case place.Obstacle != "":
 		return place.Obstacle
 	case a.repo.File != "":
 		return "--file names another file"
 	case place.UnknownAppsOf != "":
-		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file for each cluster; to change them all, " + withFile
+		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file for each cluster; " + withFile
 	default:
-		return phrase.List(place.Apps, maxKeysRead) + " read that file; to change them all, " + withFile
+		return phrase.Join("; ", phrase.List(place.Apps, maxKeysRead)+" read that file", withFile, place.IgnoreAdvice())
 	}
 }
 

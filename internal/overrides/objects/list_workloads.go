@@ -77,7 +77,7 @@ func ListWorkloads(ctx context.Context, repo overrides.Repo, refs []overrides.Re
 func withApplications(f *finder, refs []overrides.Ref) (kept []overrides.Ref) {
 	deployed := f.repo.Deployed()
 	for _, ref := range refs {
-		if !slices.Contains(deployed, ref) {
+		if _, isPlatform := f.repo.PlatformFiles(); isPlatform && !slices.Contains(deployed, ref) {
 			f.repo.Deps.Warn("%s has no Application file, so it has no workloads", ref.Name)
 			continue
 		}

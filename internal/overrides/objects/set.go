@@ -74,7 +74,7 @@ func Set(ctx context.Context, repo overrides.Repo, request SetRequest) (*overrid
 		edits.Objects.RegistriesInUse = registriesInUse(request.Change.Mirrors(), targets, edits.Objects.Missed)
 	}
 	edits.Objects.UnknownKinds = unknown
-	edits.Objects.Notes = inheritedNotes(request.Change, wanted)
+	edits.Objects.Notes = inheritedNotes(ctx, request.Change, wanted)
 	return edits, nil
 }
 
@@ -86,7 +86,7 @@ func changeWorkloads(ctx context.Context, repo overrides.Repo, request SetReques
 	for _, w := range wanted {
 		inContainers = append(inContainers, refuseInheritedRemoval(request.Change, w))
 	}
-	atSources := inConfigMaps(request.Change, wanted)
+	atSources := inConfigMaps(ctx, request.Change, wanted)
 	if atSources == nil {
 		return changeObjects(ctx, repo, inContainers, change)
 	}

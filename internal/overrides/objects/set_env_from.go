@@ -1,14 +1,19 @@
 package objects
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -28,25 +33,54 @@ func (t Target) inherited(change workload.Change) []workload.Inherited {
 	return change.Inherited(t.Object, func(name string) map[string]any { return kube.NestedMap(t.configMap(name).Object.Tree, "data") })
 }
 
-// isOnlyReaderOf reports whether no other object of the app refers to a ConfigMap, and no app beside it has its name.
-func (t Target) isOnlyReaderOf(configMap string) bool {
-	isToIt := func(r references.Reference) bool { return r.Kind == "ConfigMap" && r.Name == configMap }
-	for _, other := range t.app.objects(workload.Is) {
-		reads := workload.TakesVariablesFrom(other.Object, configMap) || slices.ContainsFunc(references.From(other.Object), isToIt)
-		if reads && other.Object.ID != t.Object.ID {
-			return false
-		}
+// isOnlyReaderOf reports whether no other object refers to a ConfigMap, in the target's app or in one that may be beside it.
+func (t Target) isOnlyReaderOf(ctx context.Context, configMap string) bool {
+	isOther := func(reader Target) bool { return reader.Object.ID != t.Object.ID }
+	if slices.ContainsFunc(t.app.readersOf(configMap), isOther) {
+		return false
 	}
-	return t.app.Argo == nil || !t.app.Argo.HasNeighbourWith(configMap)
+	readsIt := func(other *argoapps.App) bool { return t.mayBeReadBy(ctx, other, configMap) }
+	return t.app.Argo == nil || !slices.ContainsFunc(t.app.Argo.Mentioning(configMap), readsIt)
+}
+
+// readersOf returns the workloads that refer to a ConfigMap of a name.
+func (r *renderedApp) readersOf(configMap string) []Target {
+	isToIt := func(r references.Reference) bool { return r.Kind == "ConfigMap" && r.Name == configMap }
+	return group.Where(r.objects(workload.Is), func(t Target) bool {
+		return workload.TakesVariablesFrom(t.Object, configMap) || slices.ContainsFunc(references.From(t.Object), isToIt)
+	})
+}
+
+// mayBeReadBy reports whether another app can use a ConfigMap of the target's namespace. One that has its own of that name does not.
+func (t Target) mayBeReadBy(ctx context.Context, other *argoapps.App, configMap string) bool {
+	rendered := &renderedApp{}
+	rendered.input.Namespace = other.Namespace()
+	mayBeBeside := func(o Target) bool {
+		isMadeUp := func(a *argoapps.App, namespace string) bool {
+			return a.IsAssumed() && namespace == a.Namespace() && a.Pair.StandsFor == nil
+		}
+		return o.namespace() == t.namespace() || isMadeUp(other, o.namespace()) || isMadeUp(t.app.Argo, t.namespace())
+	}
+	var err error
+	rendered.output.Texts, err = other.Objects(ctx)
+	if err != nil {
+		return mayBeBeside(Target{app: rendered})
+	}
+	isItsOwn := func(o Target) bool { return o.Object.ID.Name == configMap && mayBeBeside(o) }
+	hasOwn := slices.ContainsFunc(rendered.objects(func(id manifest.ID) bool { return id.Kind == "ConfigMap" }), isItsOwn)
+	usesIt := func(o Target) bool {
+		return mayBeBeside(o) && mask.HasWord(phrase.JSON(o.Object.Tree["spec"]), configMap)
+	}
+	return !hasOwn && slices.ContainsFunc(rendered.objects(func(manifest.ID) bool { return true }), usesIt)
 }
 
 // inConfigMaps returns the wanted workloads with each inherited variable changed in its ConfigMap instead, where only that
 // workload reads it. It returns nil if there is no such variable.
-func inConfigMaps(change workload.Change, workloads []wantedObject) (wanted []wantedObject) {
+func inConfigMaps(ctx context.Context, change workload.Change, workloads []wantedObject) (wanted []wantedObject) {
 	for _, w := range workloads {
 		rest, edited := change, map[string]map[string]any{}
 		for _, v := range w.inherited(change) {
-			if w.refusal != "" || v.IsHidden || !w.isOnlyReaderOf(v.ConfigMap) {
+			if w.refusal != "" || v.IsHidden || !w.isOnlyReaderOf(ctx, v.ConfigMap) {
 				continue
 			}
 			if edited[v.ConfigMap] == nil {
@@ -83,14 +117,14 @@ func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject
 }
 
 // inheritedNotes returns a sentence for each variable that a workload takes from a ConfigMap.
-func inheritedNotes(change workload.Change, workloads []wantedObject) (notes []string) {
+func inheritedNotes(ctx context.Context, change workload.Change, workloads []wantedObject) (notes []string) {
 	for _, w := range workloads {
 		for _, v := range w.inherited(change) {
 			clauses := []string{fmt.Sprintf("%s takes %s from configmap/%s", w.Name(), v.Variable, v.ConfigMap)}
 			if v.IsHidden {
 				clauses[0] += " from now on"
 			}
-			if !w.isOnlyReaderOf(v.ConfigMap) {
+			if !w.isOnlyReaderOf(ctx, v.ConfigMap) {
 				clauses = append(clauses, "which others read too")
 			}
 			if v.MayBeOverridden {

@@ -156,7 +156,7 @@ func (f *finder) inEachApp(ctx context.Context, text string) (targets []Target, 
 	if !f.repo.IsNarrowed {
 		target, err := f.object(ctx, text)
 		if _, isPlatform := f.repo.PlatformFiles(); err == nil && !isPlatform {
-			f.warnOfFailures()
+			f.warnOfFailures(target)
 		}
 		return []Target{target}, err
 	}
@@ -172,7 +172,7 @@ func (f *finder) inEachApp(ctx context.Context, text string) (targets []Target, 
 		case !errors.Is(err, errNoObject):
 			return nil, err
 		case failed >= 0:
-			return nil, f.apps[refs[failed]].err
+			return nil, f.apps[refs[failed]].failure(text)
 		}
 	}
 	if targets == nil {
@@ -181,14 +181,24 @@ func (f *finder) inEachApp(ctx context.Context, text string) (targets []Target, 
 	return targets, err
 }
 
-// object returns the object that text names as KIND/NAME, or the workload of the pod that text names. It searches the likely
-// apps first, and renders all apps only if the object is not found there.
+// object returns the object that text names as KIND/NAME, or the workload of the pod that text names. It searches the readers of
+// --file first, then the likely apps, then all known ones, and last those that are only assumed.
 func (f *finder) object(ctx context.Context, text string) (Target, error) {
+	if f.repo.File != "" && !f.repo.IsNarrowed {
+		if target, err := f.among(ctx, f.repo.Readers(f.repo.File), text); !errors.Is(err, errNoObject) {
+			return target, err
+		}
+	}
 	target, err := f.inLikelyApps(ctx, text)
 	if !errors.Is(err, errNoObject) {
 		return target, err
 	}
-	return f.among(ctx, f.repo.Deployed(), text)
+	target, err = f.among(ctx, f.repo.Deployed(), text)
+	stem := workload.ParseName(text).Stem()
+	if !errors.Is(err, errNoObject) || slices.ContainsFunc(f.unsearched(), func(u unsearchedApp) bool { return u.isLikely(stem) }) {
+		return target, err
+	}
+	return f.among(ctx, slices.Concat(f.repo.Deployed(), f.repo.Others(stem)), text)
 }
 
 // among renders the apps in refs, and returns their object that best matches the name in text. It returns an error if no

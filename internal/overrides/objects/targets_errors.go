@@ -9,11 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -65,38 +61,14 @@ func (f *finder) notFound(text string, known []Target) error {
 	}
 	name := workload.ParseName(text)
 	similar := phrase.List(similarObjects(name, known), maxChoices)
-	if failures := f.failures(); failures != nil {
-		return unsearchedError{object: wanted, similar: similar, failures: failures}
+	if err := whyUnsearched(f.unsearched(), name.Stem(), wanted, similar); err != nil {
+		return err
 	}
 	hint := cmp.Or(f.repo.Similar(text), "; print the objects of an app with kubectl apl render APP")
 	if similar != "" {
 		hint = "; did you mean " + similar + "?"
 	}
 	return fmt.Errorf("%w %s%s", errNoObject, wanted, cmp.Or(f.unmovedCollector(name, known), hint))
-}
-
-// unsearchedError is the errNoObject of a search that had to leave out some apps.
-type unsearchedError struct {
-	object, similar string
-	failures        []error
-}
-
-func (unsearchedError) Unwrap() error { return errNoObject }
-
-func (e unsearchedError) Error() string {
-	missed := e.object + " was not found"
-	if e.similar != "" {
-		missed += " (only " + e.similar + ")"
-	}
-	if unfetched := group.Where(e.failures, lacksChart); len(unfetched) > 0 {
-		return fmt.Sprintf("charts are missing for %s, and %s; %s", finding.Count(len(unfetched), "app"), missed, workflow.FetchCharts)
-	}
-	return fmt.Sprintf("%s, and %s could not be searched: %v", missed, finding.Count(len(e.failures), "app"), e.failures[0])
-}
-
-// lacksChart reports whether an app has failed for lack of a chart that --fetch would download.
-func lacksChart(err error) bool {
-	return errors.Is(err, chart.ErrOffline) || errors.Is(err, source.ErrNotFetched)
 }
 
 // similarObjects returns suggestions for a name that was not found, each as KIND/NAME. The known objects with the closest
@@ -116,22 +88,4 @@ func similarObjects(name workload.Name, known []Target) (similar []string) {
 		}
 	}
 	return slices.Compact(similar)
-}
-
-// failures returns the errors of the apps that could not be read or rendered so far.
-func (f *finder) failures() (failures []error) {
-	for _, ref := range f.repo.Deployed() {
-		if c := f.apps[ref]; c != nil && c.err != nil {
-			failures = append(failures, c.err)
-		}
-	}
-	return failures
-}
-
-// warnOfFailures says that an object was found, but that an app which could not be searched may have one of the same name.
-func (f *finder) warnOfFailures() {
-	if failures := f.failures(); failures != nil {
-		const format = "%s could not be searched for an object of the same name, so name yours with --app (%v)"
-		f.repo.Deps.Warn(format, finding.Count(len(failures), "app"), failures[0])
-	}
 }

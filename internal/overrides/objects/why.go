@@ -83,6 +83,7 @@ func Why(ctx context.Context, repo overrides.Repo, request WhyRequest) (*FieldOr
 	if other := targets[0].app.Argo.OtherBranch(ctx, file); other != nil {
 		result.Notes = append(result.Notes, other.String()+".")
 	}
+	result.Notes = append(result.Notes, targets[0].app.Argo.Assumptions()...)
 	return result, nil
 }
 

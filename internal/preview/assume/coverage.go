@@ -1,6 +1,7 @@
 package assume
 
 import (
+	"maps"
 	"path"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -15,10 +16,12 @@ type coverage struct {
 	apps *graph.Graph
 	// roots holds the folders of those, and environments the value files with which a root chart is compared.
 	roots, environments changeset.Paths
+	// built holds what the assumed kustomizations among the roots read.
+	built changeset.Paths
 }
 
 func newCoverage(apps *graph.Graph, pairs []*graph.Pair) coverage {
-	c := coverage{apps: apps, roots: changeset.Paths{}, environments: changeset.Paths{}}
+	c := coverage{apps: apps, roots: changeset.Paths{}, environments: changeset.Paths{}, built: changeset.Paths{}}
 	var complete []*graph.Pair
 	for _, p := range pairs {
 		switch n := p.Node(); {
@@ -29,19 +32,27 @@ func newCoverage(apps *graph.Graph, pairs []*graph.Pair) coverage {
 			c.roots.Add(path.Dir(n.File))
 		default:
 			c.roots.Add(n.File)
+			if changeset.HasKustomization(n.Side.Tree, n.File) {
+				maps.Copy(c.built, p.ReadPaths())
+			}
 		}
 	}
 	c.Ledger = apps.NewLedger(complete)
 	return c
 }
 
-// lacks reports whether an Application has to be assumed for a changed file.
+// lacks reports whether no known app accounts for a changed file.
 func (c coverage) lacks(name string) bool {
-	if !c.apps.IsUnowned(name, c.Ledger) || c.OnOtherBranch.Covers(name) || c.environments[name] {
+	return c.apps.IsUnowned(name, c.Ledger) && !c.OnOtherBranch.Covers(name) && !c.environments[name]
+}
+
+// omits reports whether a known kustomization passes over a changed file that no known app reads.
+func (c coverage) omits(name string) bool {
+	if !c.apps.IsUnowned(name, c.Ledger) {
 		return false
 	}
 	_, isOmitted := c.apps.Omits(name, c.Ledger)
-	return !isOmitted
+	return isOmitted
 }
 
 // isRoot reports whether an assumed root shows already what a guess would show of a file.

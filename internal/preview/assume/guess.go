@@ -11,10 +11,12 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -36,8 +38,39 @@ type guess struct {
 	// files holds the files that it is meant to account for.
 	files []string
 
+	// set is the set whose unknown apps the guess stands for, or nil. The guess then has a manifest, with the paths of its fit.
+	set      *graph.Pair
+	manifest object
+	fit      fit
+	variant  string
+	// cannotRender says why the guess has no source, or is nil.
+	cannotRender error
+	// alsoReads holds the files that the real Application probably reads.
+	alsoReads []string
+	// isUnlisted is true if a known app has the same folder, so that the guess only counts as a reader.
+	isUnlisted bool
+
 	before, after *graph.Node
-	failed        error
+	// failed is why the guess is of no use, once isTried is set.
+	failed  error
+	isTried bool
+	// pair is set once the guess is on a map, and pairs once it is loaded there. pairs also has all that the guess owns.
+	pair  *graph.Pair
+	pairs []*graph.Pair
+}
+
+func guessKustomization(dir string) *guess {
+	return &guess{dir: dir, what: "the kustomization " + dir, isKustomization: true}
+}
+
+func guessFolder(dir string) *guess {
+	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
+}
+
+// shares reports whether the guess counts as a reader of one of its files. What has the name of a known cluster in its path is
+// that cluster's alone.
+func (g *guess) shares(file string) bool {
+	return !g.isUnlisted || g.fit.path == "" || !strings.Contains(file, g.fit.word)
 }
 
 // notInName matches what a release name cannot have.
@@ -79,14 +112,55 @@ func (g *guess) declare(namespace string) *graph.Declaration {
 	return d
 }
 
+// declareOnDemand returns the Application of a guess that is on a map.
+func (g *guess) declareOnDemand() *graph.Declaration {
+	d := g.declare(defaultNamespace)
+	if g.manifest != nil {
+		d = graph.Declare(g.manifest, "", 0)
+	}
+	if g.set != nil {
+		set := g.set.After
+		d.Name = set.Name
+		d.Set = set.Name
+		d.File, d.Line = set.File, set.Line
+	}
+	if g.cannotRender != nil {
+		d = &graph.Declaration{Name: d.Name, Set: d.Set, File: d.File, Line: d.Line, Err: g.cannotRender}
+	}
+	d.Guessed = true
+	d.IsOnDemand = true
+	return d
+}
+
+// assumption returns what a report says of the guess.
+func (g *guess) assumption() result.Assumption {
+	if g.set == nil {
+		return result.Assumption{Kind: result.AssumedApplication, Detail: "an Application that is not in git applies " + g.what, Flag: "-f with that Application"}
+	}
+	detail := "the ApplicationSet " + g.set.After.Name + " has this app for "
+	if g.set.After.AssumesClusters() {
+		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "each of its clusters that git does not show", Flag: graph.ClustersFlag}
+	}
+	return result.Assumption{Kind: result.AssumedApplication, Detail: detail + "each result of a generator that cannot run here", Flag: "-f with its Applications"}
+}
+
+// unknownOverrides returns an assumption if the folder of a set's guess has override files for some of the set's real apps.
+func (g *guess) unknownOverrides(s *graph.Side) []result.Assumption {
+	name := kube.NestedString(g.manifest, "metadata", "name")
+	files := fitter{side: s}.glob(path.Join(g.dir, render.OverridePrefix+"-"+name+".yaml"))
+	if g.dir == "" || files == nil {
+		return nil
+	}
+	const few = 2
+	return []result.Assumption{{Kind: g.assumption().Kind, Detail: "this is not overridden by " + phrase.List(files, few), Flag: g.assumption().Flag}}
+}
+
 // place gives the guess a node on each side. On a side without the folder, the node has no objects.
 func (g *guess) place(r guesser, before, after *graph.Declaration) {
 	nodeOn := func(s *graph.Side, d *graph.Declaration) *graph.Node {
 		n := s.Node(d, nil)
-		n.Assumptions = []result.Assumption{{
-			Kind: result.AssumedApplication, Detail: "an Application that is not in git applies " + g.what, Flag: "-f with that Application",
-		}}
-		if !slices.ContainsFunc(g.needs(), func(name string) bool { return changeset.Has(s.Tree, name) }) {
+		n.Assumptions = append([]result.Assumption{g.assumption()}, g.unknownOverrides(s)...)
+		if !g.existsOn(s) {
 			n.LeaveEmpty()
 		}
 		return n
@@ -95,19 +169,15 @@ func (g *guess) place(r guesser, before, after *graph.Declaration) {
 	g.after = nodeOn(r.Work, after)
 }
 
-// needs returns the paths of which a side must have one to have objects.
-func (g *guess) needs() []string {
-	if g.isFolder {
-		return []string{g.dir}
+// existsOn reports whether a side has what the guess needs to have objects.
+func (g *guess) existsOn(s *graph.Side) bool {
+	switch {
+	case g.isEnvironment, g.cannotRender != nil:
+		return changeset.Has(s.Tree, path.Join(".", g.dir, g.valueFile))
+	case g.isFolder, g.set != nil && !g.isKustomization:
+		return changeset.Has(s.Tree, path.Clean(g.dir)) && changeset.Has(s.Tree, path.Clean(g.fit.path))
 	}
-	if g.isEnvironment {
-		return []string{path.Join(g.dir, g.valueFile)}
-	}
-	names := []string{path.Join(g.dir, render.ChartFile)}
-	for _, name := range render.KustomizationFiles() {
-		names = append(names, path.Join(g.dir, name))
-	}
-	return names
+	return changeset.Has(s.Tree, path.Join(g.dir, render.ChartFile)) || changeset.HasKustomization(s.Tree, g.dir)
 }
 
 // loadGuesses loads the guesses and all that they own, the base first.
@@ -162,15 +232,7 @@ func failure(ctx context.Context, n *graph.Node) error {
 
 // isComponent reports whether the guess is a Kustomize component, which need not build by itself.
 func (g *guess) isComponent() bool {
-	for _, n := range []*graph.Node{g.after, g.before} {
-		for _, name := range render.KustomizationFiles() {
-			text, _ := n.Side.Tree.ReadFile(path.Join(g.dir, name)) // A folder has at most one of them.
-			if fields, _ := values.DecodeObject(name, text); fields["kind"] == "Component" {
-				return true
-			}
-		}
-	}
-	return false
+	return g.after.Side.Kustomizations().ByFolder[g.dir].IsComponent || g.before.Side.Kustomizations().ByFolder[g.dir].IsComponent
 }
 
 // showsChange reports whether the report can tell what the change does to a guess: it renders on both sides, or starts to fail.
@@ -178,6 +240,17 @@ func (g *guess) showsChange(ctx context.Context) bool {
 	_, before := g.before.Objects(ctx)
 	_, after := g.after.Objects(ctx)
 	return g.failed == nil && before == nil && !graph.IsSkipped(after)
+}
+
+// mayDiffer reports whether the change can matter to a guess. A guess that fails on both sides is most likely not deployed.
+func (g *guess) mayDiffer(ctx context.Context) bool {
+	before, errBefore := g.before.Objects(ctx)
+	after, errAfter := g.after.Objects(ctx)
+	if errBefore != nil && errAfter != nil {
+		return graph.CauseOf(errAfter) == result.CauseUnavailable
+	}
+	changesChild := slices.ContainsFunc(g.pairs[1:], func(p *graph.Pair) bool { return !p.SameInput() })
+	return errBefore != nil || errAfter != nil || changesChild || !slices.Equal(before, after)
 }
 
 // readBy returns what some nodes have read.

@@ -2,10 +2,9 @@ package assume
 
 import (
 	"context"
-	"path"
+	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -16,7 +15,7 @@ import (
 // assumeRootKustomizations adds a root for each kustomization that no known app reads, and that patches, renames or
 // drops a root. The file of such a root is not what Argo CD gets. The roots must have been found, and are found again.
 func (r guesser) assumeRootKustomizations(ctx context.Context, base, work *graph.Forest) {
-	guesses := r.rootKustomizations(ctx, base, work)
+	guesses := r.rootKustomizations(base, work)
 	loadGuesses(ctx, guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
 		return !altersRoot(g.before, base) && !altersRoot(g.after, work)
@@ -29,42 +28,45 @@ func (r guesser) assumeRootKustomizations(ctx context.Context, base, work *graph
 	work.FindRoots()
 }
 
-// rootKustomizations returns a guess for each kustomization that includes the file of a root, unless a known app or
-// another such kustomization reads it. It builds none.
-func (r guesser) rootKustomizations(ctx context.Context, base, work *graph.Forest) (guesses []*guess) {
-	rootFiles := changeset.Paths{}
-	for _, n := range slices.Concat(base.Roots, work.Roots) {
-		if changeset.IsInKustomization(n.Side.Tree, n.File) {
-			rootFiles.Add(n.File)
+// rootKustomizations returns a guess for each kustomization that includes the file of a root and can change it, unless a known
+// app or another such kustomization reads it. It builds none.
+func (r guesser) rootKustomizations(base, work *graph.Forest) (guesses []*guess) {
+	found := map[string]graph.Kustomization{}
+	included, mayAlter := changeset.Paths{}, changeset.Paths{}
+	read := reachOf(base, work)
+	for s, f := range map[*graph.Side]*graph.Forest{r.Base: base, r.Work: work} {
+		var naming []string
+		for _, root := range f.Roots {
+			if changeset.IsInKustomization(s.Tree, root.File) {
+				naming = append(naming, s.Kustomizations().NamedBy[root.File]...)
+			}
+		}
+		if naming == nil {
+			continue
+		}
+		all := s.Kustomizations()
+		for dir := range all.Including(naming...) {
+			k := all.ByFolder[dir]
+			if !k.OnlyLists {
+				maps.Copy(mayAlter, all.Including(dir))
+			}
+			if !read.Covers(k.File) && !r.Ignores(k.File) {
+				found[dir] = k
+				included.Add(k.Resources...)
+			}
 		}
 	}
-	if len(rootFiles) == 0 {
-		return nil
-	}
-	included := changeset.Paths{}
-	for _, file := range slices.DeleteFunc(r.kustomizationFiles(), reachOf(base, work).Covers) {
-		g := guessKustomization(path.Dir(file))
-		g.files = []string{file}
+	for _, dir := range slices.Sorted(maps.Keys(found)) {
+		if included[dir] || !mayAlter[dir] {
+			continue
+		}
+		g := guessKustomization(dir)
+		g.files = []string{found[dir].File}
 		d := g.declare(defaultNamespace)
-		parts, others := r.partsOf(ctx, d, file)
-		if slices.ContainsFunc(parts, func(part render.File) bool { return rootFiles[part.Name] }) {
-			included.Add(others...)
-			g.place(r, d, d)
-			guesses = append(guesses, g)
-		}
+		g.place(r, d, d)
+		guesses = append(guesses, g)
 	}
-	return slices.DeleteFunc(guesses, func(g *guess) bool { return included[g.files[0]] })
-}
-
-// partsOf returns the parts of a guessed kustomization on both sides, and the paths that it reads besides its own file.
-func (r guesser) partsOf(ctx context.Context, d *graph.Declaration, file string) (parts []render.File, others []string) {
-	sources, _ := render.Sources(d.App) // The Application of a guess is valid.
-	for _, s := range []*graph.Side{r.Base, r.Work} {
-		reader := s.Reader()
-		parts = append(parts, r.Loader.Load(ctx, reader, d.App, "", sources[0]).Parts...)
-		others = append(others, reader.Paths...)
-	}
-	return parts, slices.DeleteFunc(others, func(name string) bool { return name == file })
+	return guesses
 }
 
 // altersRoot reports whether a kustomization builds, and yields a root of its files in another form or not at all.

@@ -1,8 +1,10 @@
 package assume
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -24,89 +26,134 @@ import (
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
 const defaultNamespace = "default"
 
-// ownerGuesser looks for the apps of unowned files.
-type ownerGuesser struct {
-	overlays
-	covered coverage
-	// guesses holds the guesses so far, and byWhat the same by their descriptions.
-	guesses []*guess
-	byWhat  map[string]*guess
+// Affected returns the apps that are not known and that the change affects, with all that they own. For a changed file that no
+// known pair reads, these are the readers on the map or, if none of those shows its change, the nearest chart, kustomization or
+// folder. Affected also returns why an app that was assumed for such a file is of no use, by the file.
+func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	covered := newCoverage(m.Graph, m.Known)
+	var shown, nearest []*guess
+	for _, name := range m.Changes.Paths {
+		if !m.ChangesDeployed(name, covered.Ledger) || covered.omits(name) {
+			continue
+		}
+		lacksApp := covered.lacks(name)
+		isShown := covered.built.Covers(name)
+		for _, g := range m.concernedBy(name, covered) {
+			isOwner := lacksApp && (g.isKustomization || g.set != nil || readBy(graph.WithOwned(g.after.Children...)...).Covers(name))
+			isShown = isShown || (isOwner && g.showsChange(m.ctx))
+			isOfUse := g.failed == nil && (isOwner || g.mayDiffer(m.ctx))
+			if isOfUse || g.set != nil { // A set is known to exist, and its real values can give another result.
+				shown = append(shown, g)
+			}
+			if g.set != nil && !m.opaque.Covers(name) {
+				g.set.Shown.Add(name)
+			}
+		}
+		if lacksApp && !isShown {
+			nearest = m.withNearest(nearest, name, covered)
+		}
+	}
+	nearest, failed = m.loadNearest(nearest)
+	return pairsOf(distinct(slices.Concat(shown, nearest))), failed
 }
 
-// Owners returns roots for the changed files that no known pair reads: the outermost kustomizations that include a file or,
-// if none of those shows its change, the nearest chart, kustomization or folder. It also returns why an Application that was
-// assumed for a file is of no use, by the file.
-func Owners(ctx context.Context, apps *graph.Graph, known []*graph.Pair) (roots []*graph.Pair, failed map[string]error) {
-	w := &ownerGuesser{overlays: newOverlays(guesser{apps}), covered: newCoverage(apps, known), byWhat: map[string]*guess{}}
-	unshown := w.addOutermost(ctx, group.Where(w.Changes.Paths, w.covered.lacks))
-	w.addNearest(ctx, unshown)
+// concernedBy returns the guesses of the map that read a changed file on either side, and that no known app shows already. It renders them.
+func (m *Map) concernedBy(name string, covered coverage) []*guess {
+	m.loadReadersOf(name)
+	if !changeset.Has(m.Work.Tree, name) {
+		m.load(m.builtFrom(m.Base.Kustomizations().MayReach(name)))
+	}
+	isValueFile := m.naming[name] != nil && path.Base(name) != defaultsFile
+	concerned := group.Where(m.guesses, func(g *guess) bool {
+		isOfFailedSet := g.set != nil && g.set.After.Fails()
+		if g.cannotRender != nil || isOfFailedSet || covered.OnOtherBranch[g.dir] || m.isShownByKnownApp(g, name) {
+			return false
+		}
+		return slices.ContainsFunc(g.pairs, func(p *graph.Pair) bool {
+			read := p.ReadPaths()
+			return read[name] || (read.Covers(name) && !isValueFile)
+		})
+	})
+	m.try(concerned)
+	return concerned
+}
 
+// isShownByKnownApp reports whether a guess stands for the further clusters of a set, and has no files besides those of a known app.
+func (m *Map) isShownByKnownApp(g *guess, name string) bool {
+	if g.set == nil {
+		return false
+	}
+	ofSet := func(p *graph.Pair) bool { return p.Owner == g.set }
+	if g.fit.path != "" {
+		return slices.ContainsFunc(m.naming[g.fit.path], ofSet)
+	}
+	return slices.ContainsFunc(m.Known, func(p *graph.Pair) bool { return p.IsAtOrBelow(ofSet) && p.ReadPaths().Covers(name) })
+}
+
+// try renders some loaded guesses, and records why one is of no use.
+func (m *Map) try(guesses []*guess) {
+	fresh := group.Where(guesses, func(g *guess) bool { return !g.isTried })
+	_ = concurrent.Each(m.ctx, fresh, func(_ int, g *guess) { // The caller checks the context.
+		g.failed = g.failure(m.ctx)
+		g.isTried = true
+	})
+}
+
+// withNearest adds a file to the guess for its nearest chart, kustomization or folder. All files of one of those share a guess.
+func (m *Map) withNearest(guesses []*guess, name string, covered coverage) []*guess {
+	g := m.guessNearest(name, covered.Ledger)
+	if g == nil || covered.isRoot(g, name) {
+		return guesses
+	}
+	if i := slices.IndexFunc(guesses, func(other *guess) bool { return other.what == g.what }); i >= 0 {
+		guesses[i].files = append(guesses[i].files, name)
+		return guesses
+	}
+	g.files = []string{name}
+	return append(guesses, g)
+}
+
+// loadNearest returns those of some new guesses that are of use, and the failures of the others by their files. It takes the
+// guess of the map where that has the same one.
+func (m *Map) loadNearest(guesses []*guess) (useful []*guess, failed map[string]error) {
 	failed = map[string]error{}
-	for _, g := range group.Where(w.guesses, func(g *guess) bool { return g.failed != nil }) {
+	onMap := map[*guess]*guess{}
+	for _, g := range guesses {
+		m.assumeVariables(m.ctx, g)
+		if i := slices.IndexFunc(m.guesses, func(other *guess) bool { return other.what == g.what }); i >= 0 {
+			onMap[g] = m.guesses[i]
+			g.before, g.after = onMap[g].before, onMap[g].after
+			continue
+		}
+		d := g.declareOnDemand()
+		g.place(m.guesser, d, d)
+	}
+	loadGuesses(m.ctx, guesses)
+	m.try(guesses)
+	guesses = withoutIncluded(m.ctx, guesses)
+	for _, g := range group.Where(guesses, func(g *guess) bool { return g.failed != nil }) {
 		for _, name := range g.files {
 			failed[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
 		}
 	}
-	for _, g := range withoutOwned(group.Where(w.guesses, func(g *guess) bool { return g.failed == nil })) {
-		roots = append(roots, &graph.Pair{Before: g.before, After: g.after})
-	}
-	return roots, failed
-}
-
-// addOutermost assumes the outermost kustomizations of some files, and returns the files whose change none of them shows.
-func (w *ownerGuesser) addOutermost(ctx context.Context, files []string) (unshown []string) {
-	shown := changeset.Paths{}
-	for _, name := range files {
-		for _, dir := range w.outermost(ctx, name) {
-			w.add(guessKustomization(dir), name)
-			if w.covered.roots[dir] {
-				shown.Add(name)
-			}
+	for _, g := range withoutOwned(group.Where(guesses, func(g *guess) bool { return g.failed == nil })) {
+		if onMap[g] == nil {
+			m.add(g)
 		}
+		useful = append(useful, cmp.Or(onMap[g], g))
 	}
-	w.try(ctx, w.guesses)
-	for _, g := range w.guesses {
-		if g.showsChange(ctx) {
-			shown.Add(g.files...)
-		}
-	}
-	return slices.DeleteFunc(files, shown.Covers)
+	m.load(useful)
+	return useful, failed
 }
 
-// addNearest assumes the nearest chart, kustomization or folder of some files.
-func (w *ownerGuesser) addNearest(ctx context.Context, files []string) {
-	first := len(w.guesses)
-	for _, name := range files {
-		if g := w.guessNearest(ctx, name, w.covered.Ledger); g != nil {
-			w.add(g, name)
-		}
+// distinct returns each guess once.
+func distinct(guesses []*guess) (once []*guess) {
+	for _, same := range group.By(guesses, func(g *guess) *guess { return g }) {
+		once = append(once, same[0])
 	}
-	added := w.guesses[first:]
-	w.try(ctx, added)
-	w.guesses = slices.Concat(w.guesses[:first], withoutIncluded(ctx, added))
-}
-
-// add lets a guess account for a file. All files of a chart, a kustomization or a folder share one guess.
-func (w *ownerGuesser) add(g *guess, name string) {
-	if w.covered.isRoot(g, name) {
-		return
-	}
-	if w.byWhat[g.what] == nil {
-		w.byWhat[g.what] = g
-		w.guesses = append(w.guesses, g)
-	}
-	w.byWhat[g.what].files = append(w.byWhat[g.what].files, name)
-}
-
-// try renders some guesses, and records why one is of no use.
-func (r guesser) try(ctx context.Context, guesses []*guess) {
-	for _, g := range guesses {
-		r.assumeVariables(ctx, g)
-		d := g.declare(defaultNamespace)
-		g.place(r, d, d)
-	}
-	loadGuesses(ctx, guesses)
-	_ = concurrent.Each(ctx, guesses, func(_ int, g *guess) { g.failed = g.failure(ctx) })
+	return once
 }
 
 // assumeVariables gives a guessed folder the external variables that its Jsonnet files ask for, on either side.
@@ -128,14 +175,19 @@ func (r guesser) assumeVariables(ctx context.Context, g *guess) {
 }
 
 // guessNearest returns nil for a file that nothing near it reads, such as a value file far from its chart.
-func (w *ownerGuesser) guessNearest(ctx context.Context, name string, l graph.Ledger) *guess {
-	s := w.Work
+func (r guesser) guessNearest(name string, l graph.Ledger) *guess {
+	s := r.Work
 	if !changeset.Has(s.Tree, name) {
-		s = w.Base
+		s = r.Base
+	}
+	reading := changeset.Paths{path.Dir(name): render.IsKustomization(path.Base(name))}
+	for _, side := range []*graph.Side{r.Base, r.Work} {
+		all := side.Kustomizations()
+		maps.Copy(reading, all.Including(all.NamedBy[name]...))
 	}
 	dir, found := changeset.Nearest(name, func(dir string) bool {
 		if changeset.HasKustomization(s.Tree, dir) {
-			return w.reads(ctx, dir, name)
+			return reading[dir]
 		}
 		return changeset.IsTopChart(s.Tree, dir)
 	})
@@ -154,21 +206,21 @@ func (w *ownerGuesser) guessNearest(ctx context.Context, name string, l graph.Le
 			return nil
 		}
 	default:
-		if !w.isLooseManifest(s, name, l) {
+		if !r.isLooseManifest(s, name, l) {
 			return nil
 		}
 	}
 	if l.Listed[dir] || changeset.HasKustomization(s.Tree, dir) { // What applies the folder passes over the file.
 		return nil
 	}
-	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
+	return guessFolder(dir)
 }
 
 // guessChart passes a changed value file to the chart, since its default values would not show that change.
 func guessChart(dir, name string) *guess {
 	rest := strings.TrimPrefix(name, dir+"/")
 	top, _, _ := strings.Cut(rest, "/")
-	isPart := slices.Contains([]string{"values.yaml", "templates", "crds", "charts"}, top) || path.Ext(rest) == ".json"
+	isPart := slices.Contains([]string{defaultsFile, "templates", "crds", "charts"}, top) || path.Ext(rest) == ".json"
 	if isPart || !changeset.IsData(rest) || !strings.Contains(rest, "values") {
 		return &guess{dir: dir, what: chartWithDefaults(dir)}
 	}

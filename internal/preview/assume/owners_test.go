@@ -7,8 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
@@ -43,7 +43,8 @@ func testOwners(t *testing.T, cases map[string]ownerCase) {
 	for scenario, tc := range cases {
 		t.Run(scenario, func(t *testing.T) {
 			apps := graphOf(t, tc.base, tc.change)
-			owners, failed := assume.Owners(t.Context(), apps, previewtest.Pairs(t, apps))
+			owners, failed := previewtest.Map(t, apps).Affected()
+			owners = group.Where(owners, func(p *graph.Pair) bool { return p.Owner == nil })
 			var got []guess
 			for _, owner := range owners {
 				got = append(got, guess{applies(owner.After), sizes(t, owner.Before), sizes(t, owner.After)})
@@ -100,7 +101,7 @@ func TestOwnersOfManifests(t *testing.T) {
 }
 
 func TestOwnersOfCharts(t *testing.T) {
-	const withDefaults = "the chart Web_App with its default values"
+	const withDefaults, withProd = "the chart Web_App with its default values", "the chart Web_App with values-prod.yaml"
 	web := join(chart("Web_App", "size: 1", configMap("{{ .Release.Name }}", "{{ .Values.size }}")), files{"Web_App/values-prod.yaml": "size: 8"})
 	root := join(chart("apps", "size: 1", app("web", "path: web")+"---\n"+configMap("apps", "{{ .Values.size }}")), files{"web/a.yaml": configMap("a", "1")})
 	testOwners(t, map[string]ownerCase{
@@ -110,15 +111,15 @@ func TestOwnersOfCharts(t *testing.T) {
 		},
 		"a changed value file gets an owner of its own": {
 			base: web, change: files{"Web_App/values.yaml": "size: 2", "Web_App/values-prod.yaml": "size: 9"},
-			want: []guess{{"the chart Web_App with values-prod.yaml", "web-app=8", "web-app=9"}, {withDefaults, "web-app=1", "web-app=2"}},
+			want: []guess{{withProd, "web-app=8", "web-app=9"}, {withDefaults, "web-app=1", "web-app=2"}},
 		},
 		"the values of a subchart belong to the top chart": {
 			base: join(web, chart("Web_App/charts/db", "size: 1", configMap("db", "{{ .Values.size }}"))), change: files{"Web_App/charts/db/values.yaml": "size: 2"},
-			want: []guess{{withDefaults, "db=1 web-app=1", "db=2 web-app=1"}},
+			want: []guess{{withDefaults, "db=1 web-app=1", "db=2 web-app=1"}, {withProd, "db=1 web-app=8", "db=2 web-app=8"}},
 		},
 		"a template that does not parse fails with any values": {
 			base: web, change: files{"Web_App/templates/all.yaml": "{{ .Values.size }"},
-			want: []guess{{withDefaults, "web-app=1", "fails"}},
+			want: []guess{{withDefaults, "web-app=1", "fails"}, {withProd, "web-app=8", "fails"}},
 		},
 		"a value that the defaults lack is no failure, since the real app may have it": {
 			base: web, change: files{"Web_App/templates/all.yaml": configMap("a", "{{ required `a host` .Values.host }}")},

@@ -31,7 +31,8 @@ func (r guesser) rootPrograms(ctx context.Context, read changeset.Paths) (guesse
 	}
 	for _, dir := range slices.Sorted(maps.Keys(files)) {
 		slices.Sort(files[dir])
-		g := &guess{dir: dir, what: "the folder " + dir, isFolder: true, files: slices.Compact(files[dir])}
+		g := guessFolder(dir)
+		g.files = slices.Compact(files[dir])
 		r.assumeVariables(ctx, g)
 		if len(g.variables) > 0 || changeset.HasKustomization(r.Work.Tree, dir) || changeset.IsTopChart(r.Work.Tree, dir) {
 			continue

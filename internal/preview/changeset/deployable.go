@@ -54,7 +54,7 @@ func isDeployable(tree *source.Tree, name string) bool {
 	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is not deployed.
 		modules, _ := tree.ReadFile(".gitmodules")
 		return bytes.Contains(modules, []byte(name))
-	case isInChart(tree, name), IsInKustomization(tree, name):
+	case IsInChart(tree, name), IsInKustomization(tree, name):
 		return true
 	case !IsData(name):
 		target, err := tree.Stat(name)

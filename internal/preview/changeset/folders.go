@@ -38,8 +38,8 @@ func HasJsonnet(tree *source.Tree, dir string) bool {
 	return slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return path.Ext(entry.Name()) == ".jsonnet" })
 }
 
-// isInChart reports whether a file is part of a chart.
-func isInChart(tree *source.Tree, name string) bool {
+// IsInChart reports whether a file is part of a chart.
+func IsInChart(tree *source.Tree, name string) bool {
 	return isBelow(name, func(dir, rest string) bool {
 		return Has(tree, path.Join(dir, render.ChartFile)) && (!hidden.MatchString(rest) || rest == ".helmignore")
 	})

@@ -17,12 +17,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-const clustersFlag = "-f with the cluster Secrets"
+// ClustersFlag names the flag that makes the clusters known.
+const ClustersFlag = "-f with the cluster Secrets"
 
 // ClustersError is the error of a set whose result depends on clusters that are not known.
 type ClustersError string
 
-func (e ClustersError) Error() string { return string(e) + "; pass " + clustersFlag }
+func (e ClustersError) Error() string { return string(e) + "; pass " + ClustersFlag }
 func (e ClustersError) Unwrap() error { return appset.ErrUnsupported }
 
 // clusters holds the clusters that have a Secret, for each side.
@@ -114,7 +115,7 @@ func (n *Node) readClusters() ([]clustersecret.Cluster, error) {
 			detail = "the clusters are the local one and those with a Secret in the repo (" + phrase.List(names, few) + ")"
 		}
 		if g.Clusters == nil {
-			n.Assumptions = append(n.Assumptions, result.Assumption{Kind: result.AssumedClusters, Detail: detail, Flag: clustersFlag})
+			n.Assumptions = append(n.Assumptions, result.Assumption{Kind: result.AssumedClusters, Detail: detail, Flag: ClustersFlag})
 		}
 	}
 	seen := map[string]bool{}

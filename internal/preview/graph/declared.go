@@ -35,8 +35,10 @@ type Declaration struct {
 	App        *argocd.Application // nil for a set or an error
 	Set        string              // the name of the set that this is, or that generates it
 	Err        error
-	// Guessed marks an Application that is only assumed to exist. Its file is the folder that it applies.
+	// Guessed marks an Application that is only assumed to exist. Its file is the folder that it applies, or that of its set.
 	Guessed bool
+	// IsOnDemand marks a guess that is loaded only when a question leads to it. The apps that any other one owns count as known.
+	IsOnDemand bool
 	// syntax is the parser's error if err only says that the file looks like a template.
 	syntax error
 	// Locate returns the line of a field of the Application. It is nil if the Application is generated.

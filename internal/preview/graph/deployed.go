@@ -1,17 +1,13 @@
 package graph
 
 import (
-	"cmp"
-	"path"
 	"regexp"
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Deployed returns the pairs of the work tree without those that nothing is meant to deploy: the roots that preview.ignore
@@ -44,50 +40,25 @@ type kustomizeUses struct {
 var mentionsSpec = regexp.MustCompile(`spec[/.](source|destination|generators)|(?m)^\s+(sources?|destination|generators):`)
 
 func (g *Graph) findUses(pairs []*Pair) kustomizeUses {
-	tree := g.Work.Tree
-	uses := kustomizeUses{patches: changeset.Paths{}, resources: changeset.Paths{}, patched: changeset.Paths{}}
+	uses := kustomizeUses{patches: changeset.Paths{}, resources: changeset.Paths{}}
 	reached := readBy(pairs)
 	for _, p := range pairs {
 		reached.Add(p.After.ScopedPaths()...)
 	}
-	byFolder := map[string][]string{}
+	changesSpec := func(file string) bool {
+		text, _ := g.Work.Tree.ReadFile(file) // Its app reports a file that cannot be read.
+		return mentionsSpec.Match(text)
+	}
 	var overlays []string
-	for _, name := range group.Where(tree.Paths(), func(name string) bool { return render.IsKustomization(path.Base(name)) }) {
-		text, _ := tree.ReadFile(name) // Its app reports a kustomization that cannot be read.
-		fields, _ := values.DecodeObject(name, text)
-		dir := path.Dir(name)
-		patches := entriesOf(fields, dir, "patches", "patchesStrategicMerge", "patchesJson6902")
-		byFolder[dir] = entriesOf(fields, dir, "resources", "bases", "components")
-		uses.patches.Add(patches...)
-		uses.resources.Add(byFolder[dir]...)
-		changesSpec := func(file string) bool {
-			text, _ := tree.ReadFile(file)
-			return mentionsSpec.Match(text)
-		}
-		if reached.Covers(name) && slices.ContainsFunc(append(patches, name), changesSpec) {
+	for dir, k := range g.Work.Kustomizations().ByFolder {
+		uses.patches.Add(k.Patches...)
+		uses.resources.Add(k.Resources...)
+		if reached.Covers(k.File) && (changesSpec(k.File) || slices.ContainsFunc(k.Patches, changesSpec)) {
 			overlays = append(overlays, dir)
 		}
 	}
-	for queue := overlays; len(queue) > 0; queue = queue[1:] {
-		if next := queue[0]; !uses.patched[next] {
-			uses.patched.Add(next)
-			queue = append(queue, byFolder[next]...)
-		}
-	}
+	uses.patched = g.Work.Kustomizations().IncludedBy(overlays...)
 	return uses
-}
-
-// entriesOf returns the paths that some fields of a kustomization list, from the top of the repo.
-func entriesOf(kustomization object, dir string, fields ...string) (paths []string) {
-	for _, field := range fields {
-		for _, item := range kube.Nested[[]any](kustomization, field) {
-			entry, _ := item.(string)
-			if name := cmp.Or(entry, kube.NestedString(item, "path")); name != "" {
-				paths = append(paths, path.Join(dir, name))
-			}
-		}
-	}
-	return paths
 }
 
 // isFragment reports whether a root below a kustomization is a patch, or a base that only works with its overlay. The app or

@@ -1,7 +1,6 @@
 package graph
 
 import (
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -23,20 +22,32 @@ func (n *Node) ChangedElsewhere() string {
 	return ""
 }
 
-// DoubtOfRepo returns an error if the node reads a file or a chart of another repo that is most likely this one: the work tree
-// has the same path, and the repo has the name of this one, or no app reads this one at all.
+// OtherURL returns an error if the node reads a path of another repo that is most likely this one: the work tree has the same
+// path, and the repo has the name of this one, or no app reads this one at all.
+func (n *Node) OtherURL() error {
+	return n.otherURLOf(func(name string) bool { return changeset.Has(n.Side.Tree, name) })
+}
+
+// DoubtOfRepo is like OtherURL, but only for a file or a chart.
 func (n *Node) DoubtOfRepo() error {
+	tree := n.Side.Tree
+	return n.otherURLOf(func(name string) bool {
+		isFile := changeset.IsData(name) && changeset.Has(tree, name)
+		return isFile || changeset.Has(tree, path.Join(name, render.ChartFile))
+	})
+}
+
+func (n *Node) otherURLOf(isHere func(name string) bool) error {
 	s := n.Side
 	for _, reader := range n.Readers() {
 		for _, place := range reader.Elsewhere {
-			isFile := changeset.IsData(place.Path) && changeset.Has(s.Tree, place.Path)
-			isHere := isFile || changeset.Has(s.Tree, path.Join(place.Path, render.ChartFile))
-			if !isHere || s.IsMapped(place.URL) {
+			if !isHere(place.Path) || s.IsMapped(place.URL) {
 				continue
 			}
-			if s.Resembles(place.URL) || len(s.Graph.readHere()) == 0 {
+			isUnreadOverlay := changeset.HasKustomization(s.Tree, place.Path) && !s.Graph.readHere()[s.Kustomizations().ByFolder[place.Path].File]
+			if s.Resembles(place.URL) || len(s.Graph.readHere()) == 0 || isUnreadOverlay {
 				const format = "%s matches no remote, but this clone has its files; pass --repo-map %[1]s=. if it is this repo, or else name its clone"
-				return fmt.Errorf(format, argocd.RedactURL(place.URL))
+				return render.Unsupported(format, argocd.RedactURL(place.URL))
 			}
 		}
 	}

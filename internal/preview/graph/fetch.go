@@ -43,8 +43,9 @@ func NewFetchScope(names []string) *FetchScope {
 
 // includes reports whether a source of a node may use the network, whatever its files have.
 func (s *FetchScope) includes(n *Node, from argocd.Source) bool {
+	mayOwnKnownApps := n.Guessed && !n.IsOnDemand
 	switch {
-	case s == nil, s.reach == allSources, n.Guessed, s.added[n.ID()], slices.Contains(s.names, n.Name):
+	case s == nil, s.reach == allSources, mayOwnKnownApps, s.added[n.ID()], slices.Contains(s.names, n.Name):
 		return true
 	case s.reach == otherGitRepos:
 		return from.Chart == "" && n.Side.Graph.Repo.Branch(from.RepoURL, source.Head) == ""

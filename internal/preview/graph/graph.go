@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -36,10 +37,11 @@ type Options struct {
 	FetchScope *FetchScope
 }
 
-// ParsedFiles holds the declarations of files, by their name and content. Both sides share them, so a declaration that has
+// ParsedFiles holds the declarations and the references of files, by their name and content. Both sides share them, so a declaration that has
 // not changed is parsed once, and is the same pointer.
 type ParsedFiles struct {
-	files concurrent.Cache[string, *parsedFile]
+	files          concurrent.Cache[string, *parsedFile]
+	kustomizations concurrent.Cache[string, kustomize.References]
 }
 
 // OperatorActions is what apl-operator does to the apps of a values repo.

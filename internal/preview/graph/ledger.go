@@ -78,6 +78,12 @@ func (g *Graph) IsUnowned(name string, l Ledger) bool {
 	return !isAccountedFor && g.Changes.Deployable()[name] && !g.onlyRootsChange(name, l)
 }
 
+// ChangesDeployed reports whether a changed file matters to an app that is not in the ledger and reads it.
+func (g *Graph) ChangesDeployed(name string, l Ledger) bool {
+	isRead := l.Read.Covers(name) && !changeset.IsDocumentation(name)
+	return isRead || (g.Changes.Deployable()[name] && !g.Operator.Inputs[name] && !g.Ignores(name) && !g.onlyRootsChange(name, l))
+}
+
 // onlyRootsChange reports whether all that differs in a file are Applications and sets that were compared.
 func (g *Graph) onlyRootsChange(name string, l Ledger) bool {
 	if !changeset.IsData(name) || changeset.TemplatesOf(g.Base.Tree, name) != "" {
@@ -111,6 +117,18 @@ func (n *Node) MayBeReached() bool {
 		return true
 	}
 	return (readsClusters && c.Clusters()) || n.HasChangeInScope()
+}
+
+// IsShownByOthers reports whether the roots that stand for the apps of an unchanged set show all that the change can do to those.
+func (p *Pair) IsShownByOthers() bool {
+	if len(p.Shown) == 0 || !p.SameInput() {
+		return false
+	}
+	changes := p.After.Side.Graph.Changes
+	scope := changeset.Paths{}
+	scope.Add(p.After.scope...)
+	isHidden := func(name string) bool { return scope.Covers(name) && changes.Deployable()[name] && !p.Shown[name] }
+	return !changes.Clusters() && !slices.ContainsFunc(changes.Paths, isHidden)
 }
 
 // HasChangeInScope reports whether a set that cannot be generated may read a changed file.

@@ -17,10 +17,14 @@ import (
 )
 
 // TellApart gives a LongName, NAME@WHERE, to each pair whose name another pair has too, as with one Argo CD for each
-// environment. WHERE is the first thing in which all of them differ.
+// environment. WHERE is the first thing in which all of them differ. An app that is assumed on demand changes no other name.
 func TellApart(pairs []*Pair) {
 	for _, same := range group.By(pairs, func(p *Pair) string { return fmt.Sprint(p.IsSet(), " ", p.shortName()) }) {
-		if len(same) == 1 || isOneMovedApp(same) {
+		for _, p := range group.Where(same, (*Pair).IsOnDemand) {
+			p.isAmbiguous = len(same) > 1
+		}
+		same = slices.DeleteFunc(same, (*Pair).IsOnDemand)
+		if len(same) <= 1 || isOneMovedApp(same) {
 			continue
 		}
 		for i, where := range distinctPlaces(same) {
@@ -55,7 +59,7 @@ func distinctPlaces(pairs []*Pair) []string {
 			}
 		}
 		if len(places) == len(pairs) {
-			return withoutSharedWords(places)
+			return WithoutSharedWords(places)
 		}
 	}
 	var numbers []string
@@ -68,9 +72,9 @@ func distinctPlaces(pairs []*Pair) []string {
 // word matches a part of a name or a path, with the separator before it.
 var word = regexp.MustCompile(`[-_./:]*[^-_./:]+`)
 
-// withoutSharedWords removes the words that all of some distinct texts begin or end with. Of env/values-dev.yaml and
+// WithoutSharedWords removes the words that all of some distinct texts begin or end with. Of env/values-dev.yaml and
 // env/values-prod.yaml, it leaves dev and prod.
-func withoutSharedWords(texts []string) []string {
+func WithoutSharedWords(texts []string) []string {
 	words := make([][]string, len(texts))
 	for i, text := range texts {
 		words[i] = word.FindAllString(text, -1)
@@ -109,8 +113,17 @@ func (p *Pair) Name() string {
 	return p.shortName()
 }
 
-// LongName returns a name that no other pair has, after TellApart.
-func (p *Pair) LongName() string { return phrase.Join("@", p.shortName(), p.where) }
+// LongName returns a name that no other pair has, after TellApart. Which assumed apps are loaded depends on the question, so after
+// UseLongNames, an app that one of them owns always has the name of its root.
+func (p *Pair) LongName() string {
+	switch {
+	case p.StandsFor != nil:
+		return phrase.Join("@", p.StandsFor.LongName(), p.Variant)
+	case p.Owner != nil && p.IsOnDemand() && (p.usesLongName || p.isAmbiguous):
+		return p.shortName() + "@" + p.Root().LongName()
+	}
+	return phrase.Join("@", p.shortName(), p.where)
+}
 
 // UseLongNames makes the Name of each pair its LongName. A preview does without, because scripts read the names of its entries.
 func UseLongNames(pairs []*Pair) {
@@ -142,6 +155,9 @@ func (p *Pair) ListedNames() []string {
 	names := []string{p.LongName(), p.shortName(), p.Node().Name}
 	if id, isMoved := p.Node().movedID(); isMoved {
 		names = append(names, id.Release)
+	}
+	if p.StandsFor != nil {
+		names = append(names, p.StandsFor.LongName())
 	}
 	return names
 }

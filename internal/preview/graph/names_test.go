@@ -13,7 +13,7 @@ func TestWithoutSharedWords(t *testing.T) {
 		"in-cluster https://eu.example.test":          "in-cluster https://eu.example.test",
 		"a-b a.b":                                     "a-b a.b",
 	} {
-		if got := strings.Join(withoutSharedWords(strings.Fields(texts)), " "); got != want {
+		if got := strings.Join(WithoutSharedWords(strings.Fields(texts)), " "); got != want {
 			t.Errorf("%s: got %s, want %s", texts, got, want)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -29,6 +30,8 @@ type Side struct {
 	Graph *Graph
 	nodes sync.Map // by nodeKey
 	count atomic.Int64
+
+	kustomizations concurrent.Cache[struct{}, Kustomizations]
 }
 
 type nodeKey struct {
@@ -231,8 +234,11 @@ func EncryptedFiles(n *Node) (files []render.EncryptedFile) {
 
 // doubtOfGuess returns the condition under which a root exists, if it is a guess.
 func (d *Declaration) doubtOfGuess() string {
-	if !d.Guessed {
+	switch {
+	case !d.Guessed:
 		return ""
+	case d.Set != "":
+		return "if the ApplicationSet " + d.Set + " has such an app, and it prunes"
 	}
 	return "if an Application applies " + d.File + " and prunes"
 }

@@ -6,11 +6,12 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 )
 
-// pairing walks the trees of owners of both sides together.
-type pairing struct {
+// Pairing walks the trees of owners of both sides together.
+type Pairing struct {
 	*Graph
 	pairs []*Pair
 	// walked is the number of pairs whose children have been paired.
@@ -21,8 +22,8 @@ type pairing struct {
 }
 
 // PairOwners pairs every Application and set of both forests, whose roots must have been picked.
-func (g *Graph) PairOwners(ctx context.Context, base, work *Forest) *pairing {
-	w := &pairing{Graph: g, seen: map[*Side]map[*Declaration]bool{g.Base: {}, g.Work: {}}}
+func (g *Graph) PairOwners(ctx context.Context, base, work *Forest) *Pairing {
+	w := &Pairing{Graph: g, seen: map[*Side]map[*Declaration]bool{g.Base: {}, g.Work: {}}}
 	for _, p := range match(slices.Concat(base.Given, base.operated), slices.Concat(work.Given, work.operated), (*Node).ID, fileAndID) {
 		p.Doubt = p.Node().doubtOfGuess()
 		w.add(ctx, p)
@@ -42,21 +43,22 @@ func (g *Graph) PairOwners(ctx context.Context, base, work *Forest) *pairing {
 	return w
 }
 
-// AddAssumed adds roots that are only assumed, and all that they own. It leaves out what a known pair has too.
-func (w *pairing) AddAssumed(ctx context.Context, roots []*Pair) {
-	known := w.Current()
+// AddAssumed adds roots that are only assumed, and returns them with all that they own. It leaves out what an earlier pair has too.
+func (w *Pairing) AddAssumed(ctx context.Context, roots []*Pair) []*Pair {
 	first := len(w.pairs)
 	for _, p := range roots {
 		p.Doubt = p.After.doubtOfGuess()
 		w.add(ctx, p)
 	}
 	w.walk(ctx)
-	dropRepeated(known, w.pairs[first:])
+	added := w.pairs[first:]
+	dropRepeated(withoutReplaced(w.pairs[:first]), group.Where(added, func(p *Pair) bool { return p.Owner != nil }))
+	return withoutReplaced(added)
 }
 
 // dropRepeatedByGiven hides the apps of a root of -f that a root in git has too. That happens if the live root differs
 // a little from its file. An app that the root drops stays, since its fate depends on the root.
-func (w *pairing) dropRepeatedByGiven() {
+func (w *Pairing) dropRepeatedByGiven() {
 	var inGit, given []*Pair
 	for _, p := range w.Current() {
 		switch {
@@ -70,12 +72,14 @@ func (w *pairing) dropRepeatedByGiven() {
 }
 
 // Current returns the pairs so far, each after its owner.
-func (w *pairing) Current() []*Pair {
-	return slices.DeleteFunc(slices.Clone(w.pairs), func(p *Pair) bool { return p.IsAtOrBelow(func(p *Pair) bool { return p.replaced }) })
+func (w *Pairing) Current() []*Pair { return withoutReplaced(w.pairs) }
+
+func withoutReplaced(pairs []*Pair) []*Pair {
+	return slices.DeleteFunc(slices.Clone(pairs), func(p *Pair) bool { return p.IsAtOrBelow(func(p *Pair) bool { return p.replaced }) })
 }
 
 // add records a pair. An app that apl-operator deletes is gone, whatever git declares.
-func (w *pairing) add(ctx context.Context, p *Pair) {
+func (w *Pairing) add(ctx context.Context, p *Pair) {
 	for _, n := range []*Node{p.Before, p.After} {
 		if n != nil {
 			n.load(ctx)
@@ -92,7 +96,7 @@ func (w *pairing) add(ctx context.Context, p *Pair) {
 }
 
 // walk pairs the children of the pairs that are new, and theirs.
-func (w *pairing) walk(ctx context.Context) {
+func (w *Pairing) walk(ctx context.Context) {
 	for ; w.walked < len(w.pairs) && ctx.Err() == nil; w.walked++ {
 		owner := w.pairs[w.walked]
 		if owner.After == nil && owner.Fate.IsFinal() {
@@ -109,7 +113,7 @@ func (w *pairing) walk(ctx context.Context) {
 
 // pairChildren pairs what an owner has on both sides. If the owner fails now, the cluster keeps its old children, and
 // those go on syncing. If it cannot be rendered here, that is the best guess too.
-func (w *pairing) pairChildren(ctx context.Context, owner *Pair) []*Pair {
+func (w *Pairing) pairChildren(ctx context.Context, owner *Pair) []*Pair {
 	var before, after []*Node
 	if owner.Before != nil {
 		before = owner.Before.Children
@@ -146,7 +150,7 @@ func (w *pairing) pairChildren(ctx context.Context, owner *Pair) []*Pair {
 }
 
 // settle applies the rules of the owner to a child, and reports whether the child needs a pair.
-func (w *pairing) settle(ctx context.Context, p *Pair) bool {
+func (w *Pairing) settle(ctx context.Context, p *Pair) bool {
 	owner := p.Owner
 	if p.After == nil {
 		if p.Fate.detail == "" {
@@ -164,7 +168,7 @@ func (w *pairing) settle(ctx context.Context, p *Pair) bool {
 }
 
 // handOver handles the apps that one owner drops and another declares. It reports whether it has added a pair.
-func (w *pairing) handOver(ctx context.Context) bool {
+func (w *Pairing) handOver(ctx context.Context) bool {
 	pairs := w.Current()
 	added := map[string]*Pair{}
 	for _, p := range pairs {
@@ -205,7 +209,7 @@ func (w *pairing) handOver(ctx context.Context) bool {
 }
 
 // join replaces a dropped and an added app, and all that they own, with one pair.
-func (w *pairing) join(ctx context.Context, dropped, added *Pair) *Pair {
+func (w *Pairing) join(ctx context.Context, dropped, added *Pair) *Pair {
 	dropped.replaced = true
 	added.replaced = true
 	for _, p := range w.pairs {
@@ -219,7 +223,7 @@ func (w *pairing) join(ctx context.Context, dropped, added *Pair) *Pair {
 }
 
 // followOrphans adds a pair for each app that stays although its owner drops it.
-func (w *pairing) followOrphans(ctx context.Context) {
+func (w *Pairing) followOrphans(ctx context.Context) {
 	for _, p := range w.Current() {
 		ownerStays := p.Owner != nil && p.Owner.After == nil && p.Owner.Fate.Kept != ""
 		if p.After == nil && p.Fate.Kept != "" && !ownerStays {

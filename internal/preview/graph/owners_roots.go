@@ -8,7 +8,7 @@ import (
 
 // pairRoots pairs the roots in files, and returns those that only the work tree has. The owner of a root is unknown,
 // but is taken to apply one folder. Several clusters often share a name, so an equal destination or spec is preferred.
-func (w *pairing) pairRoots(ctx context.Context, base, work *Forest) (added []*Node) {
+func (w *Pairing) pairRoots(ctx context.Context, base, work *Forest) (added []*Node) {
 	inFolder := func(n *Node) string { return path.Dir(n.File) + "\n" + n.ID() }
 	pairs := match(base.Roots, work.Roots,
 		func(n *Node) string { return fileAndID(n) + n.spec("destination") },
@@ -60,7 +60,7 @@ func (w *pairing) pairRoots(ctx context.Context, base, work *Forest) (added []*N
 
 // brokenFile returns the node for a file that does not parse in the work tree. If the file was valid in the base, the
 // node has the syntax error, even if the file looks like a template.
-func (w *pairing) brokenFile(n *Node) *Node {
+func (w *Pairing) brokenFile(n *Node) *Node {
 	wasValid := slices.ContainsFunc(w.Base.ParseFile(n.File).Declared, func(d *Declaration) bool { return d.Tree != nil })
 	if n.syntax == nil || !wasValid {
 		return n
@@ -70,7 +70,7 @@ func (w *pairing) brokenFile(n *Node) *Node {
 
 // addNewRoots adds the roots that only the work tree has. It leaves a file unowned if there is a reason to think that
 // nothing applies it: its known owner has dropped it or passes over it, or it has moved to a folder without roots.
-func (w *pairing) addNewRoots(ctx context.Context, roots []*Node, base, work *Forest) {
+func (w *Pairing) addNewRoots(ctx context.Context, roots []*Node, base, work *Forest) {
 	dropped := map[string]*Pair{}
 	for _, p := range w.pairs {
 		if p.After == nil {

@@ -17,10 +17,15 @@ import (
 type Pair struct {
 	Before, After *Node
 	Owner         *Pair // nil for a root
+	// StandsFor is the set whose unknown apps an assumed root stands for, or nil. Variant tells the roots of one set apart.
+	StandsFor *Pair
+	Variant   string
 	// Fate is what happens to the Application or set if After is nil.
 	Fate Fate
 	// Doubt is the condition under which a root exists at all, if there is a reason to think that it does not.
 	Doubt string
+	// Shown holds the changed files whose effect on a set shows in the roots that stand for its apps.
+	Shown changeset.Paths
 	// Orphan marks an app that has lost its owner but stays, so that it goes on syncing the files of the work tree.
 	Orphan bool
 	// Frozen marks an app whose new spec its set does not apply.
@@ -35,6 +40,8 @@ type Pair struct {
 	// where tells the pair from the others of its name, or is "".
 	where        string
 	usesLongName bool
+	// isAmbiguous takes the place of where for a pair that IsOnDemand.
+	isAmbiguous bool
 
 	prunings concurrent.Cache[struct{}, *assess.Pruning]
 }
@@ -62,6 +69,9 @@ func (p *Pair) IsCurrent() bool {
 
 // IsPassedOver reports whether the root of the pair is in git, but a known app leaves out its file.
 func (p *Pair) IsPassedOver() bool { return p.Root().Doubt != "" && !p.Root().Node().Guessed }
+
+// IsOnDemand reports whether the pair is no known app, and is only assumed because a question has led to it.
+func (p *Pair) IsOnDemand() bool { return p.Root().Node().IsOnDemand }
 
 // IsSet reports whether the pair is an ApplicationSet.
 func (p *Pair) IsSet() bool { return p.Node().isSet() }

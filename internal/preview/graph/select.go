@@ -39,6 +39,11 @@ func Select(pairs []*Pair, apps []string) error {
 		}
 	}
 	for _, p := range pairs {
+		if isNamed[p] && p.StandsFor != nil && p.After.App != nil && p.StandsFor.SameInput() { // It shows more than its set can.
+			delete(isNamed, p.StandsFor)
+		}
+	}
+	for _, p := range pairs {
 		goesWithOwner := p.After == nil && p.Owner != nil && p.Owner.Interest == Selected
 		if len(apps) == 0 || goesWithOwner || isNamed[p] {
 			p.Interest = Selected
@@ -61,7 +66,7 @@ func Named(pairs []*Pair, name string) []*Pair {
 	fits := appname.Matcher(name)
 	return group.Where(pairs, func(p *Pair) bool {
 		names := slices.Concat(p.ListedNames(), p.SourceNames())
-		if !appname.IsPattern(name) {
+		if !appname.IsPattern(name) && !p.IsOnDemand() {
 			names = slices.Concat(names, p.Before.Names(), p.After.Names(), p.chartNames())
 		}
 		return fits(names...)
@@ -69,13 +74,17 @@ func Named(pairs []*Pair, name string) []*Pair {
 }
 
 // SelectAsNew selects the pairs that pass a test, and takes each for one that only the work tree has. It takes each other pair
-// for one that does not change. The work tree must have all of them.
+// for one that does not change. The work tree must have all of them. A changed app that is assumed on demand keeps its base, since
+// what was wrong with it before is more likely a fault of the assumption.
 func SelectAsNew(pairs []*Pair, isNew func(*Pair) bool) {
 	for _, p := range pairs {
-		if isNew(p) {
-			p.Before, p.Interest = nil, Selected
-		} else {
+		switch {
+		case !isNew(p):
 			p.Before, p.Interest = p.After, Unselected
+		case p.IsOnDemand() && !p.SameInput():
+			p.Interest = Selected
+		default:
+			p.Before, p.Interest = nil, Selected
 		}
 		p.Recreated = false
 	}

@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -24,11 +22,7 @@ func (n *Node) loadSet(ctx context.Context) {
 	g := n.Side.Graph
 	n.reads = n.Side.Reader()
 	set := values.Merge(n.Tree, object{"metadata": object{"namespace": n.namespace}})
-	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
-		n.Side.trust(url)
-		checkout, err := n.reads.Repo(ctx, url, revision)
-		return checkout.Files, err
-	}, n.readClusters)
+	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, n.generatorFiles(n.reads), n.readClusters)
 	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
 		err = ClustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
 	}
@@ -37,12 +31,47 @@ func (n *Node) loadSet(ctx context.Context) {
 	}
 	if err != nil {
 		n.Broken = err
-		n.findScope(ctx)
+		n.findScope()
 		return
 	}
 	for _, a := range apps {
 		n.Children = append(n.Children, n.Side.Node(g.Generate(a.Object(), n.Declaration), n))
 	}
+}
+
+// generatorFiles returns the repos of a set's git generators, through a reader.
+func (n *Node) generatorFiles(reader *source.Reader) appset.Files {
+	return func(ctx context.Context, url, revision string) (fs.FS, error) {
+		n.Side.trust(url)
+		checkout, err := reader.Repo(ctx, url, revision)
+		return checkout.Files, err
+	}
+}
+
+// LacksApps reports whether the node is a set of which no app is known, although Argo CD may well generate some.
+func (n *Node) LacksApps() bool {
+	if n.Broken != nil {
+		return n.isSet() && IsSkipped(n.Broken)
+	}
+	return n.AssumesClusters() && len(n.Children) == 0
+}
+
+// Fails reports whether the node yields nothing, and Argo CD fails on it too.
+func (n *Node) Fails() bool { return n.Broken != nil && !IsSkipped(n.Broken) }
+
+// UnknownApps returns the manifests of the Applications that a loaded set can have besides its Children, with the words of
+// appset.UnknownPart for what git does not show. It also returns what the generators have read. The node may be nil.
+func (n *Node) UnknownApps(ctx context.Context) (apps []map[string]any, read []string) {
+	if n == nil || !n.isSet() || (n.Broken == nil && !n.AssumesClusters()) {
+		return nil, nil
+	}
+	reader := n.Side.Reader()
+	apps = appset.GenerateUnknown(ctx, n.Side.Graph.Loader.ArgoCD, n.Tree, n.generatorFiles(reader))
+	isKnown := func(app object) bool {
+		hasItsName := func(child *Node) bool { return child.Name == kube.NestedString(app, "metadata", "name") }
+		return slices.ContainsFunc(n.Children, hasItsName) && !appset.UnknownPart.MatchString(phrase.JSON(app))
+	}
+	return slices.DeleteFunc(apps, isKnown), reader.Paths
 }
 
 // templateSources returns the sources of a set's template, which can have placeholders.
@@ -55,7 +84,7 @@ func templateSources(set object) []any {
 }
 
 // findScope finds the paths that a set and its Applications can read, whatever its generators yield.
-func (n *Node) findScope(ctx context.Context) {
+func (n *Node) findScope() {
 	sources := templateSources(n.Tree)
 	generators := kube.Nested[[]any](n.Tree, "spec", "generators")
 	elsewhere := phrase.JSON(generators) + kube.NestedString(n.Tree, "spec", "templatePatch")
@@ -69,7 +98,6 @@ func (n *Node) findScope(ctx context.Context) {
 		inThisRepo := dir != "" && n.mayBeThisRepo(url)
 		if inThisRepo {
 			n.scope = append(n.scope, fixedPart(dir))
-			n.readFolders(ctx, url, dir)
 		}
 		for _, item := range kube.Nested[[]any](s, "helm", "valueFiles") {
 			entry, _ := item.(string)
@@ -142,27 +170,6 @@ func urlOfRef(sources []any, ref string) string {
 	return ""
 }
 
-// placeholder matches an action in the template of a set.
-var placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
-
-// readFolders reads what the Applications of a path read beyond it, such as a base or a library chart.
-func (n *Node) readFolders(ctx context.Context, url, pattern string) {
-	startsWithPlaceholder := fixedPart(pattern) == "." && pattern != "."
-	if strings.Contains(url, "{{") || startsWithPlaceholder {
-		return
-	}
-	dirs, _ := fs.Glob(n.Side.Tree, path.Clean(placeholder.ReplaceAllString(pattern, "*"))) // An invalid pattern matches nothing.
-	for _, dir := range dirs {
-		spec := object{"source": object{"repoURL": url, "path": dir}}
-		a, err := argocd.New(object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": n.Name}, "spec": spec})
-		if err != nil {
-			return
-		}
-		sources, _, _ := a.Sources() // Its fields are strings.
-		n.Side.Graph.Loader.Load(ctx, n.reads, a, "", sources[0])
-	}
-}
-
 // fixedPart returns a path, or the folder before its first placeholder, variable or wildcard.
 func fixedPart(pattern string) string {
 	if i := strings.IndexAny(pattern, "{$*?["); i >= 0 {
@@ -177,13 +184,9 @@ func setMay(set *Node, action string) bool {
 	return !strings.HasPrefix(policy, "create-") || strings.HasSuffix(policy, action)
 }
 
-// MayReachOtherClusters reports whether the change touches a file that the apps of a set can read, for any cluster.
-func (n *Node) MayReachOtherClusters(ctx context.Context) bool {
-	changed := n.Side.Graph.Changes
-	if !changed.AnyDeployable() {
-		return false
-	}
-	scoped := &Node{Declaration: n.Declaration, Side: n.Side, reads: n.Side.Reader()}
-	scoped.findScope(ctx)
-	return scoped.HasChangeInScope() || slices.ContainsFunc(scoped.reads.Paths, changed.Touch)
+// MayReachOtherClusters reports whether the change touches a path that the apps of a set can have, for any cluster.
+func (n *Node) MayReachOtherClusters() bool {
+	scoped := &Node{Declaration: n.Declaration, Side: n.Side}
+	scoped.findScope()
+	return n.Side.Graph.Changes.AnyDeployable() && scoped.HasChangeInScope()
 }

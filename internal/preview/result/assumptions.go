@@ -38,3 +38,8 @@ func (a *App) Assume(assumptions ...Assumption) {
 		}
 	}
 }
+
+// IgnoreAdvice says how to take an assumed app off the map.
+func IgnoreAdvice(app string) string {
+	return "if nothing deploys " + app + ", add it to preview.ignore in .apl.yaml"
+}

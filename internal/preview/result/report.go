@@ -175,6 +175,10 @@ type App struct {
 	Judged gate.Counts `json:"-"`
 	// MayHideApps is true for an unchanged root chart, which is only listed because its real values may yield more apps.
 	MayHideApps bool `json:"-"`
+	// IsUncounted is true for an untouched entry that is no known app, such as a set that cannot be generated.
+	IsUncounted bool `json:"-"`
+	// IsAssumed is true for what stands for the unknown apps of its Set, and for a folder that no known Application applies.
+	IsAssumed bool `json:"-"`
 	// IsBystander is true for an app that is not compared, and is not known to read a changed file.
 	IsBystander bool `json:"-"`
 	// OfOwners holds those Assumptions that are about an owner of the app.

@@ -88,6 +88,12 @@ func (t *Tree) entry(name string) (entry, bool) {
 // resolve follows the links in a path, and returns the path and entry that it ends at.
 func (t *Tree) resolve(name string) (string, entry, error) { return t.follow(name, func(string) {}) }
 
+// RealPath returns a path without its symbolic links. It returns a path that leads nowhere as it is.
+func (t *Tree) RealPath(name string) string {
+	resolved, _, _ := t.resolve(name)
+	return cmp.Or(resolved, name)
+}
+
 // follow is like resolve, and also passes on each link that it follows.
 func (t *Tree) follow(name string, link func(path string)) (string, entry, error) {
 	if e, ok := t.entry(name); ok && e.kind != fs.ModeSymlink {

@@ -57,7 +57,7 @@ func mayFail(f finding.Finding) bool {
 // previewVerdict returns the first line of a preview, such as "5 apps: 2 changed, 3 unchanged.". Further sentences
 // count what is unknown or assumed, and the warnings.
 func previewVerdict(p *result.Report) string {
-	apps := slices.DeleteFunc(slices.Clone(p.Apps), result.App.IsFile) // p.Apps also lists files that belong to no app.
+	apps := group.Where(p.Apps, func(a result.App) bool { return !a.IsFile() && !a.IsUncounted })
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
 		result.NotCompared: "not compared",
@@ -172,6 +172,9 @@ func (v View) assumed(apps []result.App) report.Group {
 			text = same[0].general
 		}
 		v.addReason(&g, report.Distinct(same, func(u use) string { return u.app }), text)
+	}
+	if i := slices.IndexFunc(apps, func(a result.App) bool { return a.IsAssumed && a.Set == "" && !a.Untouched }); i >= 0 && len(uses) > 0 {
+		v.addReason(&g, []string{apps[i].Name}, result.IgnoreAdvice("it"))
 	}
 	return g
 }

@@ -82,7 +82,7 @@ func withoutUntouched(p *result.Report) *result.Report {
 		switch {
 		case !a.Untouched || a.Findings != nil:
 			touched.Apps = append(touched.Apps, a)
-		case !a.IsFile():
+		case !a.IsFile() && !a.IsUncounted:
 			touched.Unchanged++
 		}
 	}

@@ -3,6 +3,7 @@ package view
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -12,28 +13,58 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Sources lists the apps of an Argo CD repository that is no values repo.
+// Sources lists the apps of an Argo CD repository that is no values repo. It only counts the assumed ones, unless the view is wide
+// or there are no others.
 func (v View) Sources(list *argoapps.List) *report.Report {
 	editable := group.Where(list.Items, func(a argoapps.Listed) bool { return editPlace(a) != "" })
-	verdict := fmt.Sprintf("%s, %d with a file for edits.", finding.Count(len(list.Items), "app"), len(editable))
-	r := &report.Report{Verdict: verdict, Next: []string{"kubectl apl values APP --search TEXT"}}
-	r.Add(v.SourceTable(list))
-	withProblem := group.Where(list.Items, func(a argoapps.Listed) bool { return a.Problem != "" })
+	verdict := finding.Count(list.Applications(), "app")
+	if len(list.Items) > list.Applications() {
+		verdict += " with " + finding.Count(len(list.Items), "source")
+	}
+	r := &report.Report{Verdict: fmt.Sprintf("%s, %d with a file for edits.", verdict, len(editable))}
+	if len(list.Items) == 0 && len(list.Assumed) > 0 {
+		r.Verdict = finding.Count(len(list.Assumed), "assumed app") + ", and no known one."
+	}
+	r.Add(v.SourceTable(list.Items))
+	listsAssumed := v.Wide || len(list.Items) == 0
+	switch {
+	case len(list.Assumed) == 0:
+	case listsAssumed:
+		assumed := v.SourceTable(list.Assumed)
+		assumed.Title = "ASSUMED, SINCE GIT DOES NOT SHOW THEIR APPLICATIONS"
+		r.Add(assumed)
+	default:
+		r.Outcome = AssumedApps(len(list.Assumed), "-o wide")
+	}
+	all := slices.Concat(list.Items, list.Assumed)
+	withProblem := group.Where(all, func(a argoapps.Listed) bool { return a.Problem != "" })
 	problems := report.Table("CANNOT BE RENDERED").With(report.Name, report.Prose)
 	for _, same := range group.By(withProblem, func(a argoapps.Listed) string { return a.Problem }) {
 		problems.Row(v.list(report.Distinct(same, func(a argoapps.Listed) string { return a.App })), same[0].Problem)
 	}
 	r.Add(problems)
+	r.Next = []string{"kubectl apl get --workloads"}
+	if slices.ContainsFunc(all, func(a argoapps.Listed) bool { return a.HasValues }) {
+		r.Next = []string{"kubectl apl values APP --search TEXT"}
+	}
 	return r
 }
 
+// AssumedApps counts the apps that are not known, and says what lists them. It returns "" if there are none.
+func AssumedApps(count int, listedBy string) string {
+	if count == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Git does not show the Applications of %s; %s lists them.", finding.Count(count, "further app"), listedBy)
+}
+
 // SourceTable returns a row for each app.
-func (v View) SourceTable(list *argoapps.List) report.Group {
+func (v View) SourceTable(items []argoapps.Listed) report.Group {
 	table := report.Table("", "APP", "SOURCE", "DESTINATION", "EDITS GO TO")
 	if v.Wide {
 		table.Header = append(table.Header, "REPO", "APPLICATION")
 	}
-	for _, a := range list.Items {
+	for _, a := range items {
 		source := phrase.Join(" ", a.Tool, cmp.Or(a.Chart, a.Path))
 		if a.RepoURL != "" {
 			source = phrase.Join(" ", source, argo.ShortRevision(a.Revision))

@@ -41,7 +41,7 @@ func whyNotWritten(place argoapps.Place) string {
 	case place.UnknownAppsOf != "":
 		return "the ApplicationSet " + place.UnknownAppsOf + " reads it for each cluster; pass -f with the cluster Secrets if there are no others"
 	case place.IsShared():
-		return "it is shared"
+		return phrase.Join("; ", "it is shared", place.IgnoreAdvice())
 	}
 	return "it cannot take this key"
 }

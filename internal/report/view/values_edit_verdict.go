@@ -58,6 +58,7 @@ func editWarning(edits *overrides.Edits, effect *result.Report, warnings []findi
 	unread := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return len(a.Unknown) > 0 })
 	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
 	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return assess.DoubtsArrival(f.Rule) })
+	assumed := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return a.WhyAssumed() != "" })
 	switch danger := Danger(effect); {
 	case danger != "":
 		return "this change " + danger
@@ -65,6 +66,8 @@ func editWarning(edits *overrides.Edits, effect *result.Report, warnings []findi
 		return meaningOf(warnings[stuck])
 	case isIgnored(effect):
 		return "ignoreDifferences keeps this change from syncing"
+	case assumed >= 0:
+		return edits.Apps[assumed].WhyAssumed()
 	case effect.Uncertain():
 		return "the effect of this change is not fully known"
 	case len(edits.NewSecrets()) > 0:

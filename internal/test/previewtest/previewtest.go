@@ -92,12 +92,15 @@ func Graph(repo *source.Repo, options graph.Options) *graph.Graph {
 	return graph.New(repo, changeset.New(repo), loader, options)
 }
 
-// Pairs returns the Applications and sets of both sides. It assumes roots, but no owners of unread files.
-func Pairs(t *testing.T, apps *graph.Graph) []*graph.Pair {
+// Map returns the map of a graph.
+func Map(t *testing.T, apps *graph.Graph) *assume.Map {
 	base, work := apps.FindForests(t.Context())
 	assume.Roots(t.Context(), apps, base, work)
-	return apps.PairOwners(t.Context(), base, work).Current()
+	return assume.NewMap(t.Context(), apps, base, work)
 }
+
+// Pairs returns the Applications and sets of both sides. It assumes roots, but no owners of unread files.
+func Pairs(t *testing.T, apps *graph.Graph) []*graph.Pair { return Map(t, apps).Known }
 
 // Pair returns the first pair with a name, and ends the test if there is none.
 func Pair(t *testing.T, pairs []*graph.Pair, name string) *graph.Pair {

@@ -1,0 +1,140 @@
+package assume
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// This file adds the apps that a set has for the clusters and pull requests that git does not show.
+
+// addSets adds the unknown apps of the sets among some pairs, and those of the sets that these own.
+func (m *Map) addSets(pairs []*graph.Pair) {
+	var guesses []*guess
+	for _, set := range pairs {
+		if set.IsSet() && set.IsCurrent() && !ownsItself(set) {
+			guesses = append(guesses, m.guessesOfSet(set)...)
+		}
+	}
+	if len(guesses) == 0 {
+		return
+	}
+	m.add(guesses...)
+	declaring := m.declaringFolders()
+	var loaded []*guess
+	for _, g := range guesses {
+		if g.isKustomization && !declaring[g.dir] {
+			m.read.Add(m.Work.Kustomizations().ByFolder[g.dir].File)
+		} else {
+			loaded = append(loaded, g)
+		}
+	}
+	m.load(loaded)
+	m.addSets(pairsOf(loaded))
+}
+
+// ownsItself reports whether a set comes from an unknown app of a set with the same name. That could go on without end.
+func ownsItself(set *graph.Pair) bool {
+	for above := set.Root().StandsFor; above != nil; above = above.Root().StandsFor {
+		if above.After.Name == set.After.Name {
+			return true
+		}
+	}
+	return false
+}
+
+// guessesOfSet returns a guess for each Application that a set may generate, and for each folder or value file that fits it.
+func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
+	set.Shown = changeset.Paths{}
+	isSeen := map[string]bool{}
+	for _, side := range m.sides() {
+		n := set.After
+		if side == m.Base {
+			n = set.Before
+		}
+		apps, read := n.UnknownApps(m.ctx)
+		m.opaque.Add(read...)
+		m.read.Add(read...)
+		for _, app := range apps {
+			for _, g := range m.guessesOfApp(set, side, app) {
+				spec := kube.NestedMap(g.manifest, "spec")
+				key := phrase.JSON([]any{spec["source"], spec["sources"], kube.NestedString(spec, "destination", "namespace")})
+				if !isSeen[key] {
+					isSeen[key] = true
+					g.isUnlisted = g.isUnlisted || set.After.Fails() // The apps that it has generated before go on syncing.
+					guesses = append(guesses, g)
+				}
+			}
+		}
+	}
+	if guesses == nil && set.After.LacksApps() {
+		return []*guess{{set: set, cannotRender: cmp.Or[error](set.After.Broken, graph.ErrNoCluster)}}
+	}
+	nameVariants(group.Where(guesses, func(g *guess) bool { return !g.isUnlisted }))
+	return guesses
+}
+
+// guessesOfApp returns the guesses for one Application of a set, whose paths can have unknown parts.
+func (m *Map) guessesOfApp(set *graph.Pair, side *graph.Side, app object) (guesses []*guess) {
+	f := fitter{side: side, app: app}
+	for _, fitting := range f.fits() {
+		isTaken, isOfSet := m.takenBy(set, fitting)
+		if isTaken && !isOfSet {
+			continue
+		}
+		if g := f.guess(set, fitting); g != nil {
+			g.isUnlisted = isTaken
+			guesses = append(guesses, g)
+		}
+	}
+	isListed := func(g *guess) bool { return !g.isUnlisted }
+	if slices.ContainsFunc(guesses, isListed) && !f.ignoresMissing() {
+		return guesses
+	}
+	if g := f.guess(set, fit{}); g != nil { // It stands for the clusters that have no file of their own.
+		guesses = append(guesses, g)
+	}
+	return guesses
+}
+
+// takenBy reports whether a folder or a value file belongs to a known app, and whether that is one of the set's. A path with the
+// value of a label does not belong to one cluster, because others can have that value too.
+func (m *Map) takenBy(set *graph.Pair, fit fit) (isTaken, isOfSet bool) {
+	for _, p := range m.naming[fit.path] {
+		if p.Owner == set {
+			return fit.hasClusterName(), true
+		}
+		isTaken = isTaken || !p.IsOnDemand()
+	}
+	return isTaken, false
+}
+
+// nameVariants tells the guesses of one set from each other, and from its known apps.
+func nameVariants(guesses []*guess) {
+	if len(guesses) == 0 || (len(guesses) == 1 && len(guesses[0].set.After.Children) == 0) {
+		return
+	}
+	nameOf := func(g *guess) string { return kube.NestedString(g.manifest, "metadata", "name") }
+	var names []string
+	for _, same := range group.By(guesses, nameOf) {
+		names = append(names, nameOf(same[0]))
+	}
+	words := []string{""}
+	if len(names) > 1 {
+		words = graph.WithoutSharedWords(names)
+	}
+	count := map[string]int{}
+	for _, g := range guesses {
+		g.variant = cmp.Or(phrase.Join("-", words[slices.Index(names, nameOf(g))], g.fit.word), "others")
+		count[g.variant]++
+		if count[g.variant] > 1 {
+			g.variant += "-" + strconv.Itoa(count[g.variant])
+		}
+	}
+}

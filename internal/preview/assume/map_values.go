@@ -1,0 +1,155 @@
+package assume
+
+import (
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file takes a value file that no app reads for the sign of an environment whose Application is not in git.
+
+// defaultsFile has the default values of a chart.
+const defaultsFile = "values.yaml"
+
+// commonFile matches the names of the value files that the environments in one folder have in common.
+var commonFile = regexp.MustCompile(`(^|[-_.])(common|base|shared|global|defaults?)[-_.]`)
+
+var errNoApplication = render.Unsupported("no known Application reads this value file; pass the one that does with -f")
+
+// addValueFiles adds an app for each unread value file. One in the folder of an installable chart gets that chart. Any other
+// cannot be rendered, and only keeps an edit out of the files that it probably shares.
+func (m *Map) addValueFiles(charts changeset.Paths) {
+	unread := group.Where(m.Work.Tree.Paths(), m.isUnreadValueFile)
+	shared := m.sharedWith(unread)
+	var guesses []*guess
+	for _, name := range unread {
+		dir, isInChart := changeset.Nearest(name, func(dir string) bool { return charts[dir] })
+		g := guessChart(dir, name)
+		_, isBesideOne := shared[name]
+		isBesideChart := path.Dir(name) == dir && environmentFile.MatchString(path.Base(name))
+		switch {
+		case isInChart && g.valueFile != "" && (isBesideOne || isBesideChart):
+		case isBesideOne, strings.Contains(path.Base(name), "values") && !changeset.IsInChart(m.Work.Tree, name):
+			g = &guess{dir: path.Dir(name), what: "a chart with " + name, valueFile: path.Base(name), cannotRender: errNoApplication}
+		default:
+			continue
+		}
+		g.files = []string{name}
+		g.alsoReads = append(shared[name], name)
+		guesses = append(guesses, g)
+	}
+	m.add(guesses...)
+	m.load(guesses)
+}
+
+func (m *Map) isUnreadValueFile(name string) bool {
+	tree := m.Work.Tree
+	isRead := m.readers[name] != nil || m.opaque.Covers(name) || m.Work.Kustomizations().NamedBy[name] != nil
+	if isRead || !m.mayBeDeployed(name) || path.Ext(name) == ".json" {
+		return false
+	}
+	isDefaults := path.Base(name) == defaultsFile && changeset.Has(tree, path.Join(path.Dir(name), render.ChartFile))
+	if isDefaults || changeset.TemplatesOf(tree, name) != "" {
+		return false
+	}
+	text, _ := tree.ReadFile(name) // A file that cannot be read has no values either way.
+	return !changeset.IsManifest(render.AsUTF8(text)) && path.Base(name) != render.ChartFile && path.Base(name) != "requirements.yaml"
+}
+
+// sharedWith returns the layers that an unread value file probably has below it, by that file. If its path differs in one part
+// from that of an app's value file, these are the layers below that value file.
+func (m *Map) sharedWith(unread []string) map[string][]string {
+	byShape := map[string][]string{}
+	for _, name := range unread {
+		for _, shape := range shapesOf(name) {
+			byShape[shape] = append(byShape[shape], name)
+		}
+	}
+	shared := map[string][]string{}
+	for _, file := range slices.Sorted(maps.Keys(m.readers)) {
+		for _, shape := range shapesOf(file) {
+			for _, name := range byShape[shape] {
+				if lower, isAlike := m.layersBelow(file, name); isAlike {
+					shared[name] = append(shared[name], lower...)
+				}
+			}
+		}
+	}
+	return shared
+}
+
+// shapesOf returns a path with * in place of each of its parts in turn.
+func shapesOf(name string) (shapes []string) {
+	parts := strings.Split(name, "/")
+	for i := range parts {
+		shapes = append(shapes, strings.Join(slices.Replace(slices.Clone(parts), i, i+1, "*"), "/"))
+	}
+	return shapes
+}
+
+// layersBelow returns the files that an unread file probably shares with the Helm sources that have a value file. It reports false if
+// there is no such source, or if the unread file seems to be for another chart or another program.
+func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
+	for _, reader := range m.readers[file] {
+		in := reader.Input
+		if in == nil || in.Tool != render.ToolHelm {
+			continue
+		}
+		var files []string
+		for _, valueFile := range in.ValueFiles {
+			files = append(files, valueFile.Name)
+		}
+		at := slices.Index(files, file)
+		if at < 0 {
+			continue
+		}
+		sharesKey := func(other string) bool { return m.shareKey(other, unread) }
+		defaults := path.Join(in.Path, defaultsFile)
+		setsDefault := slices.Contains(in.Reads.Paths, path.Clean(in.Path)) && sharesKey(defaults)
+		looksLikeValues := strings.Contains(unread, "values") || len(m.topKeysOf(unread)) == 0
+		if !setsDefault && !looksLikeValues && !slices.ContainsFunc(files, sharesKey) {
+			continue
+		}
+		isAlike = true
+		if setsDefault {
+			lower = append(lower, defaults)
+		}
+		lower = append(lower, files[:at]...)
+		if at == 0 && isCommonTo(file, unread) {
+			lower = append(lower, file)
+		}
+	}
+	return lower, isAlike
+}
+
+// isCommonTo reports whether the name of a first value file says that another one in its folder comes after it.
+func isCommonTo(first, other string) bool {
+	if path.Base(first) == defaultsFile {
+		return path.Dir(first) == path.Dir(other) && environmentFile.MatchString(path.Base(other))
+	}
+	return path.Dir(first) == path.Dir(other) && commonFile.MatchString(path.Base(first))
+}
+
+// shareKey reports whether two value files have a key in common at their top.
+func (m *Map) shareKey(a, b string) bool {
+	return slices.ContainsFunc(m.topKeysOf(b), func(key string) bool {
+		_, isShared := slices.BinarySearch(m.topKeysOf(a), key)
+		return isShared
+	})
+}
+
+// topKeysOf returns the keys at the top of a file, sorted.
+func (m *Map) topKeysOf(file string) []string {
+	return m.topKeys.Get(file, func() []string {
+		text, _ := m.Work.Tree.ReadFile(file) // A file that cannot be read or parsed has no keys.
+		fields, _ := values.DecodeObject(file, render.AsUTF8(text))
+		return slices.Sorted(maps.Keys(fields))
+	})
+}

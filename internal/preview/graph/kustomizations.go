@@ -1,0 +1,103 @@
+package graph
+
+import (
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+)
+
+// Kustomization is a kustomization of a side. Its references start at the top of the repo, and have no symbolic links.
+type Kustomization struct {
+	kustomize.References
+	File string
+}
+
+// Kustomizations says how the kustomizations of a side refer to files and to each other. It builds none.
+type Kustomizations struct {
+	ByFolder map[string]Kustomization
+	// NamedBy holds the folders of the kustomizations that refer to a file or folder, by its path.
+	NamedBy map[string][]string
+}
+
+// Kustomizations returns those of the side. A file is parsed once, for all sides and graphs that share their ParsedFiles.
+func (s *Side) Kustomizations() Kustomizations {
+	return s.kustomizations.Get(struct{}{}, func() Kustomizations {
+		all := Kustomizations{ByFolder: map[string]Kustomization{}, NamedBy: map[string][]string{}}
+		for _, file := range s.Tree.Paths() {
+			if !render.IsKustomization(path.Base(file)) {
+				continue
+			}
+			k := s.readKustomization(file)
+			all.ByFolder[path.Dir(file)] = k
+			for _, name := range slices.Concat(k.Resources, k.Patches, k.Others) {
+				all.NamedBy[name] = append(all.NamedBy[name], path.Dir(file))
+			}
+		}
+		return all
+	})
+}
+
+func (s *Side) readKustomization(file string) Kustomization {
+	references := s.Graph.Parsed.kustomizations.Get(s.Tree.Digest(file), func() kustomize.References {
+		text, _ := s.Tree.ReadFile(file) // Its app reports a kustomization that cannot be read.
+		return kustomize.ReadReferences(render.AsUTF8(text))
+	})
+	fromTop := func(entries []string) (names []string) {
+		for _, entry := range entries {
+			name := path.Join(path.Dir(file), entry)
+			if remote, isRemote := kustomize.ParseRemote(entry); isRemote && s.Own(remote.URL, remote.Ref) {
+				name = remote.Dir
+			}
+			names = append(names, s.Tree.RealPath(name))
+		}
+		return names
+	}
+	references.Resources = fromTop(references.Resources)
+	references.Patches = fromTop(references.Patches)
+	references.Others = fromTop(references.Others)
+	return Kustomization{References: references, File: file}
+}
+
+// Including returns some folders, and those of all kustomizations that build on them.
+func (k Kustomizations) Including(folders ...string) changeset.Paths {
+	found := changeset.Paths{}
+	for queue := slices.Clone(folders); len(queue) > 0; queue = queue[1:] {
+		if next := queue[0]; !found[next] {
+			found.Add(next)
+			queue = append(queue, k.NamedBy[next]...)
+		}
+	}
+	return found
+}
+
+// IncludedBy returns some folders, with all files and folders that their kustomizations have as resources, at any depth.
+func (k Kustomizations) IncludedBy(folders ...string) changeset.Paths {
+	found := changeset.Paths{}
+	for queue := slices.Clone(folders); len(queue) > 0; queue = queue[1:] {
+		if next := queue[0]; !found[next] {
+			found.Add(next)
+			queue = append(queue, k.ByFolder[next].Resources...)
+		}
+	}
+	return found
+}
+
+// MayReach returns the folders of the kustomizations that can read a file. Besides those that name the file or its chart, these
+// are the ones above a file that none names, because the configuration of a transformer can name it.
+func (k Kustomizations) MayReach(file string) changeset.Paths {
+	nearest := slices.Clone(k.NamedBy[file])
+	isNamed := len(nearest) > 0
+	for dir := file; dir != "."; {
+		dir = path.Dir(dir)
+		switch own, isKustomization := k.ByFolder[dir]; {
+		case !isKustomization:
+			nearest = append(nearest, k.NamedBy[dir]...)
+		case !isNamed, own.File == file:
+			nearest = append(nearest, dir)
+		}
+	}
+	return k.Including(nearest...)
+}
