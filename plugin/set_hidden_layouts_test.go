@@ -24,6 +24,8 @@ type hiddenLayout struct {
 	*rand.Rand
 	files        map[string]string
 	environments []environment
+	// hasSetByName is true if a set has the name of its cluster in a path.
+	hasSetByName bool
 }
 
 const (
@@ -37,6 +39,11 @@ func newHiddenLayout(seed int) *hiddenLayout {
 	l.files["other/settings.yaml"] = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"
 	names := []string{"staging", "prod", "dev", "edge"}[:2+l.IntN(3)]
 	[]func([]string){l.addOverlays, l.addValueFiles, l.addPatchedApplications}[seed%3](names)
+	for i, e := range l.environments {
+		if l.hasSetByName && e.app == e.overlay { // The set can be for that folder too, which then has its name.
+			l.environments[i].app = ""
+		}
+	}
 	return l
 }
 
@@ -152,6 +159,7 @@ stringData: {name: %[1]s, server: "https://%[1]s.example.test"}
 		e.app = "fleet-" + e.name
 		if part == "{{name}}" { // Without the cluster, the set can be for any environment.
 			e.app = ""
+			l.hasSetByName = true
 		}
 		if isShown {
 			l.files["clusters/"+e.name+".yaml"] = fmt.Sprintf(secret, e.name)

@@ -23,3 +23,11 @@ func By[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
 func Where[List ~[]T, T any](list List, keep func(T) bool) List {
 	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !keep(item) })
 }
+
+// Once returns the items of a list in their order, each only once.
+func Once[T comparable](list []T) (once []T) {
+	for _, same := range By(list, func(item T) T { return item }) {
+		once = append(once, same[0])
+	}
+	return once
+}

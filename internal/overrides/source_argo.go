@@ -84,12 +84,8 @@ func (s argoSource) list(names []string, namespace string) (apps []*argoapps.App
 }
 
 // byName returns some apps sorted by their names, each once.
-func byName(apps []*argoapps.App) (sorted []*argoapps.App) {
-	for _, same := range group.By(apps, func(a *argoapps.App) *argoapps.App { return a }) {
-		sorted = append(sorted, same[0])
-	}
-	slices.SortStableFunc(sorted, func(a, b *argoapps.App) int { return strings.Compare(a.Name, b.Name) })
-	return sorted
+func byName(apps []*argoapps.App) []*argoapps.App {
+	return slices.SortedStableFunc(slices.Values(group.Once(apps)), func(a, b *argoapps.App) int { return strings.Compare(a.Name, b.Name) })
 }
 
 func refOfApp(a *argoapps.App) Ref {
@@ -204,7 +200,10 @@ func (s argoSource) preview(ctx context.Context, _ Repo, edits []*EditResult, _ 
 	return s.index.Options, request
 }
 
-func (argoSource) isListedAs(a App, entry result.App) bool { return entry.Name == a.Argo.Pair.Name() }
+// isListedAs tells a set from what stands for its apps, which can have the same name.
+func (argoSource) isListedAs(a App, entry result.App) bool {
+	return entry.Name == a.Argo.Pair.Name() && entry.IsAssumed == a.Argo.Pair.After.IsOnDemand
+}
 
 func (argoSource) uncommitted(a App) []string { return a.Argo.Uncommitted() }
 

@@ -45,8 +45,8 @@ func (e *Edits) unnamedApps(repo Repo, effect *result.Report) (others []string) 
 	for _, edited := range e.Apps {
 		named = append(named, edited.owned...)
 	}
-	for _, ref := range repo.Deployed() {
-		if repo.IsNarrowed {
+	if repo.IsNarrowed {
+		for _, ref := range repo.Deployed() {
 			named = append(named, ref.Application)
 		}
 	}

@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -190,7 +191,7 @@ func (v *Validation) add(ctx context.Context, a result.App, c *description, sele
 			f.File, f.Line = a.File, a.Line
 		}
 		if isAssumed && c.Pair.Root().StandsFor == nil && f.Severity == finding.Error {
-			f.Next = phrase.Join("; ", f.Next, result.IgnoreAdvice(c.Pair.Root().Name()))
+			f.Next = cmp.Or(f.Next, "correct it") + "; " + result.IgnoreAdvice(c.Pair.Root().Name())
 		}
 	}
 	v.Entries = append(v.Entries, entry)

@@ -112,8 +112,8 @@ func (g *guess) declare(namespace string) *graph.Declaration {
 	return d
 }
 
-// declareOnDemand returns the Application of a guess that is on a map.
-func (g *guess) declareOnDemand() *graph.Declaration {
+// placeOnDemand gives the guess the nodes that it has on a map.
+func (g *guess) placeOnDemand(r guesser) {
 	d := g.declare(defaultNamespace)
 	if g.manifest != nil {
 		d = graph.Declare(g.manifest, "", 0)
@@ -129,7 +129,7 @@ func (g *guess) declareOnDemand() *graph.Declaration {
 	}
 	d.Guessed = true
 	d.IsOnDemand = true
-	return d
+	g.place(r, d, d)
 }
 
 // assumption returns what a report says of the guess.

@@ -31,8 +31,7 @@ func (m *Map) findGuesses() {
 func (m *Map) add(guesses ...*guess) {
 	for _, g := range guesses {
 		if g.after == nil {
-			d := g.declareOnDemand()
-			g.place(m.guesser, d, d)
+			g.placeOnDemand(m.guesser)
 		}
 		g.pair = &graph.Pair{Before: g.before, After: g.after, StandsFor: g.set, Variant: g.variant}
 		if m.usesLongNames {
@@ -71,8 +70,7 @@ func (m *Map) addKustomizations() {
 		switch {
 		case m.isDeployed(g):
 		case declaring[g.dir]:
-			d := g.declareOnDemand()
-			g.place(m.guesser, d, d)
+			g.placeOnDemand(m.guesser)
 			owners = append(owners, g)
 		default:
 			others = append(others, g)
@@ -87,7 +85,7 @@ func (m *Map) addKustomizations() {
 }
 
 // isDeployed reports whether an app of the map builds the kustomization of a guess.
-func (m *Map) isDeployed(g *guess) bool { return m.read.Covers(g.files[0]) }
+func (m *Map) isDeployed(g *guess) bool { return m.read[g.files[0]] }
 
 // outermost returns a guess for each kustomization that no other one includes. The base decides that if it has the folder, because
 // an Application that has applied it so far goes on doing so when it gets its first overlay.
@@ -126,8 +124,7 @@ func (m *Map) addCharts() (installable changeset.Paths) {
 		installable.Add(dir)
 		if !m.read.Covers(chart) {
 			g := guessChart(dir, chart)
-			d := g.declareOnDemand()
-			g.place(m.guesser, d, d)
+			g.placeOnDemand(m.guesser)
 			g.files = []string{chart}
 			guesses = append(guesses, g)
 		}

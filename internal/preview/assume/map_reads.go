@@ -43,7 +43,11 @@ func (m *Map) recordApp(p *graph.Pair, counts func(file string) bool) {
 	m.elsewhere.Add(n.FoldersOnOtherBranches()...)
 	hasOtherURL := n.OtherURL() != nil
 	for _, in := range n.Inputs {
-		m.addReader(Reader{Pair: p, Input: in}, group.Where(reached(in.Source, in.Reads), counts))
+		files := reached(in.Source, in.Reads)
+		if in.Tool == render.ToolKustomize && in.Err != nil && n.Side.Own(in.RepoURL, in.TargetRevision) { // Loading stops at an invalid kustomization.
+			files = append(files, n.Side.Kustomizations().ReferredFrom(path.Clean(in.Path))...)
+		}
+		m.addReader(Reader{Pair: p, Input: in}, group.Where(files, counts))
 		m.naming[path.Clean(in.Path)] = append(m.naming[path.Clean(in.Path)], p)
 		for _, file := range in.ValueFiles {
 			m.naming[file.Name] = append(m.naming[file.Name], p)

@@ -66,6 +66,10 @@ func TestMap(t *testing.T) {
 			files:   join(overlays, test, files{"envs/prod/kustomization.yaml": removed, "examples/a/kustomization.yaml": overlay}),
 			readers: map[string]string{base: "test"},
 		},
+		"an overlay for another version of Kustomize": {
+			files: join(overlays, test, files{"envs/prod/kustomization.yaml": "{resources: [../../base], patches: [old.yaml]}"}), others: "envs/prod",
+			readers: map[string]string{base: "envs/prod test"},
+		},
 		"a comment is no reference": {
 			files: join(overlays, test, files{"envs/prod/kustomization.yaml": "resources: [] # ../../base"}), others: "envs/prod",
 			readers: map[string]string{base: "test"},

@@ -12,6 +12,7 @@ import (
 	"github.com/gobwas/glob"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -35,7 +36,7 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 	covered := newCoverage(m.Graph, m.Known)
 	var shown, nearest []*guess
 	for _, name := range m.Changes.Paths {
-		if !m.ChangesDeployed(name, covered.Ledger) || covered.omits(name) {
+		if !m.MattersToOthers(name, covered.Ledger) || covered.omits(name) {
 			continue
 		}
 		lacksApp := covered.lacks(name)
@@ -56,7 +57,7 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 		}
 	}
 	nearest, failed = m.loadNearest(nearest)
-	return pairsOf(distinct(slices.Concat(shown, nearest))), failed
+	return pairsOf(group.Once(slices.Concat(shown, nearest))), failed
 }
 
 // concernedBy returns the guesses of the map that read a changed file on either side, and that no known app shows already. It renders them.
@@ -127,8 +128,7 @@ func (m *Map) loadNearest(guesses []*guess) (useful []*guess, failed map[string]
 			g.before, g.after = onMap[g].before, onMap[g].after
 			continue
 		}
-		d := g.declareOnDemand()
-		g.place(m.guesser, d, d)
+		g.placeOnDemand(m.guesser)
 	}
 	loadGuesses(m.ctx, guesses)
 	m.try(guesses)
@@ -146,14 +146,6 @@ func (m *Map) loadNearest(guesses []*guess) (useful []*guess, failed map[string]
 	}
 	m.load(useful)
 	return useful, failed
-}
-
-// distinct returns each guess once.
-func distinct(guesses []*guess) (once []*guess) {
-	for _, same := range group.By(guesses, func(g *guess) *guess { return g }) {
-		once = append(once, same[0])
-	}
-	return once
 }
 
 // assumeVariables gives a guessed folder the external variables that its Jsonnet files ask for, on either side.
@@ -183,7 +175,12 @@ func (r guesser) guessNearest(name string, l graph.Ledger) *guess {
 	reading := changeset.Paths{path.Dir(name): render.IsKustomization(path.Base(name))}
 	for _, side := range []*graph.Side{r.Base, r.Work} {
 		all := side.Kustomizations()
-		maps.Copy(reading, all.Including(all.NamedBy[name]...))
+		isValid := func(dir string) bool {
+			text, _ := side.Tree.ReadFile(all.ByFolder[dir].File) // A file that cannot be read is not valid.
+			_, err := kustomize.Parse(dir, text)
+			return err == nil
+		}
+		maps.Copy(reading, all.Including(group.Where(all.NamedBy[name], isValid)...))
 	}
 	dir, found := changeset.Nearest(name, func(dir string) bool {
 		if changeset.HasKustomization(s.Tree, dir) {

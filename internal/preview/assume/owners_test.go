@@ -92,6 +92,10 @@ func TestOwnersOfManifests(t *testing.T) {
 		"a file that the kustomization of its folder passes over": {
 			base: join(loose, files{"loose/kustomization.yaml": "resources: [b.yaml]"}), change: edit,
 		},
+		"a patch of an invalid kustomization": {
+			base: join(loose, files{"kustomization.yaml": "patches: [loose/a.yaml]"}), change: edit,
+			want: []guess{{"the folder loose", "a=1", "a=2"}},
+		},
 		"a value file far from any chart": {change: files{"envs/values.yaml": "size: 1"}},
 		"an ignored manifest":             {change: files{"examples/a.yaml": configMap("a", "1")}},
 		"an encrypted manifest": {

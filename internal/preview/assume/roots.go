@@ -1,5 +1,5 @@
-// Package assume fills in what git does not show: the Applications that apply charts and folders which no known app
-// reads, and the APIs of a cluster. Each guess is stated in the report.
+// Package assume fills in what git does not show: the apps that deploy what no known app does, and the APIs of a cluster. Its Map
+// has those apps with the known ones. Each guess is stated in the report.
 package assume
 
 import (

@@ -1,6 +1,8 @@
 package graph
 
 import (
+	"cmp"
+	"maps"
 	"path"
 	"slices"
 
@@ -83,6 +85,16 @@ func (k Kustomizations) IncludedBy(folders ...string) changeset.Paths {
 		}
 	}
 	return found
+}
+
+// ReferredFrom returns all that the kustomization of a folder refers to at any depth, with the files of the kustomizations.
+func (k Kustomizations) ReferredFrom(folder string) (paths []string) {
+	for _, name := range slices.Sorted(maps.Keys(k.IncludedBy(folder))) {
+		one := k.ByFolder[name]
+		paths = append(paths, cmp.Or(one.File, name))
+		paths = append(paths, slices.Concat(one.Patches, one.Others)...)
+	}
+	return paths
 }
 
 // MayReach returns the folders of the kustomizations that can read a file. Besides those that name the file or its chart, these

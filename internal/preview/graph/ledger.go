@@ -78,10 +78,10 @@ func (g *Graph) IsUnowned(name string, l Ledger) bool {
 	return !isAccountedFor && g.Changes.Deployable()[name] && !g.onlyRootsChange(name, l)
 }
 
-// ChangesDeployed reports whether a changed file matters to an app that is not in the ledger and reads it.
-func (g *Graph) ChangesDeployed(name string, l Ledger) bool {
+// MattersToOthers reports whether the change of a file can matter to an app that reads it and is not in the ledger.
+func (g *Graph) MattersToOthers(name string, l Ledger) bool {
 	isRead := l.Read.Covers(name) && !changeset.IsDocumentation(name)
-	return isRead || (g.Changes.Deployable()[name] && !g.Operator.Inputs[name] && !g.Ignores(name) && !g.onlyRootsChange(name, l))
+	return isRead || g.IsUnowned(name, l)
 }
 
 // onlyRootsChange reports whether all that differs in a file are Applications and sets that were compared.
