@@ -147,6 +147,8 @@ func (e *EditResult) WhyAssumed() string {
 	switch a := e.before.Argo; {
 	case a == nil || !a.IsAssumed():
 		return ""
+	case a.Pair.Root().Variant != "":
+		return "git does not show which apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " this reaches"
 	case a.Pair.Root().StandsFor != nil:
 		return "this is for all apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " that git does not show"
 	default:

@@ -138,6 +138,9 @@ func (g *guess) assumption() result.Assumption {
 		return result.Assumption{Kind: result.AssumedApplication, Detail: "an Application that is not in git applies " + g.what, Flag: "-f with that Application"}
 	}
 	detail := "the ApplicationSet " + g.set.After.Name + " has this app for "
+	if g.fit.path != "" && g.variant != "" {
+		detail = "the ApplicationSet " + g.set.After.Name + " may have this app for "
+	}
 	if g.set.After.AssumesClusters() {
 		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "each of its clusters that git does not show", Flag: graph.ClustersFlag}
 	}
