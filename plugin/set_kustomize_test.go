@@ -166,7 +166,7 @@ func TestSetWithoutAChart(t *testing.T) {
 		"an item for all apps": {nil, "set toleration --all pool=web:NoSchedule", "^OK.* 2 apps", "base/web.yaml"},
 		"a mirror for all":     {nil, "set registry --all docker.io=a.test/hub", "^OK.*a.test/hub/library/shop:v2", "prod/kustomization.yaml test/kustomization.yaml"},
 		"a secret":             {nil, "set pod-annotation --all url=postgres://shop:Xk29fjq7Lm3pQw8z@db/shop", "^Refused.*seems to be a secret", ""},
-		"a refused object":     {nil, "set resources --all --requests=memory=3Gi", "^Refused.*the sync fails", ""},
+		"a refused object":     {nil, "set resources --all --requests=memory=3Gi", "^Refused.*the API server refuses.*base/web.yaml:21", ""},
 		"the Application":      {prodWith(folderSource("prod, kustomize: {images: [shop=shop:v1]}")), image, "^OK: this changes 1 object", "apps/prod.yaml"},
 		"a missing source": {
 			prodWith(folderSource("prod"), "{repoURL: 'https://charts.example.test', chart: db, targetRevision: 1.0.0}"), image, "^OK", "prod/kustomization.yaml",

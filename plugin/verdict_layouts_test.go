@@ -19,7 +19,7 @@ import (
 // layoutChart is the chart web of all layouts.
 var layoutChart = map[string]string{
 	"Chart.yaml":         "{apiVersion: v2, name: web, version: 1.0.0}\n",
-	"values.yaml":        "{replicas: 1, mode: plain, resources: {}, labels: {}, env: [], db: {}, image: {name: web, tag: '1'}}\n",
+	"values.yaml":        "{replicas: 1, mode: plain, resources: {}, labels: {}, env: [], db: {}, image: {name: web, tag: '1'}, nodeSelector: {}, tolerations: [], podAnnotations: {}}\n",
 	"values.schema.json": `{"properties": {"replicas": {"type": "integer", "maximum": 10}}}`,
 	"templates/web.yaml": `{{ if eq .Values.mode "broken" }}{{ fail "no such mode" }}{{ end -}}
 apiVersion: apps/v1
@@ -29,8 +29,14 @@ spec:
   replicas: {{ .Values.replicas }}
   selector: {matchLabels: {app: web}}
   template:
-    metadata: {labels: {app: web}}
+    metadata:
+      labels: {app: web}
+      {{- with .Values.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
     spec:
+      nodeSelector: {{ toJson .Values.nodeSelector }}
+      tolerations: {{ toJson .Values.tolerations }}
       containers:
       - name: web
         image: {{ .Values.image.name }}:{{ .Values.image.tag }}
@@ -47,20 +53,23 @@ type valuesLayout struct {
 	others map[string]string
 }
 
-const valuesRepoLayout = "a values repo"
-
-func valuesLayouts(t *testing.T) map[string]valuesLayout {
-	const (
-		application = `apiVersion: argoproj.io/v1alpha1
+const (
+	valuesRepoLayout  = "a values repo"
+	layoutApplication = `apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: shop-web, namespace: argocd, labels: {otomi.io/app: managed}, annotations: {argocd.argoproj.io/sync-options: 'Prune=false,Delete=false'}}
 spec:
   project: default
   destination: {server: "https://kubernetes.default.svc", namespace: shop}
 `
-		ofFolder = application + "  source:\n    repoURL: " + verdictCharts + "\n    path: web\n"
-		folder   = "env/values/shop/web/"
-		moved    = application + "  sources:\n  - {repoURL: 'https://git.example.test/core.git', path: web, targetRevision: v1, helm: {releaseName: web,\n" +
+	// ofFolder is that Application with the folder web as its source.
+	ofFolder = layoutApplication + "  source:\n    repoURL: " + verdictCharts + "\n    path: web\n"
+)
+
+func valuesLayouts(t *testing.T) map[string]valuesLayout {
+	const (
+		folder = "env/values/shop/web/"
+		moved  = layoutApplication + "  sources:\n  - {repoURL: 'https://git.example.test/core.git', path: web, targetRevision: v1, helm: {releaseName: web,\n" +
 			"      valueFiles: [$values/" + folder + "values.managed.yaml, $values/" + folder + "values.custom.yaml]}}\n" +
 			"  - {repoURL: '" + verdictCharts + "', targetRevision: main, ref: values}\n"
 	)
@@ -88,6 +97,23 @@ func (l valuesLayout) text(values string) string {
 		text += l.indent + line
 	}
 	return text
+}
+
+// files returns the whole repo.
+func (l valuesLayout) files() map[string]string {
+	files := map[string]string{l.file: l.text("")}
+	maps.Copy(files, l.others)
+	for name, text := range layoutChart {
+		files[path.Join(l.chartDir, name)] = text
+	}
+	return files
+}
+
+func newLayoutSite(t *testing.T, files map[string]string) verdictSite {
+	site := verdictSite{Repo: gittest.New(t)}
+	site.Git(t, "remote", "add", "origin", verdictCharts)
+	site.Commit(t, files)
+	return site
 }
 
 // describe returns "exit CODE", and "SEVERITY KEY at LINE" for each warning and error. An edit writes the same lines as the mistake has.
@@ -140,14 +166,7 @@ func testLayouts(t *testing.T) {
 	for layoutName, l := range valuesLayouts(t) {
 		t.Run(layoutName, func(t *testing.T) {
 			t.Parallel()
-			site := verdictSite{Repo: gittest.New(t)}
-			site.Git(t, "remote", "add", "origin", verdictCharts)
-			files := map[string]string{l.file: l.text("")}
-			maps.Copy(files, l.others)
-			for name, text := range layoutChart {
-				files[path.Join(l.chartDir, name)] = text
-			}
-			site.Commit(t, files)
+			site := newLayoutSite(t, l.files())
 			for name, m := range valuesMistakes() {
 				if m.set != "" {
 					if got := l.throughEdit(t, site, m); got != m.want {

@@ -63,6 +63,7 @@ func TestOneVerdict(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel()
 	t.Run("layouts", testLayouts)
+	t.Run("objects", testObjectsOfLayouts)
 	changes := objectChanges()
 	for name, command := range map[string]struct {
 		run  func(*testing.T, []objectChange) map[string]observed

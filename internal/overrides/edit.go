@@ -93,6 +93,9 @@ type placedEdit struct {
 	applied *customedit.Edit
 	files   appFiles
 	notes   []string
+	// secrets and shown are those of a FileEdit.
+	secrets secret.Texts
+	shown   []string
 	// unplaced is nil unless no layer can take the edit. The app after it then has the new values in a layer without a file.
 	unplaced *unplacedEdit
 }
@@ -124,6 +127,8 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	after, applied, unplaced := placed.after, placed.applied, placed.unplaced
 	editedKeys := slices.Concat(applied.Paths, applied.Shown, request.Paths())
 	hidden, newSecrets := hiderAfterEdit(ctx, hidden, after.forTrials(), editedKeys, suspectsBefore)
+	hidden = hidden.with(placed.secrets)
+	hidden.shown = placed.shown
 	if err := checkReason(request.Reason, before.Detector, hidden.texts); err != nil {
 		return nil, err
 	}
@@ -226,6 +231,8 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 		e.Removed = nil
 	case e.After.Chart != nil:
 		e.validate(ctx, applied)
+	case e.After.hasOnlyFiles(): // It has no values to check.
+		e.isValid = true
 	}
 	if !e.Change.Refused {
 		e.Change.Findings = slices.Concat(e.Change.Findings, applied.Findings, notes)

@@ -1,20 +1,24 @@
 package overrides
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// FileEdit is the edit of an app without a chart. From here on, it is previewed, judged and written like an edit of values.
+// FileEdit is the edit of an app without a chart. From here on, it takes the same path as an edit of values.
 type FileEdit struct {
 	// Texts holds the new content of files. It includes the edits of the earlier apps of the command.
 	Texts map[string][]byte
@@ -29,47 +33,44 @@ type FileEdit struct {
 // hasOnlyFiles reports whether Kustomize, Jsonnet, a plugin or plain manifests yield the app's objects.
 func (a App) hasOnlyFiles() bool { return a.Argo != nil && !a.Argo.IsChart() }
 
-// editFiles returns the result of a FileEdit.
-func editFiles(ctx context.Context, a App, edit FileEdit, reason string, all batch) (*EditResult, error) {
-	hidden := Hider{detector: a.Detector, texts: edit.Secrets, shown: edit.Shown}
-	if err := checkReason(reason, a.Detector, hidden.texts); err != nil {
-		return nil, err
-	}
-	files := appFiles{inputs: a.Argo.Inputs()}
-	for _, path := range slices.Sorted(maps.Keys(edit.Texts)) {
-		before, err := a.Argo.Text(path)
-		if err != nil {
-			return nil, err
+// placeInFiles returns the placer of an app without a chart, for which the search has edited the texts already.
+func placeInFiles(edit FileEdit, all batch) placer {
+	return func(_ context.Context, a App, _ customedit.Request) (placedEdit, error) {
+		files := appFiles{inputs: a.Argo.Inputs()}
+		for _, path := range slices.Sorted(maps.Keys(edit.Texts)) {
+			before, err := a.Argo.Text(path)
+			if err != nil {
+				return placedEdit{}, err
+			}
+			if earlier, isEdited := all.texts[path]; isEdited {
+				before = earlier
+			}
+			files.owned = append(files.owned, file{path: path, before: before, after: edit.Texts[path], hasManifests: true})
 		}
-		if earlier, isEdited := all.texts[path]; isEdited {
-			before = earlier
-		}
-		files.owned = append(files.owned, file{path: path, before: before, after: edit.Texts[path], hasManifests: true})
+		a.EditFile = files.editable().path
+		return placedEdit{after: a, applied: &customedit.Edit{Clauses: edit.Clauses}, files: files, secrets: edit.Secrets, shown: edit.Shown}, nil
 	}
-	a.EditFile = files.editable().path
-	edited := &EditResult{
-		Report: &origin.Report{APIVersion: "kubectl-apl/v1", Kind: origin.Kind, App: a.Name, Values: []origin.Leaf{}},
-		before: a, After: a, files: files, Hidden: hidden, clauses: edit.Clauses, isValid: true,
-	}
-	edited.listLines()
-	edited.Changes = edited.changesAnyFile()
-	edited.noteBranch(ctx)
-	return edited, nil
 }
 
-// judgeFiles refuses a FileEdit for what the preview has found in its app. As in an edit of values, a field that the API server
-// drops is an error.
-func (e *EditResult) judgeFiles(entry result.App, allowImmutable bool) {
-	e.Change.Objects = entry.Judged.Report()
-	found := refusals(e.After, entry, allowImmutable)
-	for _, f := range entry.Findings {
-		if f.Rule == dryrun.RuleDropped && !isLowered(e.After.Config, blame.RuleDropped) {
-			f.Severity = finding.Error
-			f.File = e.After.EditFile
-			found = append(found, f)
-		}
+// problemsInFiles is check.Custom.Edit for an app without a chart: the same checker judges its objects, and each finding stands
+// at a line in place of a key. The texts are those of all edited files.
+func problemsInFiles(ctx context.Context, checker blame.Checker, a App, texts map[string][]byte) ([]finding.Finding, gate.Counts) {
+	before, errBefore := a.Argo.Objects(ctx)
+	after, errAfter := a.Argo.Lines(ctx, texts)
+	if errBefore != nil || errAfter != nil { // The preview reports a render that fails.
+		return nil, gate.Counts{}
 	}
-	e.add(found)
+	withObjects := func(objects []manifest.Text) blame.App {
+		return blame.App{Application: a.Argo.Pair.After.App, Output: &random.Side{Output: random.Output{Texts: objects}}}
+	}
+	result, _ := checker.CheckChange(ctx, withObjects(before), withObjects(after.Objects)) // It renders nothing, so only the context fails it.
+	problems := result.CausedByEdit()
+	lines := &linesearch.Index{App: after}
+	for i, p := range problems {
+		at, _ := lines.Locate(ctx, p.Tree, p.At) // The edited file stands in for an unknown line.
+		problems[i].InManifest = blame.Position{File: cmp.Or(at.File, a.EditFile), Line: at.Line, Column: at.Column}
+	}
+	return severity.Configured(a.Config).Apply(result.Findings(problems, a.Detector)), result.Counts
 }
 
 // PastOfLine returns the last commit of a line in one of an app's files.

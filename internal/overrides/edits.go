@@ -33,6 +33,8 @@ type Edits struct {
 	Override OverrideRequest `json:"-"`
 
 	source Source
+	// texts holds the new content of all edited files.
+	texts map[string][]byte
 }
 
 // UnreadKey is an edited key that an app's chart does not read.
@@ -157,6 +159,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 			maps.Copy(all.texts, edited.acceptedTexts())
 		}
 	}
+	edits.texts = all.texts
 	joinFiles(edits.Apps)
 	if len(edits.Apps) == 0 {
 		return edits, nil
@@ -178,9 +181,6 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 // editOne makes and checks the edit of one app. If the app waits for an upgrade to a new chart version, an edit with a
 // rename is checked against the new chart.
 func (r Repo) editOne(ctx context.Context, a App, files FileEdit, request EditRequest, all batch) (_ *EditResult, err error) {
-	if a.hasOnlyFiles() {
-		return editFiles(ctx, a, files, request.Reason, all)
-	}
 	awaited := r.awaitedVersion(a)
 	isForUpgrade := awaited != "" && len(request.Rename) > 0
 	if isForUpgrade {
@@ -194,7 +194,7 @@ func (r Repo) editOne(ctx context.Context, a App, files FileEdit, request EditRe
 	for _, warning := range warnings {
 		r.Deps.Warn("%s", warning)
 	}
-	edited, err := r.edit(ctx, r, a, request, all)
+	edited, err := r.edit(ctx, r, a, request, files, all)
 	if err != nil {
 		return nil, err
 	}

@@ -46,8 +46,14 @@ func documentsOf(layers []Layer) (documents []*values.Document) {
 // own returns the user's layers.
 func (a App) own() []Layer { return a.Layers[a.Managed:] }
 
-// last returns the layer with the highest precedence. In a values repo, that is the custom file.
-func (a App) last() Layer { return a.Layers[len(a.Layers)-1] }
+// last returns the layer with the highest precedence. In a values repo, that is the custom file. It is empty for an app
+// without layers.
+func (a App) last() Layer {
+	if len(a.Layers) == 0 {
+		return Layer{}
+	}
+	return a.Layers[len(a.Layers)-1]
+}
 
 // custom returns the values of the user's layers, or nil if the only one is missing. Those of several layers have no
 // positions, so a finding about them has to go through locate.

@@ -60,7 +60,7 @@ type Source interface {
 	charts(name string) ([]Ref, error)
 	searchKeys(ctx context.Context, r Repo, query editor.Query) (*editor.KeyList, error)
 	// edit makes and checks the edit of one app.
-	edit(ctx context.Context, r Repo, a App, request EditRequest, all batch) (*EditResult, error)
+	edit(ctx context.Context, r Repo, a App, request EditRequest, files FileEdit, all batch) (*EditResult, error)
 	// try returns an app with the chart and the values that an edit would give it. It checks nothing, and needs no place for the edit.
 	try(ctx context.Context, r Repo, a App, request customedit.Request) (App, error)
 	// preview returns how to open the repository for the preview of some edits, and what to ask of that preview.

@@ -25,7 +25,10 @@ import (
 // This file places an edit in the layers of an app outside a values repo. The merged values only tell which keys change.
 // Package argoapps writes each of them to a layer, and the app is loaded again from those texts.
 
-func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, all batch) (*EditResult, error) {
+func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, files FileEdit, all batch) (*EditResult, error) {
+	if a.hasOnlyFiles() {
+		return edit(ctx, a, request, placeInFiles(files, all))
+	}
 	request.Mirrors = nil // No layer follows another.
 	stack, err := a.stack.WithFiles(ctx, maps.Clone(all.texts))
 	if err != nil {

@@ -99,7 +99,7 @@ func (platformSource) searchKeys(ctx context.Context, r Repo, query editor.Query
 	return editor.Search(ctx, r.Tree, query)
 }
 
-func (platformSource) edit(ctx context.Context, r Repo, a App, request EditRequest, _ batch) (*EditResult, error) {
+func (platformSource) edit(ctx context.Context, r Repo, a App, request EditRequest, _ FileEdit, _ batch) (*EditResult, error) {
 	id := a.ID // The edit frees the parsed file, unless something else holds the app.
 	edited, err := edit(ctx, a, request, placeInLast)
 	return edited, r.explainUncommitted(id, err)

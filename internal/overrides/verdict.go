@@ -48,7 +48,7 @@ func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable boo
 // the chart of a pending upgrade.
 func (e *Edits) warnOfIdleKeys(ctx context.Context, hasEarlierCommits bool) {
 	for _, edited := range e.Apps {
-		if !edited.isValid || edited.isForUpgrade || edited.After.hasOnlyFiles() {
+		if !edited.isValid || edited.isForUpgrade {
 			continue
 		}
 		// The preview includes earlier commits, so with those a changed object proves nothing about this edit.
@@ -68,13 +68,11 @@ func (e *Edits) changesObjectsOf(edited *EditResult) bool {
 func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmutable bool) {
 	entry := e.effectOn(edited)
 	mayBeLeftOut := entry == nil && e.Effect.Uncertain()
-	needsKeyOfProblem := entry != nil && hasProblem(*entry) // The preview does not say which key causes a problem.
+	needsKeyOfProblem := entry != nil && hasProblem(*entry) // The preview does not say which key or line causes a problem.
 	usesUpcomingChart := edited.isForUpgrade                // The edit was checked against the chart of a pending upgrade.
 	switch {
-	case edited.After.hasOnlyFiles():
-		edited.judgeFiles(*cmp.Or(entry, &result.App{}), allowImmutable)
 	case usesUpcomingChart, mayBeLeftOut, needsKeyOfProblem:
-		edited.findProblems(ctx, allowImmutable)
+		e.findProblems(ctx, edited, allowImmutable)
 	case entry != nil:
 		edited.Change.Objects = entry.Judged.Report()
 	}
@@ -117,18 +115,24 @@ func hasProblem(entry result.App) bool {
 	return entry.Reason != "" || alone.MayFailSync() || slices.ContainsFunc(entry.Findings, isObjection)
 }
 
-// findProblems checks the app's objects with the edit applied. It adds a finding for each problem that the edit causes,
-// located at the key that causes the problem.
-func (e *EditResult) findProblems(ctx context.Context, allowImmutable bool) {
+// findProblems checks the objects of an app with the edit applied. It adds a finding for each problem that the edit causes,
+// located at the key or the line that causes the problem.
+func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmutable bool) {
 	var server dryrun.Server = &apicheck.Server{}
 	if allowImmutable {
 		server = recreatingServer{server}
 	}
-	checker := gate.Gate(newChecker(e.After, server))
-	after := e.After.forTrials()
-	found, objects := after.Checks.Edit(ctx, checker, after.Chart, after.split(), e.before.custom())
-	e.Change.Objects = objects.Report()
-	e.add(after.locate(withoutNotes(found)))
+	checker := newChecker(edited.After, server)
+	after := edited.After.forTrials()
+	var found []finding.Finding
+	var objects gate.Counts
+	if after.hasOnlyFiles() {
+		found, objects = problemsInFiles(ctx, checker, after, e.texts)
+	} else {
+		found, objects = after.Checks.Edit(ctx, gate.Gate(checker), after.Chart, after.split(), edited.before.custom())
+	}
+	edited.Change.Objects = objects.Report()
+	edited.add(after.locate(withoutNotes(found)))
 }
 
 // add records findings about the app's objects. An error among them refuses the edit.

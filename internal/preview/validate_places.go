@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -30,15 +29,11 @@ func (s Subject) Is(written map[string]any) bool {
 	return linesearch.MayDeclare(written, kube.NestedString(s.Object, "kind"), kube.NestedString(s.Object, "metadata", "name"))
 }
 
-// maxTraced limits the findings of an app whose places are proved by a render. The others stand at a manifest of their object.
-const maxTraced = 10
-
 // manifestFinder finds the lines of an app's findings, as kubectl apl why does.
 type manifestFinder struct {
 	node *graph.Node
 	// sources holds those without Helm. It is nil until a finding needs it.
 	sources []*linesearch.Index
-	traced  int
 }
 
 // place points a warning or an error at the line that sets its field. For a missing field, it takes the manifest of the object.
@@ -54,24 +49,10 @@ func (m *manifestFinder) place(ctx context.Context, f Finding) Finding {
 		}
 		return f
 	}
-	field := itempath.ByIdentity(f.Object, itempath.Of(f.Field)) // A patch lists only the items that it changes.
-	value, isSet := values.Lookup(f.Object, f.Field)
-	hasValue := func(p linesearch.Place) bool { return isSet && values.Equal(p.Value, value) }
 	for _, source := range slices.Backward(m.load(ctx)) { // Argo CD applies the last of two copies.
-		id, hasObject := source.IDOf(f.Object)
-		if !hasObject {
-			continue
-		}
-		manifests := source.Manifests(id, field)
-		written := group.Where(manifests, hasValue)
-		slices.Reverse(written)
-		if source.Kustomization != "" && len(field) > 0 && m.traced < maxTraced {
-			m.traced++
-			written = append(source.Trace(ctx, id, field).Places, written...)
-		}
-		if places := slices.Concat(written, manifests); len(places) > 0 {
-			f.File, f.Line, f.Column = places[0].File, places[0].Line, places[0].Column
-			f.IsWritten = len(written) > 0
+		if at, isFound := source.Locate(ctx, f.Object, f.Field); isFound {
+			f.File, f.Line, f.Column = at.File, at.Line, at.Column
+			f.IsWritten = at.SetsField
 			return f
 		}
 	}

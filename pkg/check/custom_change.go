@@ -2,7 +2,6 @@ package check
 
 import (
 	"context"
-	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/facts"
@@ -34,11 +33,6 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 		}
 		return c.findings(check), gate.Counts{}
 	}
-	isOld := func(p blame.Problem) bool { return !p.New }
-	problems := slices.DeleteFunc(slices.Clone(result.Problems), isOld)
-	for i := range problems {
-		problems[i].Custom = true // The edit is the cause, also if it only uncovers a problem of the chart.
-	}
-	check.objects(source, result, problems)
+	check.objects(source, result, result.CausedByEdit())
 	return c.findings(check), result.Counts
 }

@@ -23,7 +23,7 @@ type App struct {
 	Custom *values.Document
 	// Application says how the objects are sent, and names their project. It may be nil.
 	Application *argocd.Application
-	// Output is the app's pinned output, if the caller has rendered it already. It may be nil.
+	// Output is the app's pinned output, if the caller has rendered it already. It may be nil, unless the app has no chart.
 	Output *random.Side
 }
 

@@ -48,12 +48,20 @@ type Problem struct {
 	// Key is the deepest path in the custom values that is known to cause the problem. It may lead into a list. It is nil
 	// if Custom is false, or if no single key is at fault.
 	Key values.Path
+	// InManifest is where an app without a chart has the field. Only the caller can set it.
+	InManifest Position
 	// New is false if the earlier state has the problem too, or may have it. Without an earlier state, it is true.
 	New bool
 
 	// written is the ID as the manifest has it, without the namespace that a sync fills in.
 	written        manifest.ID
 	isUnknownField bool
+}
+
+// Position is a line of a file. The zero value is an unknown position.
+type Position struct {
+	File         string
+	Line, Column int
 }
 
 // traces returns what another render has of each problem.
@@ -143,4 +151,14 @@ func rulesIn(state assess.State) []manifest.Text {
 // Refusals returns the new problems that fail a sync, whether or not the custom values cause them.
 func (r Result) Refusals() []Problem {
 	return slices.DeleteFunc(slices.Clone(r.Problems), func(p Problem) bool { return !p.Refuses() || !p.New })
+}
+
+// CausedByEdit returns the new problems, for a change that is an edit by the user. Each counts as Custom, also if the edit
+// only uncovers a problem of the chart.
+func (r Result) CausedByEdit() []Problem {
+	problems := group.Where(r.Problems, func(p Problem) bool { return p.New })
+	for i := range problems {
+		problems[i].Custom = true
+	}
+	return problems
 }

@@ -118,12 +118,13 @@ func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 		advice = "check the live object before you push"
 	case p.Type == dryrun.Immutable:
 		advice = "keep the old value, or " + dryrun.Recreate(Objects(group)...)
-	case p.Key == nil:
+	case p.Key == nil && p.InManifest.File == "":
 		advice = "correct the custom values: the object is accepted without them"
 	}
 	if f.Next == "" {
 		f.Next = advice
 	}
+	f.File, f.Line, f.Column = p.InManifest.File, p.InManifest.Line, p.InManifest.Column
 	if p.Custom && r.App.Custom != nil {
 		f.File = r.App.Custom.Name
 		if p.Key != nil {

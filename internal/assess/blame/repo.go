@@ -221,7 +221,7 @@ func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
 // render renders an app. If the chart has CRDs, Find may need the same output, so the output is cached and shared between
 // apps with the same input. r may be nil.
 func (r *Repo) render(ctx context.Context, a App) (rendered, error) {
-	if r == nil || len(r.definitionFiles(a.Chart)) == 0 {
+	if r == nil || a.Chart == nil || len(r.definitionFiles(a.Chart)) == 0 {
 		return render(ctx, a)
 	}
 	r.mutex.Lock()

@@ -62,10 +62,14 @@ func changeOf(before *rendered, after rendered) assess.Change {
 }
 
 func (r rendered) state() assess.State {
-	state := assess.State{App: r.Application, Namespace: r.Namespace, Texts: r.side.Texts, Releases: []helmtemplate.Input{r.Input}}
+	state := assess.State{App: r.Application, Namespace: r.Namespace, Texts: r.side.Texts}
 	if r.Application != nil { // helm.namespace only changes what the templates see.
 		state.Namespace = r.Application.DestinationNamespace()
 	}
+	if r.Chart == nil {
+		return state
+	}
+	state.Releases = []helmtemplate.Input{r.Input}
 	state.Reseeded = func(ctx context.Context) ([]manifest.Text, error) {
 		return random.Reseeded(ctx, r.side.Render, r.side.Output)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -157,7 +158,7 @@ func (g *goal) restoringSteps(o option, renderWithOption *output) (steps []step)
 	controlledByKey := g.Path[:p.depth]
 	rendered := renderWithOption.object(g.object)
 	for _, c := range changesBetween(rendered, g.objectAfter) {
-		isMissingInRender := merge.IsAbsent(c.Before)
+		isMissingInRender := merge.IsAbsent(c.Before) && !tree.IsEmpty(c.After) // An empty map equals a missing one.
 		if isMissingInRender && isBelow(c.Path, controlledByKey) && g.hadOriginally(c) {
 			steps = append(steps, step{probe: p, change: c})
 		}

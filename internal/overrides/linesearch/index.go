@@ -1,13 +1,18 @@
 package linesearch
 
 import (
+	"context"
+	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Index is for questions about many objects of one app. It parses the documents of each kind once.
@@ -16,11 +21,45 @@ type Index struct {
 
 	written  concurrent.Cache[string, []place]
 	rendered concurrent.Cache[string, []manifest.Object]
+	// traced counts the fields for which Locate has rendered the app.
+	traced atomic.Int32
 }
 
-// Manifests returns the place of a field in each manifest and patch of an object, the declaring one first. Where the field is
+// maxTraced limits the fields of an app whose lines Locate proves by a render. The others stand at a manifest of their object.
+const maxTraced = 10
+
+// Location is the line to which a finding about a field points.
+type Location struct {
+	Place
+	// SetsField is false if the line only belongs to a manifest of the object.
+	SetsField bool
+}
+
+// Locate returns the line that sets a field of a rendered object, as kubectl apl why does. For a missing field, it takes the
+// manifest of the object. It reports false if the files have neither.
+func (x *Index) Locate(ctx context.Context, object map[string]any, at values.Path) (Location, bool) {
+	id, hasObject := x.idOf(object)
+	if !hasObject {
+		return Location{}, false
+	}
+	field := itempath.ByIdentity(object, itempath.Of(at)) // A patch lists only the items that it changes.
+	value, isSet := values.Lookup(object, at)
+	manifests := x.manifests(id, field)
+	written := group.Where(manifests, func(p Place) bool { return isSet && values.Equal(p.Value, value) })
+	slices.Reverse(written)
+	if x.Kustomization != "" && len(field) > 0 && x.traced.Add(1) <= maxTraced {
+		written = append(x.Trace(ctx, id, field).Places, written...)
+	}
+	places := slices.Concat(written, manifests)
+	if len(places) == 0 {
+		return Location{}, false
+	}
+	return Location{Place: places[0], SetsField: len(written) > 0}, true
+}
+
+// manifests returns the place of a field in each manifest and patch of an object, the declaring one first. Where the field is
 // missing, that is the place of the nearest map or list. It renders nothing.
-func (x *Index) Manifests(id manifest.ID, field merge.Path) (places []Place) {
+func (x *Index) manifests(id manifest.ID, field merge.Path) (places []Place) {
 	ofKind := x.written.Get(id.Kind, func() []place { return state{App: &x.App}.manifestsWith(id.Kind) })
 	manifests := manifestsAmong(ofKind, id)
 	for _, m := range group.Where(manifests, func(m place) bool { return m.isBeside(manifests[0]) }) {
@@ -33,8 +72,8 @@ func (x *Index) Manifests(id manifest.ID, field merge.Path) (places []Place) {
 	return places
 }
 
-// IDOf returns the ID of a rendered object, and reports whether the app has it.
-func (x *Index) IDOf(object map[string]any) (manifest.ID, bool) {
+// idOf returns the ID of a rendered object, and reports whether the app has it.
+func (x *Index) idOf(object map[string]any) (manifest.ID, bool) {
 	metadata := func(o map[string]any, name string) string { return kube.NestedString(o, "metadata", name) }
 	kind, name := kube.NestedString(object, "kind"), metadata(object, "name")
 	candidates := x.rendered.Get(kind, func() []manifest.Object {

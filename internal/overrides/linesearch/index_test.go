@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -21,10 +21,10 @@ func TestIndexGrowsWithTheApp(t *testing.T) {
 		return testing.AllocsPerRun(1, func() {
 			index := linesearch.Index{App: app}
 			for i := range count {
-				id, _ := index.IDOf(map[string]any{"kind": "Service", "metadata": map[string]any{"name": fmt.Sprint("s", i)}})
-				places := index.Manifests(id, merge.Path{{Key: "spec"}})
-				if len(places) != 1 || places[0].File != id.Name+".yaml" || places[0].Line != 4 {
-					t.Fatalf("s%d is at %v", i, places)
+				name := fmt.Sprint("s", i)
+				at, _ := index.Locate(t.Context(), map[string]any{"kind": "Service", "metadata": map[string]any{"name": name}}, tree.Path("spec"))
+				if at.File != name+".yaml" || at.Line != 4 {
+					t.Fatalf("%s is at %v", name, at)
 				}
 			}
 		})

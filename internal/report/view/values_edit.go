@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
@@ -116,6 +117,7 @@ func allFindings(edits *overrides.Edits, effect *result.Report) (all []finding.F
 			all = append(all, f)
 		}
 	}
+	hasRule[dryrun.RuleDropped] = hasRule[blame.RuleDropped] // The preview has its own id for the same problem.
 	for _, a := range effect.Apps {
 		for _, f := range a.Findings {
 			if f.Severity == finding.Error || !hasRule[f.Rule] {

@@ -660,11 +660,11 @@ rules:
 
 - id: values-dropped
   severity: warning
-  meaning: a custom value renders an unknown field
+  meaning: an object gets an unknown field
   cause: >-
-    The chart copies the value into an object whose kind has no such field. The API server drops the field, so the value
-    has no effect. With server-side apply or a server-side diff, as in the platform's apps, the sync fails instead. The
-    finding is then an error.
+    A custom value, or the edit of a manifest, gives an object a field that its kind lacks. The API server drops the
+    field, so it has no effect. With server-side apply or a server-side diff, as in the platform's apps, the sync fails
+    instead. The finding is then an error.
   fix: >-
     Check the field's spelling and indentation; `kubectl explain` lists the fields. The known fields are those of
     Kubernetes 1.37 and of the repo's CRDs. If your cluster has newer ones, lower the rule's severity in `.apl.yaml`.
