@@ -74,38 +74,38 @@ func (c imageChange) inEntry(entry any) map[string]any {
 	return fields
 }
 
-// imageWays returns the entries of images that set a changed part, then the scalars that have those parts, then the other entries
+// imageCandidates returns the entries of images that set a changed part, then the scalars that have those parts, then the other entries
 // for the image, and last a new entry.
-func (s state) imageWays(o manifest.Object, c merge.Change, image imageChange) []way {
-	var setting, others []way
+func (s state) imageCandidates(o manifest.Object, c merge.Change, image imageChange) []candidate {
+	var setting, others []candidate
 	for _, d := range s.documents("images") {
 		for i, entry := range kube.Nested[[]any](d.Values, "images") {
 			if cmp.Or(kube.NestedString(entry, "newName"), kube.NestedString(entry, "name")) != image.before.Name {
 				continue
 			}
-			w := d.entryWay(tree.Path("images").Index(i), image.inEntry(entry))
+			option := d.entryCandidate(tree.Path("images").Index(i), image.inEntry(entry))
 			switch {
-			case w.places == nil:
-			case merge.IsAbsent(w.places[0].value()):
-				others = append(others, w)
+			case option.places == nil:
+			case merge.IsAbsent(option.places[0].value()):
+				others = append(others, option)
 			default:
-				setting = append(setting, w)
+				setting = append(setting, option)
 			}
-			if w.places != nil && d.file == s.Kustomization {
-				others = append(others, way{places: w.places, isOverride: true})
+			if option.places != nil && d.file == s.Kustomization {
+				others = append(others, candidate{places: option.places, isOverride: true})
 			}
 		}
 	}
-	scalars := byRank(scalarWays(o, c, s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest)), image.inText))
-	ways := slices.Concat(setting, scalars)
-	for i := range ways {
-		ways[i].renames = image.renames()
+	scalars := byRank(scalarCandidates(o, c, s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest)), image.inText))
+	candidates := slices.Concat(setting, scalars)
+	for i := range candidates {
+		candidates[i].renames = image.renames()
 	}
-	return slices.Concat(ways, others, s.newEntry("images", image.before.Name, image.inEntry(nil)))
+	return slices.Concat(candidates, others, s.newEntry("images", image.before.Name, image.inEntry(nil)))
 }
 
-// entryWay returns the way that gives an entry some fields. It begins with those that the entry has.
-func (d *document) entryWay(entry values.Path, fields map[string]any) way {
+// entryCandidate returns the candidate that gives an entry some fields. It begins with those that the entry has.
+func (d *document) entryCandidate(entry values.Path, fields map[string]any) candidate {
 	var present, added []place
 	for _, name := range []string{"newName", "newTag", "digest", "count"} {
 		switch p := d.set(entry.Key(name), fields[name]); {
@@ -116,5 +116,5 @@ func (d *document) entryWay(entry values.Path, fields map[string]any) way {
 			present = append(present, p)
 		}
 	}
-	return way{places: slices.Concat(present, added)}
+	return candidate{places: slices.Concat(present, added)}
 }

@@ -28,7 +28,7 @@ const MaxFields = 300
 // Texts holds the content of files by their names.
 type Texts = map[string][]byte
 
-// App is the files of an app, with the way to render them.
+// App is the files of an app, with a function to render them.
 type App struct {
 	// Files holds those that can set a field. Objects is what they render to.
 	Files   Texts
@@ -92,11 +92,11 @@ type state struct {
 	objects []manifest.Text
 }
 
-// way is one edit that may change a field.
-type way struct {
+// candidate is one edit that may change a field.
+type candidate struct {
 	// places holds the values that it writes. The first is the one that a report names.
 	places []place
-	// isOverride is true if the way adds to a kustomization what another file has, and renames if it changes an image's name.
+	// isOverride is true if the candidate adds to a kustomization what another file has, and renames if it changes an image's name.
 	isOverride, renames bool
 	rank                int
 }
@@ -145,23 +145,23 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 	}
 	object := s.object(want.ID)
 	miss := &Miss{Object: want.ID, Field: c.Path}
-	ways := s.waysFor(object, c, want.After)
+	candidates := s.candidatesFor(object, c, want.After)
 	// Another overlay may name the image of a joint base in its own images, so an override is safer for a new name.
-	isLastResort := func(w way) bool { return w.renames && s.Access(w.places[0].file) == Joint }
+	isLastResort := func(option candidate) bool { return option.renames && s.Access(option.places[0].file) == Joint }
 	var lastResort *state
-	for i, w := range ways {
+	for i, option := range candidates {
 		isFound := miss.Blocked != nil || lastResort != nil
 		mayOverride := lastResort != nil || (isFound && s.Access(miss.Blocked.File) == Shared)
 		switch {
-		case w.isOverride && !mayOverride, ctx.Err() != nil:
+		case option.isOverride && !mayOverride, ctx.Err() != nil:
 			continue
-		case !w.isOverride && i >= MaxRenders:
+		case !option.isOverride && i >= MaxRenders:
 			miss.Err = ErrStopped
 			continue
-		case !w.isOverride && isFound && merge.IsScalar(c.Before): // Only one place sets it.
+		case !option.isOverride && isFound && merge.IsScalar(c.Before): // Only one place sets it.
 			continue
 		}
-		next, err := s.try(ctx, w)
+		next, err := s.try(ctx, option)
 		if i == 0 {
 			miss.Err = err
 		}
@@ -172,10 +172,10 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 			miss.Err = err
 			continue
 		}
-		switch blocked := slices.IndexFunc(w.places, func(p place) bool { return s.Access(p.file) >= Shared }); {
+		switch blocked := slices.IndexFunc(option.places, func(p place) bool { return s.Access(p.file) >= Shared }); {
 		case blocked >= 0:
-			miss.Blocked = cmp.Or(miss.Blocked, new(w.places[blocked].describe()))
-		case isLastResort(w):
+			miss.Blocked = cmp.Or(miss.Blocked, new(option.places[blocked].describe()))
+		case isLastResort(option):
 			lastResort = &next
 		default:
 			return next, nil
@@ -187,11 +187,11 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (
 	return s, miss
 }
 
-// try makes the edits of a way, and renders the result.
-func (s state) try(ctx context.Context, w way) (next state, err error) {
+// try makes the edits of a candidate, and renders the result.
+func (s state) try(ctx context.Context, option candidate) (next state, err error) {
 	next = state{App: s.App, edited: Texts{}}
 	maps.Copy(next.edited, s.edited)
-	for _, p := range w.places {
+	for _, p := range option.places {
 		next.edited[p.file], err = p.write(next.text(p.file))
 		if err != nil {
 			return s, err

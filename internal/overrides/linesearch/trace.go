@@ -31,16 +31,16 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field merge.Path) Origin
 		return slices.ContainsFunc(origin.Places, func(other Place) bool { return other.File == p.File && other.Line == p.Line })
 	}
 	for _, p := range probesFor(field, merge.At(o.Tree, field)) {
-		ways := group.Where(s.waysFor(o, p.Change, nil), func(w way) bool { return merge.IsScalar(w.places[0].value()) })
-		found := slices.IndexFunc(ways[:min(len(ways), MaxRenders)], func(w way) bool {
-			next, err := s.try(ctx, w)
+		candidates := group.Where(s.candidatesFor(o, p.Change, nil), func(option candidate) bool { return merge.IsScalar(option.places[0].value()) })
+		found := slices.IndexFunc(candidates[:min(len(candidates), MaxRenders)], func(option candidate) bool {
+			next, err := s.try(ctx, option)
 			return err == nil && strings.HasPrefix(fmt.Sprint(merge.At(next.object(id).Tree, field)), p.sign)
 		})
 		switch {
 		case found < 0:
-			origin.IsComplete = origin.IsComplete && len(ways) <= MaxRenders
-		case !isListed(ways[found].places[0].describe()):
-			origin.Places = append(origin.Places, ways[found].places[0].describe())
+			origin.IsComplete = origin.IsComplete && len(candidates) <= MaxRenders
+		case !isListed(candidates[found].places[0].describe()):
+			origin.Places = append(origin.Places, candidates[found].places[0].describe())
 		}
 	}
 	manifests := s.manifestsOf(id)

@@ -16,9 +16,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// waysFor returns the edits that may make a change of an object, the likeliest first, and the overrides last.
+// candidatesFor returns the edits that may make a change of an object, the likeliest first, and the overrides last.
 // The wanted object gives a new item its place.
-func (s state) waysFor(o manifest.Object, c merge.Change, wanted map[string]any) []way {
+func (s state) candidatesFor(o manifest.Object, c merge.Change, wanted map[string]any) []candidate {
 	if !merge.IsScalar(c.Before) || !merge.IsScalar(c.After) {
 		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c), s.replicaOverrides(o, c))
 	}
@@ -26,37 +26,37 @@ func (s state) waysFor(o manifest.Object, c merge.Change, wanted map[string]any)
 		c.Before = present
 	}
 	if change, isImage := imageChangeOf(c); isImage {
-		return s.imageWays(o, c, change)
+		return s.imageCandidates(o, c, change)
 	}
 	return append(s.byValue(o, c), s.replicaOverrides(o, c)...)
 }
 
-func (s state) byValue(o manifest.Object, c merge.Change) []way {
+func (s state) byValue(o manifest.Object, c merge.Change) []candidate {
 	old := fmt.Sprint(c.Before)
-	return byRank(scalarWays(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old }))
+	return byRank(scalarCandidates(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old }))
 }
 
-// removalsInKustomizations returns the ways to remove a scalar that no manifest has, such as a literal or a common annotation.
-func (s state) removalsInKustomizations(o manifest.Object, c merge.Change) []way {
+// removalsInKustomizations returns the candidates that remove a scalar that no manifest has, such as a literal or a common annotation.
+func (s state) removalsInKustomizations(o manifest.Object, c merge.Change) []candidate {
 	if !merge.IsScalar(c.Before) || !merge.IsAbsent(c.After) {
 		return nil
 	}
-	return group.Where(s.byValue(o, c), func(w way) bool {
-		return slices.Contains([]string{linesKey, "configMapGenerator", "commonAnnotations"}, w.places[0].at[0].Key)
+	return group.Where(s.byValue(o, c), func(option candidate) bool {
+		return slices.Contains([]string{linesKey, "configMapGenerator", "commonAnnotations"}, option.places[0].at[0].Key)
 	})
 }
 
 // plainPart returns the start of a value that no quotes or line breaks can alter.
 func plainPart(value string) string { return value[:strings.IndexAny(value+" ", " \t\n\"'\\")] }
 
-func byRank(ways []way) []way {
-	slices.SortStableFunc(ways, func(a, b way) int { return b.rank - a.rank })
-	return ways
+func byRank(candidates []candidate) []candidate {
+	slices.SortStableFunc(candidates, func(a, b candidate) int { return b.rank - a.rank })
+	return candidates
 }
 
-// scalarWays returns a way for each scalar that a function gives a new value. It also offers the function what follows NAME=, as
+// scalarCandidates returns a candidate for each scalar that a function gives a new value. It also offers the function what follows NAME=, as
 // in a literal of a generator.
-func scalarWays(o manifest.Object, c merge.Change, documents []*document, replace func(text string) (any, bool)) (ways []way) {
+func scalarCandidates(o manifest.Object, c merge.Change, documents []*document, replace func(text string) (any, bool)) (candidates []candidate) {
 	const shortestDistinct = 6 // A shorter value, such as 1 or true, is a candidate only if its path is similar.
 	for _, d := range documents {
 		for _, leaf := range itempath.Leaves(d.Values, nil) {
@@ -74,11 +74,11 @@ func scalarWays(o manifest.Object, c merge.Change, documents []*document, replac
 			}
 			if shared := sharedSteps(d, leaf, c.Path); shared > 0 || len(text) >= shortestDistinct {
 				edited := d.set(leaf.At, typedLike(leaf.Value, value))
-				ways = append(ways, way{places: []place{edited}, rank: 2*shared + d.likeness(o.ID)})
+				candidates = append(candidates, candidate{places: []place{edited}, rank: 2*shared + d.likeness(o.ID)})
 			}
 		}
 	}
-	return ways
+	return candidates
 }
 
 // replaceInEntry gives the entry NAME=TEXT a new value, within the quotes that Kustomize takes off a literal.
@@ -185,10 +185,10 @@ func (p place) below(field merge.Path) (place, bool) {
 	return p, err == nil
 }
 
-// inManifests returns the ways to add, remove or replace a field in the manifests of its object. A patch counts only if it has
+// inManifests returns the candidates that add, remove or replace a field in the manifests of its object. A patch counts only if it has
 // the field's container already.
-func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]any) (ways []way) {
-	var fromAll way
+func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]any) (candidates []candidate) {
+	var fromAll candidate
 	manifests := s.manifestsOf(o.ID)
 	for _, m := range manifests {
 		edit, fits := customedit.EditFor(m.object(), o.Tree, c)
@@ -205,19 +205,19 @@ func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]
 		}
 		p.edit = edit
 		p.edit.Path = itempath.Of(p.at)
-		ways = append(ways, way{places: []place{p}})
+		candidates = append(candidates, candidate{places: []place{p}})
 		if m.isBeside(manifests[0]) {
 			fromAll.places = append(fromAll.places, p)
 		}
 	}
 	if merge.IsAbsent(c.After) && len(fromAll.places) > 1 { // The value of the base comes back when that of a patch goes.
-		ways = append(ways, fromAll)
+		candidates = append(candidates, fromAll)
 	}
-	return ways
+	return candidates
 }
 
-// replicaOverrides returns the way to set the replicas of a workload by an entry of the kustomization.
-func (s state) replicaOverrides(o manifest.Object, c merge.Change) []way {
+// replicaOverrides returns the candidate that sets the replicas of a workload by an entry of the kustomization.
+func (s state) replicaOverrides(o manifest.Object, c merge.Change) []candidate {
 	if itempath.String(c.Path) != "spec.replicas" || !merge.IsScalar(c.After) {
 		return nil
 	}
@@ -228,14 +228,14 @@ func (s state) replicaOverrides(o manifest.Object, c merge.Change) []way {
 	return s.newEntry("replicas", name, map[string]any{"count": c.After})
 }
 
-// newEntry returns the way that adds an entry to a list of the app's kustomization, if it has one.
-func (s state) newEntry(list, name string, fields map[string]any) []way {
+// newEntry returns the candidate that adds an entry to a list of the app's kustomization, if it has one.
+func (s state) newEntry(list, name string, fields map[string]any) []candidate {
 	for _, d := range documentsIn(document{file: s.Kustomization}, string(s.text(s.Kustomization)), []string{":"}) {
 		if d.holder == nil && len(d.Values) > 0 {
 			entries := slices.Clip(kube.Nested[[]any](d.Values, list))
 			named := d.set(tree.Path(list), append(entries, map[string]any{"name": name})) // People write the name first.
-			rest := d.entryWay(tree.Path(list).Index(len(entries)), fields)
-			return []way{{places: append([]place{named}, rest.places...), isOverride: true}}
+			rest := d.entryCandidate(tree.Path(list).Index(len(entries)), fields)
+			return []candidate{{places: append([]place{named}, rest.places...), isOverride: true}}
 		}
 	}
 	return nil
