@@ -39,7 +39,7 @@ func partlyKnown() map[string]string {
 func TestSetInAppsThatAreNotKnown(t *testing.T) {
 	type files = map[string]string
 	const image, memory = "set image deployment/web main=shop:v3", "set resources deployment/web --limits=memory=3Gi"
-	job := strings.ReplaceAll(plainWeb, "web", "job")
+	job, ofBase := strings.ReplaceAll(plainWeb, "web", "job"), teamApplication("test", folderSource("base"))
 	const settings = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata:\n  MODE: slow\n"
 	inheriting := plainWeb + "        envFrom: [configMapRef: {name: settings}]\n"
 	withSettings := func(other string) files {
@@ -62,11 +62,13 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"a file":                {files{"prod/kustomization.yaml": "resources: [../base]\nimages: [{name: shop, newTag: v1}]\n"}, image + " --file prod/kustomization.yaml", 0, "applies prod", "prod/kustomization.yaml"},
 		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "applies the folder jobs", "jobs/job.yaml"},
 		"an app of the set":     {nil, image + " --app web-oslo", 2, `git does not show an app "web-oslo", but the ApplicationSet fleet may generate it`, ""},
-		"a shared base":         {nil, memory + " --app test", 1, "ApplicationSet fleet reads that file", ""},
+		"a shared base":         {nil, memory + " --app test", 0, "^OK: this changes 1 object of test", "test/kustomization.yaml"},
+		"without an overlay":    {files{"apps/test.yaml": ofBase}, memory + " --app test", 1, "ApplicationSet fleet reads that file", ""},
 		"with its file":         {nil, memory + " --app test --file base/web.yaml", 0, `3 apps \(fleet, prod, test\)`, "base/web.yaml"},
 		"with all its apps":     {nil, memory + " --app test --app fleet --app prod", 0, "3 apps", "base/web.yaml"},
 		"the way out": {
-			files{"apps/edge.yaml": "", "edge/kustomization.yaml": "resources: []"}, memory + " --app test", 1,
+			files{"apps/test.yaml": ofBase, "test/kustomization.yaml": "resources: []", "apps/edge.yaml": "", "edge/kustomization.yaml": "resources: []"},
+			memory + " --app test", 1,
 			"prod, test read that file.*if nothing deploys prod, add it to preview.ignore", "",
 		},
 		"which works": {files{"apps/edge.yaml": "", ".apl.yaml": "preview: {ignore: [/prod/, /edge/]}"}, memory + " --app test", 0, "^OK", "base/web.yaml"},

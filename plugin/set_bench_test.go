@@ -1,6 +1,7 @@
 package plugin_test
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
@@ -54,4 +56,37 @@ func peakOf(b *testing.B, args []string) int64 {
 		b.Fatalf("%v\n%s", err, out)
 	}
 	return peak()
+}
+
+// BenchmarkSetOfManyWorkloads compares the CPU time of set registry --all for 100 workloads with that for 10, in a folder of
+// manifests and in an overlay whose base is shared.
+//
+//bench:bound
+func BenchmarkSetOfManyWorkloads(b *testing.B) {
+	for _, folder := range []string{"plain", "prod"} {
+		b.Run(folder, func(b *testing.B) {
+			timer := func(workloads int) func() time.Duration {
+				all := ""
+				for i := range workloads {
+					all += "---\n" + strings.NewReplacer("web", fmt.Sprint("web", i), "shop:", fmt.Sprintf("old.test/shop%d:", i)).Replace(plainWeb)
+				}
+				files := overlayFiles("prod", "test")
+				delete(files, "apps/test.yaml")
+				files["apps/prod.yaml"] = teamApplication("prod", folderSource(folder))
+				files["base/web.yaml"] = all
+				files["plain/web.yaml"] = all
+				repo := gittest.New(b)
+				repo.Git(b, "remote", "add", "origin", teamRepoURL)
+				repo.Commit(b, files)
+				return func() time.Duration {
+					out, took := cpuOf(b, "../bin/kubectl-apl", "set", "registry", "--all", "old.test=new.test", "--repo", repo.Dir)
+					if !strings.HasPrefix(string(out), fmt.Sprintf("OK: this changes %d objects of prod,", workloads)) {
+						b.Fatalf("want all workloads to change:\n%s", out)
+					}
+					return took
+				}
+			}
+			speed.HoldToRatio(b, 13, "x-10-workloads", timer(100), timer(10))
+		})
+	}
 }

@@ -17,6 +17,8 @@ type environment struct {
 	// folder of applications builds.
 	overlay, applications string
 	valueFiles            []string
+	// sharesOverlay is true if the app is one cluster of a set, whose unknown clusters build the same overlay.
+	sharesOverlay bool
 }
 
 // hiddenLayout is a generated repository.
@@ -29,8 +31,9 @@ type hiddenLayout struct {
 }
 
 const (
+	layoutKinds = 3
 	webChart    = "charts/web"
-	webDefaults = "image: shop:v2\nreplicas: 2\nlevel: '2'\nresources:\n  limits:\n    memory: 2Gi\nhost: web\n"
+	webDefaults = "image: shop:v2\nreplicas: 2\nlevel: '2'\nresources:\n  limits:\n    memory: 2Gi\nhost: web\nnodeSelector: {}\ntolerations: []\npodAnnotations: {}\n"
 )
 
 func newHiddenLayout(seed int) *hiddenLayout {
@@ -38,7 +41,7 @@ func newHiddenLayout(seed int) *hiddenLayout {
 	l.files["argo/other.yaml"] = teamApplication("other", folderSource("other"))
 	l.files["other/settings.yaml"] = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"
 	names := []string{"staging", "prod", "dev", "edge"}[:2+l.IntN(3)]
-	[]func([]string){l.addOverlays, l.addValueFiles, l.addPatchedApplications}[seed%3](names)
+	[]func([]string){l.addOverlays, l.addValueFiles, l.addPatchedApplications}[seed%layoutKinds](names)
 	for i, e := range l.environments {
 		if l.hasSetByName && e.app == e.overlay { // The set can be for that folder too, which then has its name.
 			l.environments[i].app = ""
@@ -76,6 +79,8 @@ func (l *hiddenLayout) addChart() {
 	l.files[webChart+"/templates/web.yaml"] = strings.NewReplacer(
 		"replicas: 2", "replicas: {{ .Values.replicas }}", "shop:v2", "{{ .Values.image }}", `"2"`, "{{ quote .Values.level }}",
 		"resources:\n          limits:\n            memory: 2Gi", "resources: {{ toJson .Values.resources }}\n        args: [{{ .Values.host }}]",
+		"    spec:\n", "    spec:\n      nodeSelector: {{ toJson .Values.nodeSelector }}\n      tolerations: {{ toJson .Values.tolerations }}\n",
+		"metadata: {labels: {app: web}}", "metadata:\n      labels: {app: web}\n      annotations: {{ toJson .Values.podAnnotations }}",
 	).Replace(plainWeb)
 }
 
@@ -164,6 +169,7 @@ stringData: {name: %[1]s, server: "https://%[1]s.example.test"}
 		if isShown {
 			l.files["clusters/"+e.name+".yaml"] = fmt.Sprintf(secret, e.name)
 			e.app = "web-" + e.name
+			e.sharesOverlay = e.overlay != "" && part != "{{name}}"
 		}
 	case isShown:
 		l.files["argo/"+e.name+".yaml"] = teamApplication(e.name, source(e.name))

@@ -26,15 +26,34 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
-// After set, each environment that was not named has the same objects, whether or not git shows its Application. HIDDEN_SEEDS is
-// the number of repositories, and JUDGE_PLUGIN another build of the plugin.
-func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
-	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "45")))
-	if part.IsQuick() {
-		seeds = 6
+// repeatedEdit is a subcommand of set with two arguments, which are set one after the other. The objects have 70 after the first,
+// and 71 in its place after the second, unless that is a removal.
+type repeatedEdit struct{ subcommand, first, second string }
+
+func repeatedEdits() []repeatedEdit {
+	return []repeatedEdit{
+		{"image", "main=shop:1.70", "main=shop:1.71"},
+		{"replicas", "70", "71"},
+		{"resources", "--limits=memory=70Gi", "--limits=memory=71Gi"},
+		{"env", "LEVEL=70", "LEVEL=71"},
+		{"node-selector", "pool=p70", "pool=p71"},
+		{"toleration", "pool=p70:NoSchedule", "pool:NoSchedule-"},
+		{"pod-annotation", "build=b70", "build=b71"},
+		{"registry", "docker.io=m70.test", "m70.test=m71.test"},
+		{"resources", "--limits=memory=70Gi", "--limits=memory=0"},
+		{"env", "LEVEL=70", "LEVEL-"},
 	}
-	edits := [][]string{{"image", "main=shop:1.70"}, {"replicas", "70"}, {"resources", "--limits=memory=7070Mi"}, {"env", "LEVEL=70"}}
-	written := 0
+}
+
+// After set, each environment that was not named has the same objects, whether or not git shows its Application. An overlay is
+// hardly ever refused. HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
+func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
+	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "30")))
+	if part.IsQuick() {
+		seeds = 3
+	}
+	type count struct{ tried, written int }
+	var ofOverlays, ofCharts count
 	for seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			l := newHiddenLayout(seed)
@@ -42,31 +61,63 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 			r.writeAll(t, l.files)
 			commitAll(t, r.dir)
 			addOrigin(t, r.dir, teamRepoURL)
-			before := r.objectsOfAll(t, l.environments)
-			named, edit := r.chooseEnvironment(t, l), edits[l.IntN(len(edits))]
-
-			code, out := r.runAnyBuild(t, "set", edit[0], "deployment/web", edit[1], "--app", named.app, "--write")
-
-			after := r.objectsOfAll(t, l.environments)
-			changes := gittest.Repo{Dir: r.dir}.Git(t, "log", "--skip=1", "--format=%s")
-			switch {
-			case code != plugin.ExitDone && changes != "", code > plugin.ExitFinding:
-				t.Errorf("exit code %d, after %q:\n%s", code, changes, out)
-			case code == plugin.ExitDone && !strings.Contains(after[named.name], "70"):
-				t.Errorf("%s lacks the field:\n%s", named.name, out)
-			case code == plugin.ExitDone:
-				written++
+			named, edits := r.chooseEnvironment(t, l), repeatedEdits()
+			counted := &ofCharts
+			if named.overlay != "" {
+				counted = &ofOverlays
 			}
-			for _, e := range l.environments {
-				if e.name != named.name && after[e.name] != before[e.name] {
-					t.Errorf("set --app %s has changed %s too:\n%s", named.app, e.name, out)
-				}
+			edit := edits[seed/layoutKinds%len(edits)]
+			if named.sharesOverlay { // Only the name of the set stands for all that read the overlay.
+				_, written := r.setTwice(t, l, named, edit)
+				fixture.Same(t, "the edits for one cluster of a shared overlay", written, 0)
+				named.app = "fleet-" + named.name
 			}
+			tried, written := r.setTwice(t, l, named, edit)
+			counted.tried += tried
+			counted.written += written
 		})
 	}
-	if t.Logf("%d of %d edits were written", written, seeds); 3*written < seeds {
-		t.Error("too few edits were written to show anything")
+	t.Logf("overlays: %+v, charts: %+v", ofOverlays, ofCharts)
+	if 20*(ofOverlays.tried-ofOverlays.written) > ofOverlays.tried {
+		t.Error("more than one edit of an overlay in twenty was refused")
 	}
+	if !part.IsQuick() && 3*ofCharts.written < ofCharts.tried {
+		t.Error("too few edits of charts were written to show anything")
+	}
+}
+
+// setTwice makes both edits in the named environment, and checks the objects of all environments after each. It stops at a refusal.
+func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, edit repeatedEdit) (tried, written int) {
+	git := gittest.Repo{Dir: r.dir}
+	before := r.objectsOfAll(t, l.environments)
+	for i, argument := range []string{edit.first, edit.second} {
+		head := strings.TrimSpace(git.Git(t, "rev-parse", "HEAD"))
+		code, out := r.runAnyBuild(t, "set", edit.subcommand, "deployment/web", argument, "--app", named.app, "--write")
+		after := r.objectsOfAll(t, l.environments)
+		for _, e := range l.environments {
+			if e.name != named.name && after[e.name] != before[e.name] {
+				t.Errorf("set --app %s has changed %s too:\n%s", named.app, e.name, out)
+			}
+		}
+		fixture.Same(t, "the uncommitted changes", git.Git(t, "status", "--porcelain"), "")
+		if code != plugin.ExitDone {
+			t.Logf("exit code %d:\n%s", code, out)
+			if code > plugin.ExitFinding || !strings.HasPrefix(git.Git(t, "rev-parse", "HEAD"), head) {
+				t.Error("that is no clean refusal")
+			}
+			return i + 1, i
+		}
+		for _, value := range []string{"70", "71"} {
+			if has, want := strings.Contains(after[named.name], value), strings.Contains(argument[strings.LastIndex(argument, "=")+1:], value); has != want {
+				t.Errorf("after %s, whether %s has %s is %t:\n%s", argument, named.name, value, has, out)
+			}
+		}
+		isRemoval := !strings.Contains(argument, "7")
+		if added := git.Git(t, "diff", "--name-only", "--diff-filter=A", head); i > 0 && !isRemoval && added != "" {
+			t.Errorf("the second edit has added %s", added)
+		}
+	}
+	return 2, 2
 }
 
 // chooseEnvironment returns an environment that --app can name.

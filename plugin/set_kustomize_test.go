@@ -94,7 +94,7 @@ func (r *remoteRepo) build(t *testing.T, dir string) manifest.Object {
 	return fixture.Must(manifest.Objects([]manifest.Text{{Content: texts[0]}}))[0]
 }
 
-// After set, Kustomize gives the wanted field, all else is as before, and why names the changed line. Or nothing was written.
+// After set, Kustomize gives the wanted field, all else is as before, and why names the changed line.
 func TestSetInGeneratedOverlays(t *testing.T) {
 	part.LeaveToGate(t)
 	const container = "spec.template.spec.containers[name=main]."
@@ -125,11 +125,7 @@ func TestSetInGeneratedOverlays(t *testing.T) {
 			target := "deployment/" + before["prod"].ID.Name
 			code, out, errOut := runMain(t, "set", edit.command, target, edit.argument, "--app", "prod", "--repo", r.dir, "--write", "--no-commit")
 			if code != plugin.ExitDone {
-				hasPlace := len(overlays) == 1 || edit.command == "image" || edit.command == "replicas"
-				if changed := (gittest.Repo{Dir: r.dir}).Git(t, "status", "--porcelain"); changed != "" || hasPlace || !strings.Contains(out, "--file") {
-					t.Errorf("exit code %d, with the changes %q:\n%s%s", code, changed, out, errOut)
-				}
-				return
+				t.Fatalf("exit code %d:\n%s%s", code, out, errOut)
 			}
 			var changes []string
 			for _, dir := range overlays {
@@ -152,6 +148,12 @@ func TestSetInGeneratedOverlays(t *testing.T) {
 func TestSetWithoutAChart(t *testing.T) {
 	type files = map[string]string
 	const memory, image = "set resources deployment/web --limits=memory=3Gi --app prod", "set image deployment/web main=shop:v3 --app prod"
+	const taint, newPatch = "set toleration prod pool=web:NoSchedule", "prod/deployment-web-patch.yaml prod/kustomization.yaml"
+	sharedFolder := files{"apps/test.yaml": teamApplication("test", folderSource("prod"))}
+	sharedManifests := files{"plain/web.yaml": plainWeb}
+	for _, name := range []string{"prod", "test"} {
+		sharedManifests["apps/"+name+".yaml"] = teamApplication(name, folderSource("plain"))
+	}
 	prodWith := func(sources ...string) files { return files{"apps/prod.yaml": teamApplication("prod", sources...)} }
 	other := &platformRepo{dir: t.TempDir()}
 	other.writeAll(t, overlayFiles())
@@ -160,7 +162,24 @@ func TestSetWithoutAChart(t *testing.T) {
 		files                  files
 		command, want, changed string
 	}{
-		"a shared base":        {nil, memory, "^Refused.*base/web.yaml:19, but prod, test read that file.*--file base/web.yaml", ""},
+		"a shared base":    {nil, memory, "^OK: this changes 1 object of prod,", newPatch},
+		"a copied list":    {files{"base/web.yaml": plainWeb + "      tolerations: [key: a]\n"}, taint, "^OK.*has a copy of tolerations", newPatch},
+		"a shared folder":  {sharedFolder, memory, "^Refused.*prod, test read that file.*--file prod/kustomization.yaml", ""},
+		"with that file":   {sharedFolder, memory + " --file prod/kustomization.yaml", "^OK.* 2 apps", newPatch},
+		"its image":        {sharedFolder, image, `^OK: this changes 1 object.*kustomize.images.*shop:v3`, "apps/prod.yaml"},
+		"its replicas":     {sharedFolder, "set replicas prod 5", "^OK: this changes 1 object.*count: 5", "apps/prod.yaml"},
+		"shared manifests": {sharedManifests, image, "^Refused.*plain/web.yaml:13, but prod, test read that file.*--file plain/web.yaml", ""},
+		"an override file": {files{"prod/.argocd-source.yaml": "kustomize: {images: ['shop:v1']}\n"}, image, "^Refused.*Image Updater", ""},
+		"two apps of one overlay": {
+			files{"apps/twin.yaml": teamApplication("twin", folderSource("prod"))}, memory + " --app twin", "^OK.* 2 apps", newPatch,
+		},
+		"a variable before its reference": {
+			nil, "set env deployment/web A=$(B) B=1 --app prod --app test", `^Refused.*A would stand before B`, "",
+		},
+		"an unknown kind": {
+			files{"base/web.yaml": strings.NewReplacer("apps/v1", "apps.openshift.io/v1", "Deployment", "DeploymentConfig").Replace(plainWeb)},
+			"set env --all LEVEL=3", "^OK.* 2 apps", "base/web.yaml",
+		},
 		"with all its apps":    {nil, memory + " --app test", "^OK.* 2 apps", "base/web.yaml"},
 		"with its file":        {nil, memory + " --file base/web.yaml", "^OK.* 2 apps", "base/web.yaml"},
 		"an item for all apps": {nil, "set toleration --all pool=web:NoSchedule", "^OK.* 2 apps", "base/web.yaml"},
@@ -185,7 +204,10 @@ func TestSetWithoutAChart(t *testing.T) {
 			},
 			"set replicas prod 5", "^OK.*value: 5", "prod/a.yaml",
 		},
-		"a generated file": {files{"base/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, image, "^Refused.*it is generated", ""},
+		"a generated file": {files{"base/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, memory, "^OK", newPatch},
+		"without an overlay": {
+			files{"apps/prod.yaml": teamApplication("prod", folderSource("plain")), "plain/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, image, "^Refused.*it is generated", "",
+		},
 		"an encrypted file": {
 			files{"base/web.yaml": plainWeb + "sops: {mac: 'ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]', version: 3.9.0}\n"}, image, "^Refused.*it is encrypted", "",
 		},
@@ -195,7 +217,7 @@ func TestSetWithoutAChart(t *testing.T) {
 		},
 		"a remote base": {
 			files{"prod/kustomization.yaml": "resources: ['https://git.example.test/other.git//base?ref=main']\n"},
-			image + " --repo-map https://git.example.test/other.git=" + other.dir, "^Refused.*a remote base", "",
+			memory + " --repo-map https://git.example.test/other.git=" + other.dir, "^OK", newPatch,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -203,7 +225,9 @@ func TestSetWithoutAChart(t *testing.T) {
 			maps.Copy(all, tc.files)
 			r := newRemoteRepo(t, all)
 			r.expect(t, tc.command+" --write --no-commit", map[bool]int{true: plugin.ExitFinding}[tc.changed == ""], tc.want)
-			fixture.Same(t, "the changed files", strings.Join(strings.Fields(gittest.Repo{Dir: r.dir}.Git(t, "diff", "--name-only")), " "), tc.changed)
+			git := gittest.Repo{Dir: r.dir}
+			git.Git(t, "add", "--intent-to-add", ".")
+			fixture.Same(t, "the changed files", strings.Join(strings.Fields(git.Git(t, "diff", "--name-only")), " "), tc.changed)
 			if tc.changed != "" {
 				r.expect(t, tc.command, plugin.ExitDone, "changes no object")
 			}
@@ -218,4 +242,29 @@ func TestWhyAndValidateNameOneLine(t *testing.T) {
 	r := newRemoteRepo(t, files)
 	r.expect(t, "why deployment/web replicas", 0, `comes from prod/kustomization.yaml:5\..*Ada.*It hides 2 of base/web.yaml:6`)
 	r.expect(t, "validate", 1, "prod/kustomization.yaml:5:")
+}
+
+func TestWhyTakesTheNameOfAVariable(t *testing.T) {
+	files := overlayFiles("prod")
+	files["base/web.yaml"] += `        envFrom: [secretRef: {name: login}, {prefix: SITE_, configMapRef: {name: site}}]
+      - name: side
+        image: side:1
+        env:
+        - {name: log.format, value: json}
+        - {name: ZONE, valueFrom: {configMapKeyRef: {name: site, key: REGION}}}
+        - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+`
+	files["prod/kustomization.yaml"] += "configMapGenerator:\n- name: site\n  literals: [REGION=north]\n"
+	r := newRemoteRepo(t, files)
+	for field, want := range map[string]string{
+		"LEVEL":                       `comes from base/web.yaml:16\.`,
+		"log.format":                  `comes from base/web.yaml:24\.`,
+		"POD":                         `base/web.yaml:26`,
+		"ZONE":                        `prod/kustomization.yaml:5.*takes ZONE from configmap/site`,
+		"SITE_REGION":                 `prod/kustomization.yaml:5.*takes SITE_REGION from configmap/site`,
+		"env[name=SITE_REGION].value": `prod/kustomization.yaml:5`,
+	} {
+		r.expect(t, "why deployment/web "+field, plugin.ExitDone, want)
+	}
+	r.expect(t, "why deployment/web OTHER", plugin.ExitFinding, "no field OTHER.*may be a variable from envFrom")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os/exec"
 	"slices"
 	"strings"
@@ -41,6 +42,9 @@ func objectLayouts(t *testing.T) map[string]map[string]string {
 			"base/kustomization.yaml": "resources:\n- web.yaml\n", "base/web.yaml": layoutManifest,
 		},
 	}
+	shared := maps.Clone(layouts["an overlay on a base"])
+	shared["staging/kustomization.yaml"] = shared["web/kustomization.yaml"]
+	layouts["an overlay on a shared base"] = shared
 	for name, l := range valuesLayouts(t) {
 		layouts[name] = l.files()
 	}
@@ -71,6 +75,7 @@ func objectSteps() []objectStep {
 		{set: "env HOST=db LEVEL=info", field: "env[name=LEVEL].value", value: "info"},
 		{set: "env LEVEL=debug", field: "env[name=LEVEL].value", value: "debug"},
 		{set: "env --from-secret LEVEL=web/level", field: "env[name=LEVEL].valueFrom.secretKeyRef.key", value: "level"},
+		{set: "env URL=$(PORT) PORT=80", want: "exit 1"},
 		{set: "env PASSWORD=warm-kettle-19", want: "exit 1"},
 		{set: "env LEVEL-", field: "env[name=HOST].value", value: "db"},
 		{set: "env HOST-", field: "env[0]", value: gone},

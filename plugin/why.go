@@ -21,8 +21,8 @@ func newCmdWhy(streams Streams, env Env) *cobra.Command {
 		Use:   "why KIND/NAME FIELD",
 		Short: "Show the key that sets a field of an object",
 		Long: `Prints each key that reaches the field, with its file, its last commit and the
-command that changes it. FIELD is a path in the object or in its pods, or the
-last names of one. Exits 1 if the field is missing and no key is found.`,
+command that changes it. FIELD is a path in the object or in its pods, the last
+names of one, or a variable. Exits 1 if the field is missing and has no key.`,
 		Example: `  # Find the key of a field
   kubectl apl why deployment/wiki spec.replicas
 

@@ -3,6 +3,8 @@ package overrides
 import (
 	"cmp"
 	"context"
+	"errors"
+	"io/fs"
 	"maps"
 	"slices"
 
@@ -28,6 +30,8 @@ type FileEdit struct {
 	Secrets secret.Texts
 	// Shown holds old and new values of the changed fields that are plain settings or images.
 	Shown []string
+	// Notes holds sentences for the report.
+	Notes []string
 }
 
 // hasOnlyFiles reports whether Kustomize, Jsonnet, a plugin or plain manifests yield the app's objects.
@@ -39,7 +43,8 @@ func placeInFiles(edit FileEdit, all batch) placer {
 		files := appFiles{inputs: a.Argo.Inputs()}
 		for _, path := range slices.Sorted(maps.Keys(edit.Texts)) {
 			before, err := a.Argo.Text(path)
-			if err != nil {
+			isNewPatch := errors.Is(err, fs.ErrNotExist)
+			if err != nil && !isNewPatch {
 				return placedEdit{}, err
 			}
 			if earlier, isEdited := all.texts[path]; isEdited {
@@ -48,7 +53,8 @@ func placeInFiles(edit FileEdit, all batch) placer {
 			files.owned = append(files.owned, file{path: path, before: before, after: edit.Texts[path], hasManifests: true})
 		}
 		a.EditFile = files.editable().path
-		return placedEdit{after: a, applied: &customedit.Edit{Clauses: edit.Clauses}, files: files, secrets: edit.Secrets, shown: edit.Shown}, nil
+		applied := &customedit.Edit{Clauses: edit.Clauses}
+		return placedEdit{after: a, applied: applied, files: files, notes: edit.Notes, secrets: edit.Secrets, shown: edit.Shown}, nil
 	}
 }
 

@@ -49,8 +49,8 @@ type Source interface {
 	Likeliest(name, namespace string) [][]Ref
 	// Load returns an app with its layers and its chart.
 	Load(ctx context.Context, r Repo, ref Ref) (App, error)
-	// Export returns an app as kubectl apl render prints it, but with only one object.
-	Export(ctx context.Context, r Repo, a App, id manifest.ID) ([]export.App, error)
+	// Export returns an app as kubectl apl render prints it, but with only some objects.
+	Export(ctx context.Context, r Repo, a App, ids []manifest.ID) ([]export.App, error)
 	// Past returns a function that describes the past of the first value in a report of an app.
 	Past(ctx context.Context, r Repo, a App, hide func(string) string) func(*origin.Report) ValuePast
 

@@ -152,8 +152,8 @@ func (s argoSource) Similar(name string) string {
 func (argoSource) Likeliest(_, _ string) [][]Ref { return nil }
 
 // Export implements Source.
-func (argoSource) Export(ctx context.Context, _ Repo, a App, id manifest.ID) ([]export.App, error) {
-	return a.Argo.Export(ctx, id)
+func (argoSource) Export(ctx context.Context, _ Repo, a App, ids []manifest.ID) ([]export.App, error) {
+	return a.Argo.Export(ctx, ids)
 }
 
 // searchKeys takes the merged values of an app's layers for its custom ones.

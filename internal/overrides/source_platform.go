@@ -48,7 +48,7 @@ func (r Repo) PlatformFiles() (inventory.Repo, bool) {
 }
 
 // Export implements Source.
-func (s platformSource) Export(ctx context.Context, r Repo, a App, id manifest.ID) ([]export.App, error) {
+func (s platformSource) Export(ctx context.Context, r Repo, a App, ids []manifest.ID) ([]export.App, error) {
 	custom := a.Layers[customLayer]
 	files := map[string][]byte{custom.File: custom.Text}
 	// The preview compares two sides. Only one render is needed here, so both sides get the same file.
@@ -61,7 +61,7 @@ func (s platformSource) Export(ctx context.Context, r Repo, a App, id manifest.I
 		Apps: []string{a.applicationName()}, Cluster: a.Cluster, Helm: a.Config.Helm, Detector: a.Detector, Worker: r.Deps.Worker,
 		MayDeclare: func(*argocd.Application) bool { return false },
 	}
-	return preview.Render(ctx, sides, request, export.Options{Form: export.MaskedObjects, Object: id})
+	return preview.Render(ctx, sides, request, export.Options{Form: export.MaskedObjects, Objects: ids})
 }
 
 // Past implements Source. The history masks its secrets by itself.

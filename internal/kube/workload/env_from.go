@@ -8,18 +8,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // TakesVariablesFrom reports whether a container of a workload has a ConfigMap in its envFrom.
 func TakesVariablesFrom(o manifest.Object, configMap string) bool {
-	pod, _ := PodOf(o)
+	pod, isKnown := PodOf(o)
+	if !isKnown {
+		pod.Template = kube.NestedMap(o.Tree, "spec", "template")
+	}
 	isNamed := func(source any) bool { return kube.NestedString(source, "configMapRef", "name") == configMap }
 	return slices.ContainsFunc(containersOf(pod.Template), func(container any) bool {
 		return slices.ContainsFunc(kube.Nested[[]any](container, "envFrom"), isNamed)
 	})
 }
 
-// Inherited is a variable of set env that a container takes from a ConfigMap.
+// Inherited is a variable that a container takes from a ConfigMap.
 type Inherited struct {
 	Variable, ConfigMap, Key string
 	// IsHidden is true if the container lists the variable too, until the change removes it there.
@@ -35,30 +39,49 @@ func (c Change) Inherited(o manifest.Object, dataOf func(configMap string) map[s
 	if c.field != env || !hasPods {
 		return nil
 	}
-	listOf := func(name string) []any {
-		items, _ := valueAt(o.Tree, layout.ContainerField(cmp.Or(c.container, layout.DefaultContainer()), tree.Path(name))).([]any)
-		return items
-	}
+	container := cmp.Or(c.container, layout.DefaultContainer())
 	for _, e := range c.edits {
-		isListed := slices.ContainsFunc(listOf("env"), func(item any) bool { return kube.NestedString(item, "name") == e.variable })
+		isListed := layout.ListedVariable(container, e.variable) != nil
 		_, isSet := c.Literals[e.variable]
 		if e.variable == "" || (isListed && isSet) {
 			continue
 		}
-		variable := Inherited{Variable: e.variable, IsHidden: isListed}
-		for _, source := range slices.Backward(listOf("envFrom")) {
-			var hasPrefix bool
-			variable.ConfigMap = kube.NestedString(source, "configMapRef", "name")
-			variable.Key, hasPrefix = strings.CutPrefix(e.variable, kube.NestedString(source, "prefix"))
-			data := dataOf(variable.ConfigMap)
-			if hasPrefix && data[variable.Key] != nil {
-				found = append(found, variable)
-				break
-			}
-			variable.MayBeOverridden = variable.MayBeOverridden || (hasPrefix && data == nil)
+		if variable, isInherited := layout.Inherits(container, e.variable, dataOf); isInherited {
+			variable.IsHidden = isListed
+			found = append(found, variable)
 		}
 	}
 	return found
+}
+
+// ListedVariable returns the place of a variable in the env of a container, or nil. Of two with one name, the last wins.
+func (l Layout) ListedVariable(container, name string) values.Path {
+	list := l.ContainerField(container, tree.Path("env"))
+	items, _ := valueAt(l.object, list).([]any)
+	for i, item := range slices.Backward(items) {
+		if kube.NestedString(item, "name") == name {
+			return list.Index(i)
+		}
+	}
+	return nil
+}
+
+// Inherits returns the ConfigMap in the envFrom of a container that has a variable, and reports whether there is one. Even if
+// there is none, MayBeOverridden says whether a source with unknown keys can have it.
+func (l Layout) Inherits(container, name string, dataOf func(configMap string) map[string]any) (Inherited, bool) {
+	variable := Inherited{Variable: name}
+	sources, _ := valueAt(l.object, l.ContainerField(container, tree.Path("envFrom"))).([]any)
+	for _, source := range slices.Backward(sources) {
+		var hasPrefix bool
+		variable.ConfigMap = kube.NestedString(source, "configMapRef", "name")
+		variable.Key, hasPrefix = strings.CutPrefix(name, kube.NestedString(source, "prefix"))
+		data := dataOf(variable.ConfigMap)
+		if hasPrefix && data[variable.Key] != nil {
+			return variable, true
+		}
+		variable.MayBeOverridden = variable.MayBeOverridden || (hasPrefix && data == nil)
+	}
+	return variable, false
 }
 
 // Without returns the change without its edit of a variable.

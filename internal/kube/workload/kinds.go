@@ -126,6 +126,27 @@ func kindOf(o manifest.Object) (kind, bool) {
 	return kind{}, false
 }
 
+// kindToEdit is kindOf for set and why. It also takes an object of an unknown kind that has its containers where a Deployment has
+// them, such as a DeploymentConfig. No check relies on that, since such a template can be a mere part of the pod.
+func kindToEdit(o manifest.Object) (kind, bool) {
+	k, makesPods := kindOf(o)
+	hasContainers := len(kube.Nested[[]any](o.Tree, "spec", "template", "spec", "containers")) > 0
+	if makesPods || len(k.parts) > 0 || !hasContainers {
+		return k, makesPods
+	}
+	k.template = []string{"spec", "template"}
+	if kube.NestedMap(o.Tree, "spec")["replicas"] != nil {
+		k.replicas = "replicas"
+	}
+	return k, true
+}
+
+// CanEdit reports whether set knows where an object has the fields of its own pods.
+func CanEdit(o manifest.Object) bool {
+	_, hasPods := kindToEdit(o)
+	return hasPods
+}
+
 // Is reports whether objects of a kind are known to run pods.
 func Is(id manifest.ID) bool {
 	_, makesPods := kindOf(manifest.Object{ID: id})
@@ -160,7 +181,7 @@ func valueAt(fields map[string]any, at values.Path) any {
 func HasPodSettings(o manifest.Object) bool {
 	isCustom := strings.Contains(o.ID.Group, ".") && !strings.HasSuffix(o.ID.Group, ".k8s.io")
 	declaresApps := o.ID.Group == "argoproj.io" && strings.HasPrefix(o.ID.Kind, "App")
-	isKnown := declaresApps || Is(o.ID)
+	isKnown := declaresApps || CanEdit(o)
 	return isCustom && !isKnown && hasPodField(o.Tree["spec"])
 }
 

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -25,7 +26,7 @@ type Layout struct {
 
 // LayoutOf returns the layout of an object's part, or for "" of its own pods. It reports whether there are such pods.
 func LayoutOf(o manifest.Object, partName string) (Layout, bool) {
-	k, makesPods := kindOf(o)
+	k, makesPods := kindToEdit(o)
 	if p, isPart := k.part(partName); isPart {
 		return Layout{kind: k, object: o.Tree, part: &p}, true
 	}
@@ -89,6 +90,12 @@ func (l Layout) DefaultContainer() string {
 		return l.kind.operator.containers[0].name
 	}
 	return l.kind.defaultContainer(kube.NestedMap(l.object, l.kind.template...))
+}
+
+// Containers returns the names of the containers that the object lists, after that of the default one.
+func (l Layout) Containers() []string {
+	names := l.kind.containerNames(kube.NestedMap(l.object, l.kind.template...))
+	return group.Once(append([]string{l.DefaultContainer()}, names...))
 }
 
 // CheckInjected returns an error that names a collector, if the pods get a container as that collector's sidecar.

@@ -84,7 +84,7 @@ func (p place) setItem(isSame func(item any) bool, item any) {
 // places returns where the field f is in the object. It returns several places only if o.container is a pattern that
 // selects several containers.
 func (o object) places(f field) ([]place, error) {
-	k, isKnown := kindOf(o.Object)
+	k, isKnown := kindToEdit(o.Object)
 	named, isPart := k.part(o.part)
 	switch {
 	case isPart:

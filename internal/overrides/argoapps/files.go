@@ -49,6 +49,8 @@ func (a *App) PlaceOf(file string) Place {
 // AccessTo returns the right to edit one of the app's Files, in a command that edits some apps. named is the file of --file, or "".
 func (a *App) AccessTo(file, named string, apps []string) linesearch.Access {
 	switch place := a.PlaceOf(file); {
+	case place.Obstacle == hasGeneratedHeader:
+		return linesearch.Shared
 	case place.Obstacle != "":
 		return linesearch.Closed
 	case place.takesEdit(named):

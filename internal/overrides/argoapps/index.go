@@ -271,13 +271,13 @@ func (a *App) WithOwnedAmong(pairs []*graph.Pair) (names []string) {
 	return names
 }
 
-// Export returns the app's Application as kubectl apl render prints it, but with only one object.
-func (a *App) Export(ctx context.Context, id manifest.ID) ([]export.App, error) {
+// Export returns the app's Application as kubectl apl render prints it, but with only some objects.
+func (a *App) Export(ctx context.Context, ids []manifest.ID) ([]export.App, error) {
 	a.Pair.Interest = graph.Selected
 	defer func() { a.Pair.Interest = graph.Unselected }()
 	pairs := a.index.found.Pairs
 	if a.Pair.IsOnDemand() {
 		pairs = append(slices.Clip(pairs), a.Pair)
 	}
-	return export.Apps(ctx, pairs, export.Options{Form: export.MaskedObjects, Object: id, Detector: a.index.Request.Detector})
+	return export.Apps(ctx, pairs, export.Options{Form: export.MaskedObjects, Objects: ids, Detector: a.index.Request.Detector})
 }

@@ -6,11 +6,13 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 var errLosesFields = errors.New("it would take other fields away")
@@ -225,6 +227,11 @@ func (s *search) prove(ctx context.Context, p plan) (plan, error) {
 	}
 	if slices.ContainsFunc(p.goals, func(g *goal) bool { return !g.isMetBy(p.output.object(g.object)) }) {
 		return p, errNotAsWanted
+	}
+	for _, goals := range group.By(p.goals, func(g *goal) manifest.ID { return g.object }) {
+		if err := workload.CheckVariableOrder(goals[0].objectBefore, p.output.object(goals[0].object)); err != nil {
+			return p, err
+		}
 	}
 	if s.Bulk != nil {
 		return p, p.output.check(s.Bulk.Check)

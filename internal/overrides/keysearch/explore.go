@@ -59,6 +59,10 @@ func (s *search) test(ctx context.Context, goals []*goal) {
 	for _, staysMarked := range []func(*probe) bool{isPart, isPart, isOwnPart, isOwnPart} {
 		s.markRound(ctx, group.Where(goals, (*goal).mayGain), func(g *goal) []*probe { return g.withParts(g.waitingProbes(), staysMarked) })
 	}
+	// The own key of each workload is a waiting probe of all the others, and so goes on hiding a default that they share.
+	s.markRound(ctx, group.Where(goals, (*goal).mayGain), func(g *goal) []*probe {
+		return group.Where(g.waitingProbes(), func(p *probe) bool { return !p.arrived && p.sharedBy > 1 && p.isRead })
+	})
 }
 
 // isPart reports whether a key that has reached a field is a part of it today. Any other may hide a key, as a digest hides the tag.

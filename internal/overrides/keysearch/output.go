@@ -122,6 +122,11 @@ func (o *output) countMarkers(marks map[*mark]bool) map[*mark]int {
 		}
 	}
 	for id, tree := range o.after {
+		if marker.NumbersIn(id.Name) != nil && o.before[id] == nil {
+			// One marker has made this object, as a new item in a list of services does. It says nothing about the other markers.
+			visit(nil, id.Name)
+			continue
+		}
 		visit(o.before[id], tree)
 	}
 	return places

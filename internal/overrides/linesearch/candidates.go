@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
@@ -16,19 +15,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// candidatesFor returns the edits that may make a change of an object, the likeliest first, and the overrides last.
-// The wanted object gives a new item its place.
+// candidatesFor returns the edits that may make a change of an object where the field is set, the likeliest first. The wanted
+// object gives a new item its place.
 func (s state) candidatesFor(o manifest.Object, c merge.Change, wanted map[string]any) []candidate {
 	if !merge.IsScalar(c.Before) || !merge.IsScalar(c.After) {
-		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c), s.replicaOverrides(o, c))
-	}
-	if present := merge.At(o.Tree, c.Path); merge.IsScalar(present) && !c.Path[len(c.Path)-1].IsIndex { // An earlier edit can have changed it.
-		c.Before = present
+		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c))
 	}
 	if change, isImage := imageChangeOf(c); isImage {
 		return s.imageCandidates(o, c, change)
 	}
-	return append(s.byValue(o, c), s.replicaOverrides(o, c)...)
+	return s.byValue(o, c)
 }
 
 func (s state) byValue(o manifest.Object, c merge.Change) []candidate {
@@ -36,7 +32,8 @@ func (s state) byValue(o manifest.Object, c merge.Change) []candidate {
 	return byRank(scalarCandidates(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old }))
 }
 
-// removalsInKustomizations returns the candidates that remove a scalar that no manifest has, such as a literal or a common annotation.
+// removalsInKustomizations returns the candidates that remove a scalar which no manifest has, such as a literal or a
+// common annotation.
 func (s state) removalsInKustomizations(o manifest.Object, c merge.Change) []candidate {
 	if !merge.IsScalar(c.Before) || !merge.IsAbsent(c.After) {
 		return nil
@@ -54,12 +51,12 @@ func byRank(candidates []candidate) []candidate {
 	return candidates
 }
 
-// scalarCandidates returns a candidate for each scalar that a function gives a new value. It also offers the function what follows NAME=, as
-// in a literal of a generator.
+// scalarCandidates returns a candidate for each scalar that a function gives a new value. It also offers the function what follows
+// NAME=, as in a literal of a generator.
 func scalarCandidates(o manifest.Object, c merge.Change, documents []*document, replace func(text string) (any, bool)) (candidates []candidate) {
 	const shortestDistinct = 6 // A shorter value, such as 1 or true, is a candidate only if its path is similar.
 	for _, d := range documents {
-		for _, leaf := range itempath.Leaves(d.Values, nil) {
+		for _, leaf := range d.leaves {
 			if !merge.IsScalar(leaf.Value) || slices.Contains([]string{"secretGenerator", "helmCharts"}, leaf.At[0].Key) {
 				continue
 			}
@@ -185,20 +182,20 @@ func (p place) below(field merge.Path) (place, bool) {
 	return p, err == nil
 }
 
-// inManifests returns the candidates that add, remove or replace a field in the manifests of its object. A patch counts only if it has
-// the field's container already.
+// inManifests returns the candidates that add, remove or replace a field in the manifests of its object. Its
+// patches count only for a removal.
 func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]any) (candidates []candidate) {
 	var fromAll candidate
 	manifests := s.manifestsOf(o.ID)
+	if !merge.IsAbsent(c.After) {
+		patches := s.patchesOf(o.ID)
+		manifests = slices.DeleteFunc(manifests, func(m place) bool { return slices.ContainsFunc(patches, m.isSameAs) })
+	}
 	for _, m := range manifests {
-		edit, fits := customedit.EditFor(m.object(), o.Tree, c)
+		edit, fits := editOf(m.object(), o.Tree, c, wanted)
 		p, hasItems := m.below(edit.Path)
 		if !fits || !hasItems || edit.Operation == "" {
 			continue
-		}
-		if edit.Operation == customedit.Append {
-			edit.Operation = customedit.Set
-			edit.Value = withItem(listAround(m.object(), c.Path), c, wanted)
 		}
 		if edited, err := edit.Apply(m.object()); err != nil || values.Equal(edited, m.object()) {
 			continue
@@ -214,29 +211,4 @@ func (s state) inManifests(o manifest.Object, c merge.Change, wanted map[string]
 		candidates = append(candidates, fromAll)
 	}
 	return candidates
-}
-
-// replicaOverrides returns the candidate that sets the replicas of a workload by an entry of the kustomization.
-func (s state) replicaOverrides(o manifest.Object, c merge.Change) []candidate {
-	if itempath.String(c.Path) != "spec.replicas" || !merge.IsScalar(c.After) {
-		return nil
-	}
-	name := o.ID.Name
-	if manifests := s.manifestsOf(o.ID); len(manifests) > 0 {
-		name = manifests[0].metadata("name")
-	}
-	return s.newEntry("replicas", name, map[string]any{"count": c.After})
-}
-
-// newEntry returns the candidate that adds an entry to a list of the app's kustomization, if it has one.
-func (s state) newEntry(list, name string, fields map[string]any) []candidate {
-	for _, d := range documentsIn(document{file: s.Kustomization}, string(s.text(s.Kustomization)), []string{":"}) {
-		if d.holder == nil && len(d.Values) > 0 {
-			entries := slices.Clip(kube.Nested[[]any](d.Values, list))
-			named := d.set(tree.Path(list), append(entries, map[string]any{"name": name})) // People write the name first.
-			rest := d.entryCandidate(tree.Path(list).Index(len(entries)), fields)
-			return []candidate{{places: append([]place{named}, rest.places...), isOverride: true}}
-		}
-	}
-	return nil
 }

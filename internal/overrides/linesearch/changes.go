@@ -1,7 +1,6 @@
 package linesearch
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
@@ -74,28 +73,22 @@ func withItem(items []any, c merge.Change, wanted map[string]any) []any {
 	return slices.Insert(slices.Clone(items), at, c.After)
 }
 
-var (
-	errOtherFields = errors.New("other fields would change with it, as when a patch names an item by its index; edit the files by hand")
-	errOtherOrder  = errors.New("a patch would give the items another order; edit the files by hand")
-)
+// withChange returns an object with a change that was read from an earlier version of it. The wanted object gives a new item its
+// place.
+func withChange(object map[string]any, c merge.Change, wanted map[string]any) (map[string]any, error) {
+	edit, _ := editOf(object, object, c, wanted) // A change always fits the object that it is compared with.
+	if edit.Operation == "" {
+		return object, nil
+	}
+	return edit.Apply(object)
+}
 
-// checkRest returns an error if an addition or a removal has changed more of the object. The order of a list counts only if
-// the user has typed it.
-func checkRest(want keysearch.Want, c merge.Change, before, after map[string]any) error {
-	isAddition, isRemoval := merge.IsAbsent(c.Before), merge.IsAbsent(c.After)
-	for _, other := range merge.Changes(before, after) {
-		additionLoses := isAddition && !tree.IsEmpty(other.Before)
-		removalGains := isRemoval && !tree.IsEmpty(other.After)
-		if additionLoses || removalGains {
-			return errOtherFields
-		}
+// editOf returns the edit that makes the change of a rendered object in one of its manifests, and reports whether it fits.
+func editOf(written, rendered map[string]any, c merge.Change, wanted map[string]any) (customedit.ItemEdit, bool) {
+	edit, fits := customedit.EditFor(written, rendered, c)
+	if edit.Operation == customedit.Append {
+		edit.Operation = customedit.Set
+		edit.Value = withItem(listAround(written, c.Path), c, wanted)
 	}
-	if !isAddition || !merge.IsItem(c.Path) || want.Shown == nil {
-		return nil
-	}
-	isSame := func(a, b any) bool { return indexOf([]any{a}, b) == 0 }
-	if !slices.EqualFunc(listAround(after, c.Path), withItem(listAround(before, c.Path), c, want.After), isSame) {
-		return errOtherOrder
-	}
-	return nil
+	return edit, fits
 }

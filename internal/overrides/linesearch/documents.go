@@ -5,11 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/anchors"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
@@ -24,11 +25,44 @@ import (
 // document is a YAML document of a file, or of a patch that stands in a string of another document.
 type document struct {
 	*values.Document
-	file string
+	leaves []itempath.Leaf
+	file   string
 	// number counts the documents before it, and linesAbove the lines of the file.
 	number, linesAbove int
 	// holder is the string that has the document, or nil.
 	holder *place
+}
+
+// isSameAs reports whether two documents stand at the same position.
+func (d *document) isSameAs(other *document) bool {
+	return d.file == other.file && d.linesAbove == other.linesAbove && d.Document == other.Document
+}
+
+// fileText is the text of one document in a file, and parsedText what parse makes of it.
+type (
+	fileText   struct{ file, text string }
+	parsedText struct {
+		document *values.Document
+		prefix   string
+		leaves   []itempath.Leaf
+		// patches holds the strings that are inline patches.
+		patches []itempath.Leaf
+	}
+)
+
+// parseOnce is like parse, but parses each text only once in a search.
+func (s state) parseOnce(file, text string) parsedText {
+	parsed, isKnown := s.parsed[fileText{file, text}]
+	if isKnown {
+		return parsed
+	}
+	parsed.document, parsed.prefix = parse(file, text)
+	if parsed.document != nil {
+		parsed.leaves = itempath.Leaves(parsed.document.Values, nil)
+		parsed.patches = group.Where(parsed.leaves, holdsPatch)
+	}
+	s.parsed[fileText{file, text}] = parsed
+	return parsed
 }
 
 // place is a path in a document, with an edit of the value there.
@@ -45,17 +79,18 @@ const listKey, linesKey = "operations", "lines"
 
 // documents returns those of all files that have one of some words. It leaves out Secrets and CRDs.
 func (s state) documents(words ...string) (found []*document) {
-	for _, file := range slices.Sorted(maps.Keys(s.Files)) {
+	for _, file := range values.Keys(s.Files, s.edited) {
 		text := string(s.text(file))
 		if !isVariableFile(file) {
-			found = append(found, documentsIn(document{file: file}, text, words)...)
+			found = append(found, s.documentsIn(document{file: file}, text, words)...)
 			continue
 		}
 		var lines []any
 		for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
 			lines = append(lines, strings.TrimRight(line, "\r\n"))
 		}
-		found = append(found, &document{Document: &values.Document{Values: map[string]any{linesKey: lines}}, file: file})
+		variables := map[string]any{linesKey: lines}
+		found = append(found, &document{Document: &values.Document{Values: variables}, leaves: itempath.Leaves(variables, nil), file: file})
 	}
 	return found
 }
@@ -64,7 +99,7 @@ func isVariableFile(file string) bool {
 	return slices.Contains([]string{".env", ".properties"}, path.Ext(file)) || strings.HasPrefix(path.Base(file), ".env")
 }
 
-func documentsIn(blank document, text string, words []string) (found []*document) {
+func (s state) documentsIn(blank document, text string, words []string) (found []*document) {
 	for number, part := range dryrun.Split(text) {
 		d := blank
 		d.number = number
@@ -73,25 +108,28 @@ func documentsIn(blank document, text string, words []string) (found []*document
 		if !hasWord || strings.Contains(part, "\nkind: "+dryrun.DefinitionKind) {
 			continue
 		}
-		var prefix string
-		d.Document, prefix = parse(d.file, part)
+		parsed := s.parseOnce(d.file, part)
+		d.Document = parsed.document
+		d.leaves = parsed.leaves
 		if d.Document == nil || d.Values["kind"] == "Secret" {
 			continue
 		}
-		d.linesAbove -= strings.Count(prefix, "\n")
+		d.linesAbove -= strings.Count(parsed.prefix, "\n")
 		found = append(found, &d)
-		for _, leaf := range itempath.Leaves(d.Values, nil) {
-			if patch, isText := leaf.Value.(string); isText && d.holder == nil && holdsPatch(leaf.At) {
-				holder := &place{document: &d, at: leaf.At}
-				found = append(found, documentsIn(document{file: d.file, holder: holder, linesAbove: holder.describe().Line}, patch, words)...)
-			}
+		if d.holder != nil {
+			continue
+		}
+		for _, leaf := range parsed.patches {
+			holder := &place{document: &d, at: leaf.At}
+			found = append(found, s.documentsIn(document{file: d.file, holder: holder, linesAbove: holder.describe().Line}, fmt.Sprint(leaf.Value), words)...)
 		}
 	}
 	return found
 }
 
-func holdsPatch(at values.Path) bool {
-	return at[len(at)-1].Key == "patch" || at[0].Key == "patchesStrategicMerge"
+func holdsPatch(leaf itempath.Leaf) bool {
+	_, isText := leaf.Value.(string)
+	return isText && (leaf.At[len(leaf.At)-1].Key == "patch" || leaf.At[0].Key == "patchesStrategicMerge")
 }
 
 // parse returns a map or a list as a document, and the text that it has put before a list. It returns nil for anything else.
@@ -165,7 +203,7 @@ func (p place) writeOwn(text []byte) ([]byte, error) {
 }
 
 // revise makes an edit in this document of a text. The function gets the document's values.
-func (d *document) revise(text []byte, editOf func(map[string]any) (customedit.ItemEdit, error)) ([]byte, error) {
+func (d *document) revise(text []byte, editFor func(map[string]any) (customedit.ItemEdit, error)) ([]byte, error) {
 	parts, start := dryrun.Split(string(text)), 0
 	for _, part := range parts[:d.number] {
 		start += len(part)
@@ -176,7 +214,7 @@ func (d *document) revise(text []byte, editOf func(map[string]any) (customedit.I
 	if parsed == nil {
 		return nil, fmt.Errorf("%s is no YAML after an earlier edit", d.file)
 	}
-	edit, err := editOf(parsed.Values)
+	edit, err := editFor(parsed.Values)
 	if err != nil {
 		return nil, err
 	}
@@ -210,6 +248,9 @@ func apply(doc *values.Document, text []byte, edit customedit.ItemEdit) ([]byte,
 			return removed, nil
 		}
 	}
-	text, _, err = anchors.Revise(doc.Name, text, want)
-	return text, err
+	revised, _, err := anchors.Revise(doc.Name, text, want)
+	if quoted := []byte(strconv.Quote(directive)); !bytes.Contains(text, quoted) { // Nobody writes this key in quotes.
+		revised = bytes.ReplaceAll(revised, quoted, []byte(directive))
+	}
+	return revised, err
 }

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // hashedName matches the name of a ConfigMap that Kustomize has generated, and captures it with and without the hash.
@@ -34,4 +36,27 @@ func WithNamesOf(earlier, later []manifest.Text) []manifest.Text {
 		}
 	}
 	return later
+}
+
+// nameHash matches the hash at the end of a generated ConfigMap's or Secret's name.
+var nameHash = regexp.MustCompile(`-[245-9bcdfghkmt]{10}$`)
+
+// withoutHash returns the name of a generated object as a patch has to write it, and any other text as it is. With its hash, a
+// name would no longer follow the data.
+func (s state) withoutHash(text string) string {
+	namesIt := func(object manifest.Text) bool { return strings.Contains(object.Content, "\n  name: "+text+"\n") }
+	if !nameHash.MatchString(text) || !slices.ContainsFunc(s.objects, namesIt) {
+		return text
+	}
+	return nameHash.ReplaceAllString(text, "")
+}
+
+// withoutHashes applies withoutHash to each string of a value.
+func (s state) withoutHashes(value any) any {
+	return tree.Rewrite(map[string]any{"": value}, func(_ values.Path, inner any) (any, bool) {
+		if text, isText := inner.(string); isText {
+			return s.withoutHash(text), true
+		}
+		return inner, true
+	})[""]
 }

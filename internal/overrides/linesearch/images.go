@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
@@ -31,10 +32,23 @@ func versionOf(image workload.Image) string {
 func (c imageChange) renames() bool  { return c.before.Name != c.after.Name }
 func (c imageChange) upgrades() bool { return versionOf(c.before) != versionOf(c.after) }
 
+// changedParts returns the change without the versions, if those stay.
+func (c imageChange) changedParts() imageChange {
+	if c.upgrades() {
+		return c
+	}
+	return imageChange{workload.Image{Name: c.before.Name}, workload.Image{Name: c.after.Name}}
+}
+
 // inText returns a scalar with the changed parts of the image, and reports whether it has them all.
 func (c imageChange) inText(text string) (any, bool) {
 	if text == versionOf(c.before) && text != "" {
 		return versionOf(c.after), !c.renames()
+	}
+	hasVersion := versionOf(c.before) != "" && strings.HasSuffix(text, versionOf(c.before))
+	mayFit := strings.HasPrefix(text, c.before.Name) || (hasVersion && !c.renames())
+	if !mayFit { // Parsing each scalar of an app is slow.
+		return nil, false
 	}
 	own, hasParts := workload.ParseImage(text)
 	if c.renames() {
@@ -74,34 +88,40 @@ func (c imageChange) inEntry(entry any) map[string]any {
 	return fields
 }
 
-// imageCandidates returns the entries of images that set a changed part, then the scalars that have those parts, then the other entries
-// for the image, and last a new entry.
+// imageCandidates returns the entries of images that set a changed part, and then the scalars that have those parts.
 func (s state) imageCandidates(o manifest.Object, c merge.Change, image imageChange) []candidate {
-	var setting, others []candidate
-	for _, d := range s.documents("images") {
-		for i, entry := range kube.Nested[[]any](d.Values, "images") {
-			if cmp.Or(kube.NestedString(entry, "newName"), kube.NestedString(entry, "name")) != image.before.Name {
-				continue
-			}
-			option := d.entryCandidate(tree.Path("images").Index(i), image.inEntry(entry))
-			switch {
-			case option.places == nil:
-			case merge.IsAbsent(option.places[0].value()):
-				others = append(others, option)
-			default:
-				setting = append(setting, option)
-			}
-			if option.places != nil && d.file == s.Kustomization {
-				others = append(others, candidate{places: option.places, isOverride: true})
-			}
-		}
-	}
-	scalars := byRank(scalarCandidates(o, c, s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest)), image.inText))
-	candidates := slices.Concat(setting, scalars)
+	setting := group.Where(s.imageEntries(image), func(option candidate) bool { return !merge.IsAbsent(option.places[0].value()) })
+	documents := s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest))
+	candidates := slices.Concat(setting, byRank(scalarCandidates(o, c, documents, image.inText)))
 	for i := range candidates {
 		candidates[i].renames = image.renames()
 	}
-	return slices.Concat(candidates, others, s.newEntry("images", image.before.Name, image.inEntry(nil)))
+	return candidates
+}
+
+// imageEntries returns a candidate for each entry of images that yields the image's name.
+func (s state) imageEntries(image imageChange) (candidates []candidate) {
+	for _, d := range s.documents("images") {
+		for i, entry := range kube.Nested[[]any](d.Values, "images") {
+			if !image.comesFrom(entry) {
+				continue
+			}
+			if option := d.entryCandidate(tree.Path("images").Index(i), image.inEntry(entry)); option.places != nil {
+				candidates = append(candidates, option)
+			}
+		}
+	}
+	return candidates
+}
+
+// comesFrom reports whether an entry of images can yield the image's name. The entry's own name can have a tag.
+func (c imageChange) comesFrom(entry any) bool {
+	name := cmp.Or(kube.NestedString(entry, "newName"), kube.NestedString(entry, "name"))
+	if !strings.HasPrefix(name, c.before.Name) {
+		return false
+	}
+	named, _ := workload.ParseImage(name) // An invalid name matches no image.
+	return named.Name == c.before.Name
 }
 
 // entryCandidate returns the candidate that gives an entry some fields. It begins with those that the entry has.
@@ -116,5 +136,8 @@ func (d *document) entryCandidate(entry values.Path, fields map[string]any) cand
 			present = append(present, p)
 		}
 	}
-	return candidate{places: slices.Concat(present, added)}
+	if added != nil {
+		return candidate{places: slices.Concat(present, added), form: addedEntry}
+	}
+	return candidate{places: present, form: setEntry}
 }

@@ -60,7 +60,7 @@ func (x *Index) Locate(ctx context.Context, object map[string]any, at values.Pat
 // manifests returns the place of a field in each manifest and patch of an object, the declaring one first. Where the field is
 // missing, that is the place of the nearest map or list. It renders nothing.
 func (x *Index) manifests(id manifest.ID, field merge.Path) (places []Place) {
-	ofKind := x.written.Get(id.Kind, func() []place { return state{App: &x.App}.manifestsWith(id.Kind) })
+	ofKind := x.written.Get(id.Kind, func() []place { return x.start(nil).manifestsWith(id.Kind) })
 	manifests := manifestsAmong(ofKind, id)
 	for _, m := range group.Where(manifests, func(m place) bool { return m.isBeside(manifests[0]) }) {
 		p, hasItems := m.below(field)

@@ -1,10 +1,10 @@
 // Package linesearch finds the lines of manifests, patches and kustomizations that give an object its fields, and edits them. It
-// has two rules. A field that exists is changed where it is set: the search tries the scalars that equal its value, the one with
-// the most similar path first. A field is added or removed in the manifest that declares its object. Only a render proves either.
+// has three rules. A field that exists is changed where it is set: the search tries the scalars that equal its value, the one with
+// the most similar path first. A field is added or removed in the manifest that declares its object. What belongs in a shared or
+// remote base goes to the app's own overlay instead. Only a render proves an edit.
 package linesearch
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,12 +17,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // MaxRenders limits the renders for one field.
 const MaxRenders = 20
 
-// MaxFields limits the fields of one search, since each takes a render of the whole app.
+// MaxFields limits the fields of one search, since each can take a render of the whole app.
 const MaxFields = 300
 
 // Texts holds the content of files by their names.
@@ -35,10 +36,23 @@ type App struct {
 	Objects []manifest.Text
 	// Render returns the objects that the app has if some files have other texts.
 	Render func(ctx context.Context, edited Texts) ([]manifest.Text, error)
-	// Kustomization is the file that can get an entry in images or replicas, or "".
+	// Kustomization is the file that can get an entry in images, replicas or patches, or "".
 	Kustomization string
-	// Access says whether a file may be edited. Only Find calls it.
+	// Application takes the entries in images and replicas if the Kustomization is shared. It can be empty.
+	Application Application
+	// HasRemoteBase is true if some of the objects come from files that are not among the Files.
+	HasRemoteBase bool
+	// Access says whether a file may be edited, and Exists whether the repository has it without any edit. Only Find calls them.
 	Access func(file string) Access
+	Exists func(file string) bool
+}
+
+// Application is the manifest of an app's Application, in a file that can have others too.
+type Application struct {
+	File, Name string
+	Text       []byte
+	// Source is the path of the app's source in the manifest.
+	Source values.Path
 }
 
 // Access is the right to edit a file.
@@ -49,7 +63,7 @@ const (
 	Own Access = iota
 	// Joint is for a file that other apps read, which are all edited too.
 	Joint
-	// Shared is for a file that further apps read. An entry of the kustomization may override it.
+	// Shared is for a file that further apps read, or that is generated. The app's overlay may override it.
 	Shared
 	// Closed is for a file that is never written, such as an encrypted one.
 	Closed
@@ -70,6 +84,13 @@ type Result struct {
 	Misses []Miss
 	// Others holds the further objects that change.
 	Others []manifest.ID
+	Copied []CopiedList
+}
+
+// CopiedList is a list that a patch has copied from the base, because Kustomize replaces it as a whole.
+type CopiedList struct {
+	Object manifest.ID
+	Field  merge.Path
 }
 
 // Miss is a field that no edit was found for.
@@ -80,40 +101,52 @@ type Miss struct {
 	Blocked *Place
 	// Err says why the likeliest place could not be edited, or is ErrStopped. It can be nil.
 	Err error
+	// OverlayErr says why the overlay cannot take the field either. It can be nil.
+	OverlayErr error
 }
 
 // ErrStopped means that further places were left after MaxRenders.
 var ErrStopped = errors.New("the search has stopped")
 
-// state is an app after some edits. Nothing modifies a state.
+// state is an app after some edits. Nothing modifies a state, apart from its caches.
 type state struct {
 	*App
 	edited  Texts
 	objects []manifest.Text
+	// wants holds all that the search is for, and copied the lists that its patches have copied so far.
+	wants  []keysearch.Want
+	copied []CopiedList
+	// parsed caches the documents by their texts, and accesses the results of Access. All states of a search share both.
+	parsed   map[fileText]parsedText
+	accesses map[string]Access
 }
 
-// candidate is one edit that may change a field.
-type candidate struct {
-	// places holds the values that it writes. The first is the one that a report names.
-	places []place
-	// isOverride is true if the candidate adds to a kustomization what another file has, and renames if it changes an image's name.
-	isOverride, renames bool
-	rank                int
+// start returns the state without edits.
+func (a *App) start(wants []keysearch.Want) state {
+	return state{App: a, objects: a.Objects, wants: wants, parsed: map[fileText]parsedText{}, accesses: map[string]Access{}}
+}
+
+// CheckSize returns an error if some objects have more than MaxFields wanted fields.
+func CheckSize(wants []keysearch.Want) error {
+	if fields := countFields(wants); fields > MaxFields {
+		return fmt.Errorf("the command changes %d of its fields, and the limit is %d; name fewer objects at once", fields, MaxFields)
+	}
+	return nil
+}
+
+func countFields(wants []keysearch.Want) (count int) {
+	for _, want := range wants {
+		count += len(want.Fields())
+	}
+	return count
 }
 
 // Find searches for the edits that give each object all its wanted fields. With eachField, it keeps those of an object that
-// misses others. It fails for more than MaxFields, and with the context.
+// misses others. It fails only with the context. Call CheckSize first.
 func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (Result, error) {
-	fields := 0
-	for _, want := range wants {
-		fields += len(want.Fields())
-	}
-	if fields > MaxFields {
-		return Result{}, fmt.Errorf("the command changes %d of its fields, and the limit is %d; name fewer objects at once", fields, MaxFields)
-	}
 	var result Result
-	current := state{App: &a, objects: a.Objects}
-	for _, want := range wants {
+	current, rest := a.start(wants).reachTogether(ctx)
+	for _, want := range rest {
 		next, missed := current, len(result.Misses)
 		for _, change := range stepsOf(want) {
 			var miss *Miss
@@ -127,6 +160,7 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 		}
 	}
 	result.Edited = current.edited
+	result.Copied = current.copied
 	differences, _ := manifest.Compare(a.Objects, current.objects) // The preview reports a document that is no object.
 	for _, d := range differences {
 		isWanted := slices.ContainsFunc(wants, func(w keysearch.Want) bool { return w.ID == d.Object })
@@ -137,76 +171,72 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 	return result, ctx.Err()
 }
 
-// reach returns the state with one more change of an object, or else the same state and the reason.
-func (s state) reach(ctx context.Context, want keysearch.Want, c merge.Change) (state, *Miss) {
-	want.Only = []merge.Change{c}
-	if want.Lacks(s.objects) == nil { // An earlier edit has set this field too.
-		return s, nil
+// try makes the edits of a candidate, and renders the result.
+func (s state) try(ctx context.Context, option candidate) (state, error) {
+	next, err := s.with(option)
+	if err != nil {
+		return s, err
 	}
-	object := s.object(want.ID)
-	miss := &Miss{Object: want.ID, Field: c.Path}
-	candidates := s.candidatesFor(object, c, want.After)
-	// Another overlay may name the image of a joint base in its own images, so an override is safer for a new name.
-	isLastResort := func(option candidate) bool { return option.renames && s.Access(option.places[0].file) == Joint }
-	var lastResort *state
-	for i, option := range candidates {
-		isFound := miss.Blocked != nil || lastResort != nil
-		mayOverride := lastResort != nil || (isFound && s.Access(miss.Blocked.File) == Shared)
-		switch {
-		case option.isOverride && !mayOverride, ctx.Err() != nil:
-			continue
-		case !option.isOverride && i >= MaxRenders:
-			miss.Err = ErrStopped
-			continue
-		case !option.isOverride && isFound && merge.IsScalar(c.Before): // Only one place sets it.
-			continue
-		}
-		next, err := s.try(ctx, option)
-		if i == 0 {
-			miss.Err = err
-		}
-		if err != nil || want.Lacks(next.objects) != nil {
-			continue
-		}
-		if err := checkRest(want, c, object.Tree, next.object(want.ID).Tree); err != nil {
-			miss.Err = err
-			continue
-		}
-		switch blocked := slices.IndexFunc(option.places, func(p place) bool { return s.Access(p.file) >= Shared }); {
-		case blocked >= 0:
-			miss.Blocked = cmp.Or(miss.Blocked, new(option.places[blocked].describe()))
-		case isLastResort(option):
-			lastResort = &next
-		default:
-			return next, nil
-		}
-	}
-	if lastResort != nil {
-		return *lastResort, nil
-	}
-	return s, miss
+	return next.rendered(ctx)
 }
 
-// try makes the edits of a candidate, and renders the result.
-func (s state) try(ctx context.Context, option candidate) (next state, err error) {
-	next = state{App: s.App, edited: Texts{}}
+// with returns the state with the texts of a candidate. Its objects are still the old ones.
+func (s state) with(option candidate) (state, error) {
+	if option.err != nil {
+		return s, option.err
+	}
+	next := s
+	next.edited = Texts{}
 	maps.Copy(next.edited, s.edited)
+	maps.Copy(next.edited, option.created)
 	for _, p := range option.places {
-		next.edited[p.file], err = p.write(next.text(p.file))
+		text, err := p.write(next.text(p.file))
 		if err != nil {
 			return s, err
 		}
+		next.edited[p.file] = text
 	}
-	rendered, err := s.Render(ctx, next.edited)
-	next.objects = WithNamesOf(s.Objects, rendered)
-	return next, err
+	next.copied = slices.Concat(s.copied, option.copied)
+	return next, nil
+}
+
+// rendered returns the state with the objects of its texts.
+func (s state) rendered(ctx context.Context) (state, error) {
+	objects, err := s.Render(ctx, s.edited)
+	s.objects = WithNamesOf(s.Objects, objects)
+	return s, err
 }
 
 func (s state) text(file string) []byte {
 	if text, isEdited := s.edited[file]; isEdited {
 		return text
 	}
+	if file == s.Application.File {
+		return s.Application.Text
+	}
 	return s.Files[file]
+}
+
+// access returns the right to edit a file. A new patch is as much the app's own as its kustomization.
+func (s state) access(file string) Access {
+	if _, isKnown := s.accesses[file]; !isKnown {
+		owner := file
+		if !s.Exists(file) {
+			owner = s.Kustomization
+		}
+		s.accesses[file] = s.Access(owner)
+	}
+	return s.accesses[file]
+}
+
+// blockedPlace returns the first place of a candidate whose file may not be edited, or nil.
+func (s state) blockedPlace(option candidate) *Place {
+	for _, p := range option.places {
+		if s.access(p.file) >= Shared {
+			return new(p.describe())
+		}
+	}
+	return nil
 }
 
 // object returns the last copy of an object, which is the one that Argo CD applies. It has no tree if the app lacks it.

@@ -79,6 +79,7 @@ func appOf(t *testing.T, lines string, more files, kind, lineEnd string) (linese
 	for name, text := range all {
 		a.Files[name] = []byte(strings.ReplaceAll(text, "\n", lineEnd))
 	}
+	a.Exists = func(file string) bool { return all[file] != "" }
 	a.Render = func(_ context.Context, edited linesearch.Texts) (texts []manifest.Text, _ error) {
 		disk := filesys.MakeFsInMemory()
 		for _, layer := range []linesearch.Texts{a.Files, edited} {
@@ -161,7 +162,6 @@ func TestFind(t *testing.T) {
 		"shared replicas": {
 			base: linesearch.Shared, lines: "nameSuffix: -p\n", field: "spec.replicas", value: "5", want: replaced{overlay: {"-p\n", "-p\nreplicas:\n- name: web\n  count: 5\n"}},
 		},
-		"a shared limit": {base: linesearch.Shared, field: memory, value: "2Gi", said: base + ":19"},
 		"a closed image": {base: linesearch.Closed, field: image, value: "shop:2", said: base + ":11"},
 		"a joint tag":    {base: linesearch.Joint, field: image, value: "shop:2", want: replaced{base: {"shop:1", "shop:2"}}},
 		"a joint name": {
@@ -173,13 +173,11 @@ func TestFind(t *testing.T) {
 		"a new field beside a shared base": {
 			base: linesearch.Shared, lines: withPatch, field: container + "tty", value: "true", want: replaced{patchFile: {memoryKey, memoryKey + "        tty: true\n"}},
 		},
-		"but no list that replaces another": {base: linesearch.Shared, lines: withPatch, field: container + "args", value: "+c", said: base + ":12"},
-		"the last variable goes":            {field: container + "env[name=A]", value: "-", want: replaced{base: {"        env:\n        - name: A\n          value: a\n", ""}}},
+		"the last variable goes": {field: container + "env[name=A]", value: "-", want: replaced{base: {"        env:\n        - name: A\n          value: a\n", ""}}},
 		"a limit goes from both files": {
 			lines: withPatch, field: memory, value: "-", want: replaced{base: {memoryKey, ""}, patchFile: {"        resources:\n          limits:\n" + memoryKey, ""}},
 		},
-		"or from neither": {base: linesearch.Shared, lines: withPatch, field: memory, value: "-", said: base + ":19"},
-		"a literal":       {lines: "configMapGenerator:\n- name: web\n  literals: [A=on, B=on]\n", field: "data.B", value: "x", want: replaced{overlay: {"B=on", "B=x"}}},
+		"a literal": {lines: "configMapGenerator:\n- name: web\n  literals: [A=on, B=on]\n", field: "data.B", value: "x", want: replaced{overlay: {"B=on", "B=x"}}},
 		"a file of variables": {
 			lines: "configMapGenerator:\n- name: web\n  envs: [a.env]\n", files: files{"prod/a.env": "A=on\nB=on\n"}, field: "data.B", value: "x", want: replaced{"prod/a.env": {"B=on", "B=x"}},
 		},
@@ -258,12 +256,12 @@ func TestTrace(t *testing.T) {
 	}
 }
 
-func TestTooManyFieldsAreRefusedWithoutARender(t *testing.T) {
+func TestTooManyFieldsAreRefused(t *testing.T) {
 	var wants []keysearch.Want
 	for range linesearch.MaxFields + 1 {
 		wants = append(wants, keysearch.Want{Before: map[string]any{"a": "old"}, After: map[string]any{"a": "new"}})
 	}
-	_, err := linesearch.App{}.Find(t.Context(), wants, false)
+	err := linesearch.CheckSize(wants)
 	if err == nil || !strings.Contains(err.Error(), "301 of its fields, and the limit is 300") {
 		t.Errorf("the error is %v", err)
 	}

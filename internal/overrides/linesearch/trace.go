@@ -24,7 +24,7 @@ type Origin struct {
 
 // Trace finds the places that set a scalar of an object: those at which another value changes it.
 func (a App) Trace(ctx context.Context, id manifest.ID, field merge.Path) Origin {
-	s := state{App: &a, objects: a.Objects}
+	s := a.start(nil)
 	o := s.object(id)
 	origin := Origin{IsComplete: true}
 	isListed := func(p Place) bool {

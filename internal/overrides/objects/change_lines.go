@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -43,25 +42,27 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
-	if named := a.repo.File; named != "" && lines.Files[named] == nil {
+	if named := a.repo.File; named != "" && lines.Files[named] == nil && named != lines.Application.File {
 		return fmt.Errorf("--file %s is no file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
 	}
 	lines.Access = func(file string) linesearch.Access { return a.Argo.AccessTo(file, a.repo.File, shared.apps) }
-	var wants []keysearch.Want
 	for _, w := range wanted {
-		wants = append(wants, w.want)
 		secrets, err := w.maskedTexts(ctx)
 		if err != nil {
 			return err
 		}
 		a.files.Secrets = append(a.files.Secrets, secrets...)
 	}
-	result, err := lines.Find(ctx, wants, wanted[0].mirrors != nil)
+	result, err := lines.Find(ctx, wantsOf(wanted), wanted[0].mirrors != nil)
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
 	maps.Copy(shared.texts, result.Edited)
 	a.files.Texts = result.Edited
+	for _, list := range result.Copied {
+		const format = "The patch of %s has a copy of %s, which no longer follows the base."
+		a.files.Notes = append(a.files.Notes, fmt.Sprintf(format, a.objectName(list.Object), a.shownPath(list.Field[len(list.Field)-1:])))
+	}
 	for _, w := range wanted {
 		var missed []merge.Path
 		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
@@ -102,8 +103,13 @@ func (a *appChange) describeFields(w wantedObject) {
 
 func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 	switch {
+	case miss.Blocked != nil && miss.OverlayErr != nil:
+		cause, _, _ := strings.Cut(miss.OverlayErr.Error(), ";")
+		return fmt.Sprintf("in the overlay, %s. %s:%d has it, but %s", cause, miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
 	case miss.Blocked != nil:
 		return fmt.Sprintf("it belongs in %s:%d, but %s", miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
+	case miss.OverlayErr != nil:
+		return miss.OverlayErr.Error()
 	case errors.Is(miss.Err, linesearch.ErrStopped):
 		return fmt.Sprintf("the search stopped after %d renders; edit %s by hand", linesearch.MaxRenders, a.Argo.Source())
 	case miss.Err != nil:

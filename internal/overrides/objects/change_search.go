@@ -12,7 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // appChange is the result of the search in one app.
@@ -65,14 +67,22 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 // has its fields already is also passed to the search, so that no edit takes those fields away.
 func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
 	defer a.input.Engine.Parsed.Clear()
+	if a.Chart == nil {
+		if err := linesearch.CheckSize(wantsOf(wanted)); err != nil {
+			return fmt.Errorf("%s: %w", a.Name, err)
+		}
+		var ids []manifest.ID
+		for _, w := range wanted {
+			ids = append(ids, w.Object.ID)
+		}
+		a.exportAll(ctx, ids) // The masks of each object need it.
+	}
 	allowed, err := a.dropRefused(ctx, wanted)
 	if err != nil {
 		return err
 	}
-	var wants []keysearch.Want
 	var changing []wantedObject
 	for _, w := range allowed {
-		wants = append(wants, w.want)
 		if a.Managed > 0 && w.hasImageAtMirror() {
 			a.atMirrors = append(a.atMirrors, w)
 		}
@@ -95,7 +105,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *s
 	if mirrors := changing[0].mirrors; mirrors != nil {
 		searcher.Bulk = &keysearch.Bulk{Check: onlyMovesTo(mirrors)}
 	}
-	result, err := searcher.Find(ctx, wants)
+	result, err := searcher.Find(ctx, wantsOf(allowed))
 	if err != nil {
 		return err
 	}

@@ -83,15 +83,22 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 
 // export returns an object as kubectl apl render prints it, and reports whether that command has it.
 func (r *renderedApp) export(ctx context.Context, id manifest.ID) (export.Document, bool) {
-	apps, _ := r.repo.Export(ctx, r.repo, r.App, id) // After an error, there are none.
+	if _, isKnown := r.exported[id]; !isKnown {
+		r.exportAll(ctx, []manifest.ID{id})
+	}
+	document, isExported := r.exported[id]
+	return document, isExported
+}
+
+// exportAll fills the cache of export for some objects. That costs about as much as for one.
+func (r *renderedApp) exportAll(ctx context.Context, ids []manifest.ID) {
+	r.exported = map[manifest.ID]export.Document{}
+	apps, _ := r.repo.Export(ctx, r.repo, r.App, ids) // After an error, there are none.
 	for _, a := range apps {
-		for _, document := range slices.Backward(a.Documents) { // Argo CD applies the last of two copies.
-			if document.Plain.ID == id {
-				return document, true
-			}
+		for _, document := range a.Documents { // Argo CD applies the last of two copies.
+			r.exported[document.Plain.ID] = document
 		}
 	}
-	return export.Document{}, false
 }
 
 // withMasksOf copies the masks of another value onto the given one. The other value comes in two versions, plain and masked.

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -38,6 +39,8 @@ type renderedApp struct {
 	edited []manifest.Text
 	// maskedObjects caches the results of masked.
 	maskedObjects map[manifest.ID]map[string]any
+	// exported caches the results of export.
+	exported map[manifest.ID]export.Document
 	// kustomized caches the charts of inKustomizedChart.
 	kustomized []*renderedApp
 }

@@ -115,15 +115,18 @@ func changeWorkloads(ctx context.Context, repo overrides.Repo, request SetReques
 
 // unknownKinds returns the custom resources with pod settings that the names of apps do not stand for.
 func (f *finder) unknownKinds() (names []overrides.ObjectName) {
-	isCandidate := func(id manifest.ID) bool {
-		return strings.Contains(id.Group, ".") && id.Kind != dryrun.DefinitionKind && !f.isImplied(id)
-	}
+	isCandidate := func(id manifest.ID) bool { return isCustom(id) && !f.isImplied(id) }
 	for _, t := range f.objects(f.wholeApps, isCandidate) {
 		if workload.HasPodSettings(t.Object) {
 			names = append(names, t.objectName())
 		}
 	}
 	return names
+}
+
+// isCustom reports whether a kind can be that of a custom resource.
+func isCustom(id manifest.ID) bool {
+	return strings.Contains(id.Group, ".") && id.Kind != dryrun.DefinitionKind
 }
 
 // findTargets returns the objects that request names. If it names no target, findTargets returns the workloads of all apps,

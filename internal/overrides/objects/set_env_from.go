@@ -30,7 +30,12 @@ func (t Target) configMap(name string) Target {
 }
 
 func (t Target) inherited(change workload.Change) []workload.Inherited {
-	return change.Inherited(t.Object, func(name string) map[string]any { return kube.NestedMap(t.configMap(name).Object.Tree, "data") })
+	return change.Inherited(t.Object, t.dataOf)
+}
+
+// dataOf returns the data of a ConfigMap of the target's app and namespace, or nil.
+func (t Target) dataOf(configMap string) map[string]any {
+	return kube.NestedMap(t.configMap(configMap).Object.Tree, "data")
 }
 
 // isOnlyReaderOf reports whether no other object refers to a ConfigMap, in the target's app or in one that may be beside it.
@@ -46,7 +51,8 @@ func (t Target) isOnlyReaderOf(ctx context.Context, configMap string) bool {
 // readersOf returns the workloads that refer to a ConfigMap of a name.
 func (r *renderedApp) readersOf(configMap string) []Target {
 	isToIt := func(r references.Reference) bool { return r.Kind == "ConfigMap" && r.Name == configMap }
-	return group.Where(r.objects(workload.Is), func(t Target) bool {
+	mayHavePods := func(id manifest.ID) bool { return workload.Is(id) || isCustom(id) }
+	return group.Where(r.objects(mayHavePods), func(t Target) bool {
 		return workload.TakesVariablesFrom(t.Object, configMap) || slices.ContainsFunc(references.From(t.Object), isToIt)
 	})
 }
@@ -120,18 +126,24 @@ func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject
 func inheritedNotes(ctx context.Context, change workload.Change, workloads []wantedObject) (notes []string) {
 	for _, w := range workloads {
 		for _, v := range w.inherited(change) {
-			clauses := []string{fmt.Sprintf("%s takes %s from configmap/%s", w.Name(), v.Variable, v.ConfigMap)}
-			if v.IsHidden {
-				clauses[0] += " from now on"
+			if w.isOnlyReaderOf(ctx, v.ConfigMap) {
+				notes = append(notes, w.inheritedNote(v))
+			} else {
+				notes = append(notes, w.inheritedNote(v, "which others read too"))
 			}
-			if !w.isOnlyReaderOf(ctx, v.ConfigMap) {
-				clauses = append(clauses, "which others read too")
-			}
-			if v.MayBeOverridden {
-				clauses = append(clauses, "unless a later source of its envFrom has that name")
-			}
-			notes = append(notes, w.app.hide(strings.Join(clauses, ", ")+"."))
 		}
 	}
 	return notes
+}
+
+// inheritedNote returns the sentence that names the ConfigMap of a variable, with further clauses about that ConfigMap.
+func (t Target) inheritedNote(v workload.Inherited, more ...string) string {
+	clauses := append([]string{fmt.Sprintf("%s takes %s from configmap/%s", t.Name(), v.Variable, v.ConfigMap)}, more...)
+	if v.IsHidden {
+		clauses[0] += " from now on"
+	}
+	if v.MayBeOverridden {
+		clauses = append(clauses, "unless a later source of its envFrom has that name")
+	}
+	return t.app.hide(strings.Join(clauses, ", ") + ".")
 }

@@ -54,7 +54,8 @@ type finder struct {
 	repo overrides.Repo
 	// namespace limits the objects to one namespace, unless it is "".
 	namespace string
-	// isImplied reports whether an app's name stands for its objects of a kind. By default, it stands for its workloads.
+	// isImplied reports whether an app's name stands for its objects of a kind. It always stands for its workloads, which can
+	// be of unknown kinds.
 	isImplied func(manifest.ID) bool
 	apps      map[overrides.Ref]*candidate
 	// wholeApps holds the apps that the user has named as a whole.
@@ -284,7 +285,8 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []o
 // workloadsOf returns the workloads of some rendered apps, as targets that the user has not named one by one.
 func (f *finder) workloadsOf(apps []overrides.Ref) []Target {
 	f.wholeApps = apps
-	targets := f.objects(apps, f.isImplied)
+	targets := f.objects(apps, func(id manifest.ID) bool { return f.isImplied(id) || isCustom(id) })
+	targets = group.Where(targets, func(t Target) bool { return f.isImplied(t.Object.ID) || workload.CanEdit(t.Object) })
 	for i := range targets {
 		targets[i].isImplied = true
 		targets[i].parts = []string{""}

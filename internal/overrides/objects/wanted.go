@@ -26,6 +26,13 @@ type wantedObject struct {
 	mirrors workload.Mirrors
 }
 
+func wantsOf(wanted []wantedObject) (wants []keysearch.Want) {
+	for _, w := range wanted {
+		wants = append(wants, w.want)
+	}
+	return wants
+}
+
 const ofSecret = "a Secret's data does not belong in git; give the chart the name of an existing Secret, with kubectl apl values"
 
 // wantAs returns the search's input for the object as it should be.

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// whyAsTyped is like why, but also takes a path in the object's pods, and the last names of a path.
+// whyAsTyped is like why, but also takes a path in the object's pods, the last names of a path, and the name of a variable.
 func (t Target) whyAsTyped(ctx context.Context, typed merge.Path) (*FieldOrigin, error) {
 	hasField := !merge.IsAbsent(merge.At(t.Object.Tree, typed))
 	if hasField || t.isSecret() {
@@ -27,6 +27,12 @@ func (t Target) whyAsTyped(ctx context.Context, typed merge.Path) (*FieldOrigin,
 	object := t.Object
 	object.Tree = masked
 	fields, err := newFieldFinder(object, t.part(), t.isIndirect).find(typed)
+	isFound := slices.ContainsFunc(fields, func(field merge.Path) bool { return !merge.IsAbsent(merge.At(masked, field)) })
+	if name := variableIn(typed); name != "" && !isFound {
+		if result, err := t.whyVariable(ctx, name); result != nil || err != nil {
+			return result, err
+		}
+	}
 	if errors.As(err, new(workload.NoFieldError)) {
 		if configMap, inPatch := t.inPatch(typed); inPatch != nil {
 			return configMap.whyInPatch(ctx, inPatch)

@@ -32,13 +32,13 @@ type Options struct {
 	Detector *secret.Detector
 	// Namespace selects the apps with that destination, unless it is empty.
 	Namespace string
-	// Object limits MaskedObjects to one object, unless it is zero. Fewer other apps then have to be searched for its secrets.
-	// Its Document keeps the trees, for a caller that masks the same fields in its own copy. A text then keeps
+	// Objects limits MaskedObjects to some objects, unless it is nil. Fewer other apps then have to be searched for their secrets.
+	// Each Document keeps the trees, for a caller that masks the same fields in its own copy. A text then keeps
 	// the lines that have no secret, so that they can be edited.
-	Object manifest.ID
+	Objects []manifest.ID
 }
 
-// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects or with Options.Object.
+// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects or with Options.Objects.
 type App struct {
 	Name string
 	// Problem says why the app is left out, or is "". Fails is true if Argo CD cannot render it either.
@@ -62,7 +62,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		}
 	}
 	compared := make([]*rendered.Comparison, len(selected))
-	err := concurrent.Each(ctx, selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p, o.Object != manifest.ID{}) })
+	err := concurrent.Each(ctx, selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p, o.Objects != nil) })
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 			for _, edit := range additions[i].Edits {
 				objects[i] = append(objects[i], edit.After)
 			}
-			additions[i].Edits = slices.DeleteFunc(additions[i].Edits, func(edit assess.Edit) bool { return !isSelected(edit.After.ID, o.Object) })
+			additions[i].Edits = slices.DeleteFunc(additions[i].Edits, func(edit assess.Edit) bool { return !isSelected(edit.After.ID, o.Objects) })
 		}
 	}
 	entries := secrets.EntriesOf(slices.Concat(objects...))
@@ -90,9 +90,9 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		case o.Form == Images:
 			a.Images = imagesOf(c, maskers[i])
 		case o.Form == PlainObjects:
-			a.Documents, failed = documentsOf(ctx, c, nil, o.Object)
+			a.Documents, failed = documentsOf(ctx, c, nil, o.Objects)
 		default:
-			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries), o.Object)
+			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries), o.Objects)
 		}
 		if failed != nil {
 			a.Problem = hide(failed.Error())
@@ -106,9 +106,9 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 	return apps, err
 }
 
-// isSelected reports whether an object is the one of Options.Object. A template can leave out the namespace.
-func isSelected(id, selected manifest.ID) bool {
-	return selected == manifest.ID{} || (id.Kind == selected.Kind && id.Name == selected.Name)
+// isSelected reports whether an object is one of Options.Objects. A template can leave out the namespace.
+func isSelected(id manifest.ID, selected []manifest.ID) bool {
+	return selected == nil || slices.ContainsFunc(selected, func(other manifest.ID) bool { return id.Kind == other.Kind && id.Name == other.Name })
 }
 
 func caveatsOf(c *rendered.Comparison) (caveats []string) {

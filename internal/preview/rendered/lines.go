@@ -48,21 +48,40 @@ func HasKustomizeOptions(n *graph.Node, in *graph.Input) bool {
 // Lines returns the input of a search for the lines of a source. The function reads a file. The edited files replace those of the
 // node's side, and can be nil.
 func Lines(ctx context.Context, n *graph.Node, in *graph.Input, read func(string) ([]byte, error), edited linesearch.Texts) (linesearch.App, error) {
-	a := linesearch.App{Files: linesearch.Texts{}}
+	a := linesearch.App{Files: linesearch.Texts{}, HasRemoteBase: in.HasRemoteBase}
+	a.Exists = func(file string) bool {
+		_, err := n.Side.Tree.Lstat(file)
+		return err == nil
+	}
 	earlier := linesearch.Texts{}
+	textOf := func(file string) ([]byte, error) {
+		if edited[file] == nil {
+			return read(file)
+		}
+		earlier[file] = edited[file]
+		return edited[file], nil
+	}
 	for _, file := range FilesOf(n, in) {
-		text, err := read(file)
+		text, err := textOf(file)
 		if err != nil {
 			return a, err
-		}
-		if edited[file] != nil {
-			text = edited[file]
-			earlier[file] = text
 		}
 		a.Files[file] = text
 		if render.IsKustomization(path.Base(file)) && path.Dir(file) == path.Clean(in.Path) {
 			a.Kustomization = file
 		}
+	}
+	for file := range edited {
+		if len(earlier) > 0 && !a.Exists(file) { // An edited kustomization can list a new patch.
+			a.Files[file], _ = textOf(file) // It reads nothing.
+		}
+	}
+	if written, _ := n.Written(); written != nil && a.Kustomization != "" {
+		text, err := textOf(n.File)
+		if err != nil {
+			return a, err
+		}
+		a.Application = linesearch.Application{File: n.File, Name: written.Name, Text: text, Source: graph.PathOf(in.Source.Source)}
 	}
 	a.Render = func(ctx context.Context, more linesearch.Texts) ([]manifest.Text, error) {
 		all := maps.Clone(earlier)

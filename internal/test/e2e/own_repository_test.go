@@ -82,6 +82,16 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 		want[edit.app] = want[edit.app].after(func(d *deployed) { d.Replicas = "7" })
 	}
 	f.awaitLastCommit(want)
+
+	// The base of these two is shared, so a patch that exists takes one edit, and a new patch the next two.
+	f.pushEdit("resources deployment/patched-web --limits=cpu=300m", "OK", "patched/size.yaml")
+	want["patched-web"] = want["patched-web"].after(func(d *deployed) { d.CPU = "300m" })
+	f.pushEdit("resources deployment/tagged-web --limits=cpu=400m", "OK", "tagged/deployment-web-patch.yaml\ntagged/kustomization.yaml")
+	want["tagged-web"] = want["tagged-web"].after(func(d *deployed) { d.CPU = "400m" })
+	f.awaitLastCommit(want)
+	f.pushEdit("resources deployment/tagged-web --limits=cpu=0", "OK", "tagged/deployment-web-patch.yaml")
+	want["tagged-web"] = want["tagged-web"].after(func(d *deployed) { d.CPU = "" })
+	f.awaitLastCommit(want)
 }
 
 // awaitLastCommit waits until the wanted Deployments exist and each app is in sync with the last commit of deploy.git. No
@@ -99,7 +109,7 @@ func (f *fleet) awaitLastCommit(want map[string]deployed) {
 	})
 }
 
-// pushEdit runs set, and expects the start of its report, and the file that it pushes unless it is refused.
+// pushEdit runs set, and expects the start of its report, and the files that it pushes unless it is refused.
 func (f *fleet) pushEdit(arguments, verdict, file string) {
 	f.t.Helper()
 	if out := f.run("cd deploy; kubectl-apl set " + arguments + " -f root.txt --push || [ $? = 1 ]"); !strings.HasPrefix(out, verdict) {
