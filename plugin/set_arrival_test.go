@@ -51,8 +51,21 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 	plain := teamApplication("shop", folderSource("shop"))
 	inline := teamApplication("shop", folderSource("shop, helm: {valuesObject: {replicas: 2}}"))
 	sharedKey := settings + "---\n" + shopDeployment("other", "image: a\nargs: [{{ .Values.level }}]")
+	annotated := func(application, annotation string) files {
+		return files{"apps/shop.yaml": strings.Replace(application, "\nspec:", "\n  annotations: {"+annotation+"}\nspec:", 1)}
+	}
 	updated := func(image string) files {
-		return files{"apps/shop.yaml": strings.Replace(plain, "\nspec:", "\n  annotations: {argocd-image-updater.argoproj.io/image-list: 'a="+image+"'}\nspec:", 1)}
+		return annotated(plain, "argocd-image-updater.argoproj.io/image-list: 'a="+image+"'")
+	}
+	const paths, quiet = "argocd.argoproj.io/manifest-generate-paths: ", "^OK.*status$"
+	manual := func(application string) string {
+		return strings.Replace(application, "prune: true", "enabled: false", 1)
+	}
+	rollingSet := `{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: set, namespace: argocd}, spec: {strategy: {type: RollingSync},
+  generators: [list: {elements: [name: shop]}], template: {metadata: {name: '{{name}}'}, spec: {project: default,
+  destination: {name: in-cluster, namespace: shop}, source: ` + folderSource("shop") + "}}}}"
+	withField := func(old, field string) files {
+		return files{"shop/templates/web.yaml": strings.Replace(shopDeployment("web", container), old, old+"\n  "+field, 1)}
 	}
 	for name, tc := range map[string]struct {
 		files               files
@@ -75,7 +88,23 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		"an ignored field": {
 			files{"apps/shop.yaml": plain + "  ignoreDifferences: [{group: apps, kind: Deployment, jsonPointers: [/spec/replicas]}]\n"}, replicas, "^Warning: ignoreDifferences", "",
 		},
-		"envFrom": {files{more: settings}, "set env deployment/web LEVEL=debug", `^Warning: .*rollout restart deployment/web.*\+ level: debug`, "variables-await-restart"},
+		"no automated sync": {files{"apps/shop.yaml": manual(plain)}, replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
+		"nor in its owner": {
+			files{"apps/shop.yaml": manual(inline), "zoo.yaml": manual(teamApplication("zoo", folderSource("apps"))), "root.yaml": ""},
+			replicas, "^OK: this changes 1 object of shop.*argocd app sync zoo shop", "argocd app sync zoo shop",
+		},
+		"a set that syncs its apps": {files{"apps/shop.yaml": rollingSet}, replicas, quiet, ""},
+		"an assumed app":            {files{"apps/shop.yaml": ""}, replicas, "^Warning: no known Application.*status$", ""},
+		"a skipped app":             {annotated(plain, "argocd.argoproj.io/skip-reconcile: 'true'"), replicas, "^Warning: this change starts no sync.*skips the app", "sync-not-started"},
+		"an unwatched file":         {annotated(plain, paths+"templates"), replicas, "^Warning: this change starts no sync.*--hard-refresh", "sync-not-started"},
+		"a watched one":             {annotated(plain, paths+"."), replicas, quiet, ""},
+		"or inline values":          {annotated(inline, paths+"templates"), replicas, quiet, ""},
+		"only a hook": {
+			withField("name: web", "annotations: {helm.sh/hook: pre-upgrade}"), replicas, "^Warning: this change starts no sync.*only hooks", "sync-not-started",
+		},
+		"a paused workload":  {withField("\nspec:", "paused: true"), "set image deployment/web main=web:2", "^Warning: the running pods.*paused: true", "rollout-held"},
+		"which still scales": {withField("\nspec:", "paused: true"), replicas, quiet, ""},
+		"envFrom":            {files{more: settings}, "set env deployment/web LEVEL=debug", `^Warning: .*rollout restart deployment/web.*\+ level: debug`, "variables-await-restart"},
 		"that of two workloads": {
 			files{more: settings + "---\n" + shopDeployment("other", "image: a\nenvFrom: [configMapRef: {name: settings}]")},
 			"set env deployment/web LEVEL=debug", `^OK.*configmap/settings, which others read too.*\+ env`, "",

@@ -1,5 +1,7 @@
 package argo
 
+import "strconv"
+
 const (
 	// Refresh is the annotation that makes Argo CD compare an Application with git again. Argo CD then removes it.
 	Refresh = "argocd.argoproj.io/refresh"
@@ -22,3 +24,9 @@ const SkipMarker = "+argocd:skip-file-rendering"
 
 // FieldManager is the field manager with which Argo CD applies the objects of an Application (ArgoCDSSAManager).
 const FieldManager = "argocd-controller"
+
+// Skips reports whether a value of the annotation SkipReconcile is true.
+func Skips(value string) bool {
+	skip, _ := strconv.ParseBool(value) // Argo CD takes any other text for false too.
+	return skip
+}

@@ -45,3 +45,15 @@ func TestWatchValueFiles(t *testing.T) {
 		}
 	}
 }
+
+// The rows follow GetSourceRefreshPaths and AppFilesHaveChanged of Argo CD 3.4.3.
+func TestRefreshes(t *testing.T) {
+	for paths, want := range map[string]bool{
+		"": true, " ; ": true, ".": false, "../base": true, "../base/": true, "..": true, "/": true, "/shop/base": true, ". ; /shop/base": true,
+		"/shop/bas": false, "base": false, "/shop/*/web.yaml": true, "/shop/*": false, "/shop/**": false, "../base/web.yaml": true, "/[": false,
+	} {
+		if got := argo.Refreshes(paths, "shop/prod", []string{"README.md", "shop/base/web.yaml"}); got != want {
+			t.Errorf("Refreshes(%q) is %t, want %t", paths, got, want)
+		}
+	}
+}

@@ -15,12 +15,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The rules for a change that git shows will not reach the pods, or will not last. This file has the first three. The others
-// need an app's values, owners or neighbours.
+// The rules for a change that git shows will not reach the pods, or will not last. This file has the first three, and
+// rule_sync.go the next two. The others need an app's values, owners or neighbours.
 const (
 	RuleAutoscaled   = "replicas-autoscaled"
 	RuleStaleDigest  = "image-digest-stale"
 	RuleNoRestart    = "variables-await-restart"
+	RuleNoSync       = "sync-not-started"
+	RuleRolloutHeld  = "rollout-held"
 	RuleImageUpdater = "image-updater"
 	RuleNullDropped  = "null-dropped"
 	RuleNullByHelm   = "null-depends-on-helm"
@@ -31,7 +33,8 @@ const (
 // DoubtsArrival reports whether a rule is one of those. An edit warns of each, whatever its severity is in a preview.
 func DoubtsArrival(rule string) bool {
 	return slices.Contains([]string{
-		RuleAutoscaled, RuleStaleDigest, RuleNoRestart, RuleImageUpdater, RuleNullDropped, RuleNullByHelm, RuleUnapplied, RuleOtherBranch,
+		RuleAutoscaled, RuleStaleDigest, RuleNoRestart, RuleNoSync, RuleRolloutHeld,
+		RuleImageUpdater, RuleNullDropped, RuleNullByHelm, RuleUnapplied, RuleOtherBranch,
 	}, rule)
 }
 

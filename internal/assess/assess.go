@@ -190,7 +190,7 @@ func (j Judge) Objects(ctx context.Context, c Change) Assessment {
 		out.AwaitLosses("once the " + out.Edits[i].ID.Kind + " can be compared")
 	}
 	out.Objects = append(out.Objects, s.resent(ctx, out)...)
-	out.Notes = s.arrivalNotes(out.Edits)
+	out.Notes = slices.Concat(s.syncNotes(out), s.arrivalNotes(out.Edits))
 	return out
 }
 

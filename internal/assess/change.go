@@ -66,6 +66,10 @@ type Change struct {
 
 	// Condition is what the app or its branch needs to exist, and AwaitedSync what its new spec waits for. Each may be "".
 	Condition, AwaitedSync string
+	// Files holds all files that the change touches. It is nil if that is not known.
+	Files []string
+	// IsAssumed is true if git does not show the Application, and IsSyncedBySet if its ApplicationSet starts its syncs.
+	IsAssumed, IsSyncedBySet bool
 	// MovesCluster is true if the app gets another cluster, and MayMoveCluster if git does not show whether it does.
 	MovesCluster, MayMoveCluster bool
 	// Deletion returns the fate of an object if the change deletes the app. It is nil otherwise.

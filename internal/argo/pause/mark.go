@@ -7,7 +7,6 @@ package pause
 
 import (
 	"encoding/json"
-	"strconv"
 	"strings"
 	"time"
 
@@ -76,8 +75,7 @@ func (m Mark) Ended(a *argocd.Application) bool {
 
 // Skipped reports whether Argo CD leaves an Application alone, whoever asked for that.
 func Skipped(a *argocd.Application) bool {
-	skip, _ := strconv.ParseBool(a.Annotation(argo.SkipReconcile)) // Argo CD takes any other text for false too.
-	return skip
+	return argo.Skips(a.Annotation(argo.SkipReconcile))
 }
 
 // Foreign reports whether someone else has set argo.SkipReconcile, to any value. We never change such an Application.

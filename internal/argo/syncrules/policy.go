@@ -3,6 +3,7 @@ package syncrules
 import (
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -16,7 +17,8 @@ const (
 
 // Policy holds the settings of an Application that decide when it syncs, and which objects a sync takes.
 type Policy struct {
-	Automated bool
+	// IsSkipped is true if Argo CD neither compares nor syncs the app.
+	Automated, IsSkipped bool
 	// Prunes is true if the app deletes by itself what it no longer renders, and AllowsEmpty if that may be all.
 	Prunes, AllowsEmpty bool
 	// RespectsIgnored is true if a sync keeps the live value of an ignored field.
@@ -36,7 +38,8 @@ func PolicyOf(app *argocd.Application) Policy {
 	return Policy{
 		Automated: app.Automated(), Prunes: app.Automated() && app.Automation()["prune"] == true, AllowsEmpty: app.Automation()["allowEmpty"] == true,
 		RespectsIgnored: app.HasSyncOption("RespectIgnoreDifferences=true"), OnlyOutOfSync: app.HasSyncOption("ApplyOutOfSyncOnly=true"),
-		CreatesNamespace: app.HasSyncOption(CreateNamespaceOption), FailsOnShared: app.HasSyncOption(FailOnSharedOption), app: app,
+		CreatesNamespace: app.HasSyncOption(CreateNamespaceOption), FailsOnShared: app.HasSyncOption(FailOnSharedOption),
+		IsSkipped: argo.Skips(app.Annotation(argo.SkipReconcile)), app: app,
 	}
 }
 

@@ -136,10 +136,18 @@ func (p *Pod) addVolumes(list, source, nameField string) {
 
 // RestartingFields returns the fields of an object whose change replaces its pods. It returns none if the pods stay, as
 // those of a Job or of a paused Deployment do.
-func RestartingFields(o manifest.Object) (fields []values.Path) {
+func RestartingFields(o manifest.Object) []values.Path {
+	if HoldOf(o).Setting != "" {
+		return nil
+	}
+	return PodFields(o)
+}
+
+// PodFields is like RestartingFields, but for an object without a Hold.
+func PodFields(o manifest.Object) (fields []values.Path) {
 	k, _ := kindOf(o)
 	rolls := slices.Contains([]controller{deployment, statefulSet, daemonSet, knative, postgres}, k.controller)
-	if !rolls || isHeld(kube.NestedMap(o.Tree, "spec")) {
+	if !rolls {
 		return nil
 	}
 	if k.operator == nil {
@@ -157,10 +165,27 @@ func RestartingFields(o manifest.Object) (fields []values.Path) {
 	return fields
 }
 
-// isHeld reports whether a spec tells its controller to leave the running pods alone.
-func isHeld(spec map[string]any) bool {
-	isOnDelete := func(strategy string) bool { return kube.NestedString(spec, strategy, "type") == "OnDelete" }
-	waitsForDeletion := isOnDelete("updateStrategy") || isOnDelete("daemonSetUpdateStrategy")
-	isPaused := spec["paused"] == true || spec["managementState"] == "unmanaged"
-	return waitsForDeletion || isPaused
+// Hold is what tells a controller to leave the running pods alone. The zero value is none.
+type Hold struct {
+	// Setting is the field of the spec with its value, as in "paused: true".
+	Setting string
+	// EndsWithPod is true if a pod that is deleted comes back with the change.
+	EndsWithPod bool
+}
+
+// HoldOf returns the hold of a workload.
+func HoldOf(o manifest.Object) Hold {
+	spec := kube.NestedMap(o.Tree, "spec")
+	switch {
+	case spec["paused"] == true:
+		return Hold{Setting: "paused: true"}
+	case spec["managementState"] == "unmanaged":
+		return Hold{Setting: "managementState: unmanaged"}
+	}
+	for _, strategy := range []string{"updateStrategy", "daemonSetUpdateStrategy"} {
+		if kube.NestedString(spec, strategy, "type") == "OnDelete" {
+			return Hold{Setting: strategy + ".type: OnDelete", EndsWithPod: true}
+		}
+	}
+	return Hold{}
 }

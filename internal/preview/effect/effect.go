@@ -37,6 +37,13 @@ func changeOf(ctx context.Context, c *rendered.Comparison) assess.Change {
 	change.After = c.After.State()
 	change.Differences = c.Differences
 	change.Condition, _ = p.ConditionOf(graph.Fate{})
+	change.Files = p.Node().Side.Graph.Changes.Paths
+	set := p.StandsFor
+	if p.HasSetAsOwner() {
+		set = p.Owner
+	}
+	change.IsAssumed = p.Node().Guessed && set == nil // What stands for the apps of a set has the set's own template.
+	change.IsSyncedBySet = set != nil && kube.NestedString(set.Node().Tree, "spec", "strategy", "type") == "RollingSync"
 	if p.After == nil {
 		change.Deletion = func(tree object) assess.Fate { return p.FateOfDeployed(ctx, tree) }
 	}

@@ -17,7 +17,7 @@ var (
 	// nameWord matches a word that names also have by chance. Only a short one may have a digit, as neo4j does.
 	nameWord = regexp.MustCompile(`^([A-Z]?[a-z]+|[a-z]{1,3}\d[a-z]{1,2})([-._][a-z]+)*$`)
 	// beforeName matches the end of a text after which a word is a name or a part of one, and afterName the start of a text before which it is.
-	beforeName = regexp.MustCompile(`(?:[\pL\pN][-_./]?|kubectl apl \w+ |--app )$`)
+	beforeName = regexp.MustCompile(`(?:[\pL\pN][-_./]?|kubectl apl \w+ |argocd app \w+ |--app )$`)
 	afterName  = regexp.MustCompile(`^[-_./]?[\pL\pN]`)
 	// nameKey matches the keys that hold the name of an object or an image, and labelsKey those whose entries are names.
 	nameKey   = regexp.MustCompile(`^(name|namespace|image|imageName|repository)$`)

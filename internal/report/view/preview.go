@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -24,7 +25,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 	for _, a := range p.Apps {
 		findings = append(findings, a.Findings...)
 	}
-	errs, rest := splitErrors(findings)
+	errs, rest := splitErrors(slices.DeleteFunc(findings, isManualSync))
 	risks := v.risks(p.Apps)
 	r := &report.Report{Verdict: previewVerdict(p), Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: finding.RuleURL}
 	r.Doubtful = p.Incomplete() || slices.ContainsFunc(rest, mayFail)
@@ -44,6 +45,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 	if !v.Page { // A page shows no commands.
 		r.Add(stepsAfterPush(p.Apps)...)
 	}
+	r.Next = v.manualSyncs(p.Apps)
 	r.Alerts = gaps(p.Apps)
 	r.Index = appLinks(p.Apps, anchors)
 	return r
@@ -51,7 +53,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 
 // mayFail reports whether a finding that is no error still means that the change may not work.
 func mayFail(f finding.Finding) bool {
-	return f.Severity == finding.Warning || f.Rule == relations.RuleUnknownNamespace || f.Rule == relations.RuleUnknownProject
+	return f.Severity == finding.Warning || slices.Contains([]string{relations.RuleUnknownNamespace, relations.RuleUnknownProject, assess.RuleNoSync}, f.Rule)
 }
 
 // previewVerdict returns the first line of a preview, such as "5 apps: 2 changed, 3 unchanged.". Further sentences

@@ -60,6 +60,7 @@ func (v View) Edits(edits *overrides.Edits) *report.Report {
 		r.Next = stepsAfterMiss(wanted)
 	}
 	r.Next = append(r.Next, stepsWithoutPlace(edits)...)
+	r.Next = append(r.Next, v.manualSyncs(effect.Apps)...)
 	return r
 }
 
@@ -88,7 +89,7 @@ func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found
 		// It is shown as a warning here, because the sync still fails.
 		isRefusal := f.Rule == dryrun.RuleRefused
 		switch {
-		case isSchemaNote && !v.Wide:
+		case isSchemaNote && !v.Wide, isManualSync(f):
 			continue
 		case isAboutChartSource(f):
 			found.chartSources = append(found.chartSources, v.chartSource(f.Message))

@@ -50,8 +50,8 @@ type argoCD struct {
 
 	patience time.Duration // how long eventually waits
 
-	repoServer string      // its address
-	collector  *os.Process // the garbage collector
+	repoServer, redis string      // their addresses
+	collector         *os.Process // the garbage collector
 }
 
 // startArgoCD starts Argo CD. The variables in env replace those that its programs get by default.
@@ -100,6 +100,7 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 		" --controllers garbage-collector-controller,namespace-controller")
 	a.waitForPort(repoServer)
 	a.repoServer = "127.0.0.1:" + repoServer
+	a.redis = "127.0.0.1:" + redis
 	a.serve("env ARGOCD_BINARY_NAME=argocd-application-controller argocd --namespace argocd --self-heal-timeout-seconds 2" +
 		" --repo-server-plaintext --repo-server 127.0.0.1:" + repoServer + " --redis 127.0.0.1:" + redis + " --metrics-port " + a.freePort())
 	return a

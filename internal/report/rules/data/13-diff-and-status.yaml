@@ -202,6 +202,40 @@ rules:
   example: |-
     kubectl rollout restart deployment/shop -n shop
 
+- id: sync-not-started
+  severity: info
+  meaning: this change starts no sync
+  cause: >-
+    Only hooks change, and Argo CD does not compare those. Or no changed file is in the Application's
+    `manifest-generate-paths`, so Argo CD can keep its cached manifests. Or the Application has `skip-reconcile`. In an
+    edit, this is a warning.
+  fix: >-
+    Sync the app. For a file outside of the paths, do a hard refresh first, and add the path. An app that Argo CD skips
+    has to lose that annotation.
+  example: |-
+    argocd app get shop --hard-refresh && argocd app sync shop
+
+- id: sync-manual
+  severity: info
+  meaning: the app has to be synced by hand
+  cause: >-
+    The objects of an app change, and its Application has no `syncPolicy.automated`, or has it switched off.
+  fix: >-
+    Sync the app once its branch has the change.
+  example: |-
+    argocd app sync shop
+
+- id: rollout-held
+  severity: info
+  meaning: the running pods do not get this change
+  cause: >-
+    The pod template of a workload changes, but the workload is paused, or has the update strategy `OnDelete`. In an
+    edit, this is a warning.
+  fix: >-
+    Remove `paused` in git. With `OnDelete`, delete the pods after the sync, and wait for each to be ready again.
+  example: |-
+    kubectl delete pod vault-0 -n shop
+
 - id: image-updater
   severity: info
   meaning: the new image can be replaced by Image Updater
