@@ -119,7 +119,8 @@ func hasProblem(entry result.App) bool {
 // located at the key or the line that causes the problem.
 func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmutable bool) {
 	var server dryrun.Server = &apicheck.Server{}
-	if allowImmutable {
+	mayNotExist := edited.WhyAssumed() != "" // The preview then warns of an immutable field, with that condition.
+	if allowImmutable || mayNotExist {
 		server = recreatingServer{server}
 	}
 	checker := newChecker(edited.After, server)

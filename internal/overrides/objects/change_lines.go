@@ -126,7 +126,7 @@ func (a *appChange) whyNotWritten(file string) string {
 	case a.repo.File != "":
 		return "--file names another file"
 	case place.UnknownAppsOf != "":
-		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file for each cluster; " + withFile
+		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file too, for apps that git does not show; " + withFile
 	default:
 		return phrase.Join("; ", phrase.List(place.Apps, maxKeysRead)+" read that file", withFile, place.IgnoreAdvice())
 	}
