@@ -258,7 +258,9 @@ func (g *generation) selected(list []object, selector *metav1.LabelSelector) ([]
 				value, found = g.inTexts(params, rule.Key)
 			}
 			isUnknown := g.assumesUnknown && (!found || UnknownPart.MatchString(value))
-			return !isUnknown && wanted != (found && (len(rule.Values) == 0 || slices.Contains(rule.Values, value)))
+			hasValue := len(rule.Values) == 0 || slices.Contains(rule.Values, value)
+			matches := found && hasValue
+			return !isUnknown && matches != wanted
 		})
 		if err := g.spend(0); err != nil {
 			return nil, err

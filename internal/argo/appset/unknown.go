@@ -27,7 +27,7 @@ const (
 // UnknownPart matches those words.
 var UnknownPart = regexp.MustCompile(UnknownCluster + "|" + UnknownValue)
 
-// ranNoGenerator is the only parameter of a generator that could not run. It is no valid name of a real one.
+// ranNoGenerator marks the parameters of a generator that could not run. No real parameter can have this name.
 const ranNoGenerator = "(unknown)"
 
 // GenerateUnknown returns the Applications that a set generates if each cluster generator finds one cluster that git does not

@@ -172,7 +172,7 @@ func (s *loading) newRelease(files Chart) (*Release, error) {
 	if err != nil {
 		return nil, err
 	}
-	release.Defaults.Name = s.file("values.yaml")
+	release.Defaults.Name = s.file(DefaultsFile)
 	release.Defaults.Text, _ = fs.ReadFile(files.Files, release.Defaults.Name) // A chart need not have it.
 	release.Rendering = s.rendering(WithIntegers(release.Values, release.Layers))
 	if s.loader.Prepare == nil {

@@ -120,7 +120,7 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 		c.folder = path.Join(k.dir, dir)
 	}
 	found := wordsOf([]byte(phrase.JSON(entry.ValuesInline)))
-	for i, name := range slices.Concat([]string{cmp.Or(entry.ValuesFile, path.Join(dir, "values.yaml"))}, entry.AdditionalValuesFiles) {
+	for i, name := range slices.Concat([]string{cmp.Or(entry.ValuesFile, path.Join(dir, DefaultsFile))}, entry.AdditionalValuesFiles) {
 		file := File{Name: name}
 		switch inChart, isInChart := strings.CutPrefix(path.Clean(name), dir+"/"); {
 		case i == 0 && !kustomize.ReadsValuesFile(entry):

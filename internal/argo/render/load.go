@@ -18,6 +18,9 @@ import (
 // ChartFile is the file that makes a folder a chart.
 const ChartFile = "Chart.yaml"
 
+// DefaultsFile has the default values of a chart.
+const DefaultsFile = "values.yaml"
+
 // loading is the state of one source while its files are read.
 type loading struct {
 	*Source

@@ -58,7 +58,7 @@ func hasWord(text []byte, word string) bool {
 func searchedText(c Chart) (all []byte) {
 	for _, folder := range c.Folders {
 		_ = fs.WalkDir(c.Files, folder, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
-			if !strings.Contains("/"+name, "/templates/") && path.Base(name) != "values.yaml" {
+			if !strings.Contains("/"+name, "/templates/") && path.Base(name) != DefaultsFile {
 				return nil
 			}
 			if text, _ := fs.ReadFile(c.Files, name); len(text) < maxSearched { // A folder has no text.

@@ -142,7 +142,8 @@ func Select(apps []*App, name string) ([]*App, error) {
 		}
 	}
 	slices.Sort(choices)
-	if choices = slices.Compact(choices); len(choices) > 1 {
+	choices = slices.Compact(choices)
+	if len(choices) > 1 {
 		return nil, errSeveral(name, choices)
 	}
 	return named, nil

@@ -16,9 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// defaultsFile has the default values of a chart.
-const defaultsFile = "values.yaml"
-
 // Place is where a layer of an app's values is written: a file of values, or a field of the Application in its file.
 type Place struct {
 	File string `json:"file"`

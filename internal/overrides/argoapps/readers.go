@@ -17,7 +17,7 @@ import (
 func (x *Index) ReadersOf(file string) (apps []*App) {
 	takesValues := func(entry *App) bool {
 		isSlot := slices.ContainsFunc(entry.chart.Slots, func(s render.Slot) bool { return s.Name == file })
-		return isSlot || file == path.Join(entry.chart.Folder, defaultsFile)
+		return isSlot || file == path.Join(entry.chart.Folder, render.DefaultsFile)
 	}
 	for _, reader := range x.found.Map.Readers(file) {
 		for _, a := range x.appsOf(reader.Pair) {

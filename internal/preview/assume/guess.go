@@ -253,7 +253,8 @@ func (g *guess) mayDiffer(ctx context.Context) bool {
 		return graph.CauseOf(errAfter) == result.CauseUnavailable
 	}
 	changesChild := slices.ContainsFunc(g.pairs[1:], func(p *graph.Pair) bool { return !p.SameInput() })
-	return errBefore != nil || errAfter != nil || changesChild || !slices.Equal(before, after)
+	fails := errBefore != nil || errAfter != nil
+	return fails || changesChild || !slices.Equal(before, after)
 }
 
 // readBy returns what some nodes have read.

@@ -74,7 +74,8 @@ func (m *Map) UseLongNames(known []*graph.Pair) {
 // IsKnownApp reports whether every command counts a deployed pair as an app: it is an Application that is not only assumed, or a
 // set on which Argo CD fails.
 func IsKnownApp(p *graph.Pair) bool {
-	return !p.After.Guessed && !p.IsOnDemand() && (!p.IsSet() || p.After.Fails())
+	isAssumed := p.After.Guessed || p.IsOnDemand()
+	return !isAssumed && (!p.IsSet() || p.After.Fails())
 }
 
 // Others returns the apps of the work tree that are not known, sorted by name. Most of them are not loaded.

@@ -109,7 +109,8 @@ func (f fitter) matches(pattern string, wantsFolders bool) (found []fit) {
 	fixed := appset.UnknownPart.Split(pattern, -1)
 	for _, name := range f.glob(pattern) {
 		info, err := f.side.Tree.Stat(name)
-		if err != nil || info.IsDir() != wantsFolders || f.side.Graph.Ignores(name) || strings.HasPrefix(path.Base(name), ".") {
+		isLeftOut := f.side.Graph.Ignores(name) || strings.HasPrefix(path.Base(name), ".")
+		if err != nil || info.IsDir() != wantsFolders || isLeftOut {
 			continue
 		}
 		word := strings.TrimSuffix(strings.TrimPrefix(name, fixed[0]), fixed[len(fixed)-1])
@@ -150,7 +151,8 @@ func (f fitter) guess(set *graph.Pair, chosen fit) *guess {
 			g.dir = path.Clean(dir)
 		}
 	}
-	g.isKustomization = len(sources) == 1 && sources[0]["helm"] == nil && g.dir != "" && changeset.HasKustomization(f.side.Tree, g.dir)
+	isOneFolder := len(sources) == 1 && sources[0]["helm"] == nil && g.dir != ""
+	g.isKustomization = isOneFolder && changeset.HasKustomization(f.side.Tree, g.dir)
 	return g
 }
 

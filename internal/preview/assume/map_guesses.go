@@ -155,7 +155,10 @@ func (m *Map) findFolders() {
 	}
 	isLoose := func(name string) bool {
 		isClaimed := isTaken[path.Dir(name)] || m.read.Covers(name) || m.Work.Kustomizations().NamedBy[name] != nil
-		return !isClaimed && m.mayBeDeployed(name) && !changeset.IsInChart(m.Work.Tree, name) && m.isLooseManifest(m.Work, name, graph.Ledger{})
+		if isClaimed || !m.mayBeDeployed(name) {
+			return false
+		}
+		return !changeset.IsInChart(m.Work.Tree, name) && m.isLooseManifest(m.Work, name, graph.Ledger{})
 	}
 	for _, files := range group.By(group.Where(m.Work.Tree.Paths(), isLoose), path.Dir) {
 		g := guessFolder(path.Dir(files[0]))
@@ -168,5 +171,6 @@ func (m *Map) findFolders() {
 // mayBeDeployed reports whether a file can be a manifest or a value file, judged by its name. Hidden ones belong to other tools.
 func (m *Map) mayBeDeployed(name string) bool {
 	isHidden := strings.Contains("/"+name, "/.")
-	return changeset.IsData(name) && !isHidden && !render.IsKustomization(path.Base(name)) && !m.Ignores(name)
+	isOfTool := isHidden || render.IsKustomization(path.Base(name))
+	return changeset.IsData(name) && !isOfTool && !m.Ignores(name)
 }

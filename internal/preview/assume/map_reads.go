@@ -105,7 +105,7 @@ func reached(s *render.Source, reads *source.Reader) (files []string) {
 	}
 	for _, name := range slices.Concat(reads.Paths, reads.Missing) {
 		// A chart's folder counts as read whole, but of the value files in it Helm takes only values.yaml by itself.
-		files = append(files, name, path.Join(name, defaultsFile))
+		files = append(files, name, path.Join(name, render.DefaultsFile))
 	}
 	return files
 }
@@ -137,7 +137,7 @@ func pathsIn(tree *source.Tree, file string) (files []string) {
 	folders := []string{"."}
 	for _, match := range pathField.FindAllSubmatch(text, maxBrokenPaths) {
 		folders = append(folders, string(match[1]))
-		files = append(files, path.Join(string(match[1]), defaultsFile))
+		files = append(files, path.Join(string(match[1]), render.DefaultsFile))
 	}
 	for _, match := range listedFile.FindAllSubmatch(text, maxBrokenPaths) {
 		for _, dir := range folders {

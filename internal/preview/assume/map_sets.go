@@ -122,9 +122,10 @@ func nameVariants(guesses []*guess) {
 	}
 	nameOf := func(g *guess) string { return kube.NestedString(g.manifest, "metadata", "name") }
 	var names []string
-	for _, same := range group.By(guesses, nameOf) {
-		names = append(names, nameOf(same[0]))
+	for _, g := range guesses {
+		names = append(names, nameOf(g))
 	}
+	names = group.Once(names)
 	words := []string{""}
 	if len(names) > 1 {
 		words = graph.WithoutSharedWords(names)

@@ -15,9 +15,6 @@ import (
 
 // This file takes a value file that no app reads for the sign of an environment whose Application is not in git.
 
-// defaultsFile has the default values of a chart.
-const defaultsFile = "values.yaml"
-
 // commonFile matches the names of the value files that the environments in one folder have in common.
 var commonFile = regexp.MustCompile(`(^|[-_.])(common|base|shared|global|defaults?)[-_.]`)
 
@@ -34,8 +31,9 @@ func (m *Map) addValueFiles(charts changeset.Paths) {
 		g := guessChart(dir, name)
 		_, isBesideOne := shared[name]
 		isBesideChart := path.Dir(name) == dir && environmentFile.MatchString(path.Base(name))
+		isForChart := isInChart && g.valueFile != ""
 		switch {
-		case isInChart && g.valueFile != "" && (isBesideOne || isBesideChart):
+		case isForChart && (isBesideOne || isBesideChart):
 		case isBesideOne, strings.Contains(path.Base(name), "values") && !changeset.IsInChart(m.Work.Tree, name):
 			g = &guess{dir: path.Dir(name), what: "a chart with " + name, valueFile: path.Base(name), cannotRender: errNoApplication}
 		default:
@@ -55,7 +53,7 @@ func (m *Map) isUnreadValueFile(name string) bool {
 	if isRead || !m.mayBeDeployed(name) || path.Ext(name) == ".json" {
 		return false
 	}
-	isDefaults := path.Base(name) == defaultsFile && changeset.Has(tree, path.Join(path.Dir(name), render.ChartFile))
+	isDefaults := path.Base(name) == render.DefaultsFile && changeset.Has(tree, path.Join(path.Dir(name), render.ChartFile))
 	if isDefaults || changeset.TemplatesOf(tree, name) != "" {
 		return false
 	}
@@ -111,7 +109,7 @@ func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
 			continue
 		}
 		sharesKey := func(other string) bool { return m.shareKey(other, unread) }
-		defaults := path.Join(in.Path, defaultsFile)
+		defaults := path.Join(in.Path, render.DefaultsFile)
 		setsDefault := slices.Contains(in.Reads.Paths, path.Clean(in.Path)) && sharesKey(defaults)
 		looksLikeValues := strings.Contains(unread, "values") || len(m.topKeysOf(unread)) == 0
 		if !setsDefault && !looksLikeValues && !slices.ContainsFunc(files, sharesKey) {
@@ -131,7 +129,7 @@ func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
 
 // isCommonTo reports whether the name of a first value file says that another one in its folder comes after it.
 func isCommonTo(first, other string) bool {
-	if path.Base(first) == defaultsFile {
+	if path.Base(first) == render.DefaultsFile {
 		return path.Dir(first) == path.Dir(other) && environmentFile.MatchString(path.Base(other))
 	}
 	return path.Dir(first) == path.Dir(other) && commonFile.MatchString(path.Base(first))

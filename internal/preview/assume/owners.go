@@ -42,7 +42,8 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 		lacksApp := covered.lacks(name)
 		isShown := covered.built.Covers(name)
 		for _, g := range m.concernedBy(name, covered) {
-			isOwner := lacksApp && (g.isKustomization || g.set != nil || readBy(graph.WithOwned(g.after.Children...)...).Covers(name))
+			deploysAllItReads := g.isKustomization || g.set != nil
+			isOwner := lacksApp && (deploysAllItReads || readBy(graph.WithOwned(g.after.Children...)...).Covers(name))
 			isShown = isShown || (isOwner && g.showsChange(m.ctx))
 			isOfUse := g.failed == nil && (isOwner || g.mayDiffer(m.ctx))
 			if isOfUse || g.set != nil { // A set is known to exist, and its real values can give another result.
@@ -66,10 +67,11 @@ func (m *Map) concernedBy(name string, covered coverage) []*guess {
 	if !changeset.Has(m.Work.Tree, name) {
 		m.load(m.builtFrom(m.Base.Kustomizations().MayReach(name)))
 	}
-	isValueFile := m.naming[name] != nil && path.Base(name) != defaultsFile
+	isValueFile := m.naming[name] != nil && path.Base(name) != render.DefaultsFile
 	concerned := group.Where(m.guesses, func(g *guess) bool {
 		isOfFailedSet := g.set != nil && g.set.After.Fails()
-		if g.cannotRender != nil || isOfFailedSet || covered.OnOtherBranch[g.dir] || m.isShownByKnownApp(g, name) {
+		hasNoObjects := g.cannotRender != nil || isOfFailedSet
+		if hasNoObjects || covered.OnOtherBranch[g.dir] || m.isShownByKnownApp(g, name) {
 			return false
 		}
 		return slices.ContainsFunc(g.pairs, func(p *graph.Pair) bool {
@@ -217,7 +219,7 @@ func (r guesser) guessNearest(name string, l graph.Ledger) *guess {
 func guessChart(dir, name string) *guess {
 	rest := strings.TrimPrefix(name, dir+"/")
 	top, _, _ := strings.Cut(rest, "/")
-	isPart := slices.Contains([]string{defaultsFile, "templates", "crds", "charts"}, top) || path.Ext(rest) == ".json"
+	isPart := slices.Contains([]string{render.DefaultsFile, "templates", "crds", "charts"}, top) || path.Ext(rest) == ".json"
 	if isPart || !changeset.IsData(rest) || !strings.Contains(rest, "values") {
 		return &guess{dir: dir, what: chartWithDefaults(dir)}
 	}

@@ -94,7 +94,7 @@ func (r guesser) rootCharts(base, work *graph.Forest) (guesses []*guess) {
 
 // mayBeRootChart reports whether a chart has Applications in its templates, or whole ones in its default values.
 func mayBeRootChart(s *graph.Side, dir string) bool {
-	defaults, _ := s.Tree.ReadFile(path.Join(dir, defaultsFile)) // A chart need not have any.
+	defaults, _ := s.Tree.ReadFile(path.Join(dir, render.DefaultsFile)) // A chart need not have any.
 	return graph.Declares(defaults) || render.DeclaresApps(s.Tree, dir)
 }
 

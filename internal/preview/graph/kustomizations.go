@@ -65,23 +65,21 @@ func (s *Side) readKustomization(file string) Kustomization {
 
 // Including returns some folders, and those of all kustomizations that build on them.
 func (k Kustomizations) Including(folders ...string) changeset.Paths {
-	found := changeset.Paths{}
-	for queue := slices.Clone(folders); len(queue) > 0; queue = queue[1:] {
-		if next := queue[0]; !found[next] {
-			found.Add(next)
-			queue = append(queue, k.NamedBy[next]...)
-		}
-	}
-	return found
+	return reachable(folders, func(name string) []string { return k.NamedBy[name] })
 }
 
 // IncludedBy returns some folders, with all files and folders that their kustomizations have as resources, at any depth.
 func (k Kustomizations) IncludedBy(folders ...string) changeset.Paths {
+	return reachable(folders, func(name string) []string { return k.ByFolder[name].Resources })
+}
+
+// reachable returns some paths, and all that a function leads to from them in any number of steps.
+func reachable(start []string, neighbours func(string) []string) changeset.Paths {
 	found := changeset.Paths{}
-	for queue := slices.Clone(folders); len(queue) > 0; queue = queue[1:] {
+	for queue := slices.Clone(start); len(queue) > 0; queue = queue[1:] {
 		if next := queue[0]; !found[next] {
 			found.Add(next)
-			queue = append(queue, k.ByFolder[next].Resources...)
+			queue = append(queue, neighbours(next)...)
 		}
 	}
 	return found

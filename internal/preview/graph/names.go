@@ -116,10 +116,11 @@ func (p *Pair) Name() string {
 // LongName returns a name that no other pair has, after TellApart. Which assumed apps are loaded depends on the question, so after
 // UseLongNames, an app that one of them owns always has the name of its root.
 func (p *Pair) LongName() string {
+	needsRoot := p.usesLongName || p.isAmbiguous
 	switch {
 	case p.StandsFor != nil:
 		return phrase.Join("@", p.StandsFor.LongName(), p.Variant)
-	case p.Owner != nil && p.IsOnDemand() && (p.usesLongName || p.isAmbiguous):
+	case p.Owner != nil && p.IsOnDemand() && needsRoot:
 		return p.shortName() + "@" + p.Root().LongName()
 	}
 	return phrase.Join("@", p.shortName(), p.where)

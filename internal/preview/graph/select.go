@@ -39,7 +39,8 @@ func Select(pairs []*Pair, apps []string) error {
 		}
 	}
 	for _, p := range pairs {
-		if isNamed[p] && p.StandsFor != nil && p.After.App != nil && p.StandsFor.SameInput() { // It shows more than its set can.
+		isNamedStandIn := isNamed[p] && p.StandsFor != nil
+		if isNamedStandIn && p.After.App != nil && p.StandsFor.SameInput() { // It shows more than its set can.
 			delete(isNamed, p.StandsFor)
 		}
 	}

@@ -50,7 +50,7 @@ func (c Chart) DefaultsFile() string {
 	if c.Folder == "" || !c.Of.Side.Own(c.In.RepoURL, c.In.TargetRevision) {
 		return ""
 	}
-	return path.Join(c.Folder, "values.yaml")
+	return path.Join(c.Folder, render.DefaultsFile)
 }
 
 // Defaults returns the one layer of DefaultsFile, or none if there is no such file to parse.
