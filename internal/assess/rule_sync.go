@@ -88,6 +88,9 @@ func changesOnlyHooks(objects []Object) bool {
 	return !startsSync(objects) && slices.ContainsFunc(objects, runs)
 }
 
+// deletePods is the step for a workload that does not replace its pods.
+const deletePods = "after the sync, delete its pods one at a time"
+
 // heldRollout notes a workload whose pods would be replaced, if its spec did not keep them.
 func (s *syncing) heldRollout(e Edit) []Note {
 	hold := workload.HoldOf(e.After)
@@ -103,7 +106,7 @@ func (s *syncing) heldRollout(e Edit) []Note {
 		next += " --app " + phrase.ShellQuote(s.After.App.Name())
 	}
 	if hold.EndsWithPod {
-		next = "after the sync, delete its pods one at a time"
+		next = deletePods
 	}
 	return []Note{e.note(RuleRolloutHeld, finding.Info, "it has "+hold.Setting+", so its pods stay as they are", next)}
 }
