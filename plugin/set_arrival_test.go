@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
@@ -105,6 +106,11 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		"a paused workload":  {withField("\nspec:", "paused: true"), "set image deployment/web main=web:2", "^Warning: the running pods.*paused: true", "rollout-held"},
 		"which still scales": {withField("\nspec:", "paused: true"), replicas, quiet, ""},
 		"envFrom":            {files{more: settings}, "set env deployment/web LEVEL=debug", `^Warning: .*rollout restart deployment/web.*\+ level: debug`, "variables-await-restart"},
+		"with a reference":   {files{more: settings}, "set env deployment/web LEVEL=$(HOST) HOST=db", `^OK.*\+ env`, ""},
+		"in pods that stay": {
+			files{more: settings, "shop/templates/web.yaml": withField("\nspec:", "paused: true")["shop/templates/web.yaml"]},
+			"set env deployment/web LEVEL=debug", "^Warning: .*delete its pods", "variables-await-restart",
+		},
 		"that of two workloads": {
 			files{more: settings + "---\n" + shopDeployment("other", "image: a\nenvFrom: [configMapRef: {name: settings}]")},
 			"set env deployment/web LEVEL=debug", `^OK.*configmap/settings, which others read too.*\+ env`, "",
@@ -205,4 +211,19 @@ func TestValuesThatSetWrites(t *testing.T) {
 		})
 	}
 	shopRepo(t, threeKey, "{}", nil).expect(t, image+"shop:feature/x", 2, "name is invalid")
+}
+
+// One key that reaches exactly the named workloads is preferred to a copy for each.
+func TestSetPrefersASharedDefault(t *testing.T) {
+	const values = "defaults:\n  env:\n  - {name: TZ, value: UTC}\n"
+	template := "{{ range $key, $service := .Values.services }}\n---\n" + strings.NewReplacer(".Values.replicas", "$.Values.replicas").Replace(
+		shopDeployment("{{ .name | default $key }}", "image: web\nenv: {{ toJson (.env | default $.Values.defaults.env) }}")) + "{{ end }}\n"
+	for services, copies := range map[string]int{
+		"[name: a, name: b]": 0, "{a: {port: 1}, b: {port: 1}}": 0, "\n  a: {port: 1}\n  b: {port: 1}\n  c:\n    env:\n    - name: OWN": 1,
+	} {
+		r := shopRepo(t, "", values+"services: "+services, map[string]string{"shop/templates/web.yaml": template})
+		r.expect(t, "set env shop ZONE=$(TZ) --write --no-commit", 0, "^OK")
+		text := r.read(t, "shop/values.yaml")
+		fixture.Same(t, "the lists with TZ and ZONE for "+services, []int{strings.Count(text, "UTC"), strings.Count(text, "ZONE")}, []int{1, 1 + copies})
+	}
 }

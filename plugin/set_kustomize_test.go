@@ -174,7 +174,8 @@ func TestSetWithoutAChart(t *testing.T) {
 			files{"apps/twin.yaml": teamApplication("twin", folderSource("prod"))}, memory + " --app twin", "^OK.* 2 apps", newPatch,
 		},
 		"a variable before its reference": {
-			nil, "set env deployment/web A=$(B) B=1 --app prod --app test", `^Refused.*A would stand before B`, "",
+			files{"base/web.yaml": strings.Replace(plainWeb, "env:\n", "env:\n        - name: A\n", 1)},
+			"set env deployment/web A=$(LEVEL) --app prod --file base/web.yaml", "^Refused.*A would stand before LEVEL", "",
 		},
 		"an unknown kind": {
 			files{"base/web.yaml": strings.NewReplacer("apps/v1", "apps.openshift.io/v1", "Deployment", "DeploymentConfig").Replace(plainWeb)},

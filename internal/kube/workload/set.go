@@ -210,7 +210,7 @@ func parseVariables(arguments []string, flags Flags) (edits []edit, err error) {
 		isSame := func(item any) bool { return kube.NestedString(item, "name") == name }
 		edits = append(edits, edit{apply: func(p place) { p.setItem(isSame, deepcopy.Of(variable)) }})
 	}
-	for _, text := range arguments {
+	for _, text := range inOrderOfReferences(arguments) {
 		name, value, hasValue := cutEntry(text)
 		if validation.IsEnvVarName(name) != nil {
 			return nil, errors.New("a variable's name is invalid; use letters, digits, _, - and ., as in LOG_LEVEL=debug")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -22,6 +23,30 @@ func ReferencesOf(variable any) (names []string) {
 	return names
 }
 
+// HasReference reports whether the value of a variable refers to another with $(NAME).
+func HasReference(value string) bool { return ReferencesOf(map[string]any{"value": value}) != nil }
+
+// inOrderOfReferences sorts arguments of the form NAME=VALUE, so that each comes after those that it refers to.
+func inOrderOfReferences(arguments []string) (sorted []string) {
+	isSeen := make([]bool, len(arguments))
+	var add func(i int)
+	add = func(i int) {
+		if i < 0 || isSeen[i] {
+			return
+		}
+		isSeen[i] = true
+		name, value, _ := strings.Cut(arguments[i], "=")
+		for _, other := range ReferencesOf(map[string]any{"name": name, "value": value}) {
+			add(slices.IndexFunc(arguments, func(argument string) bool { return strings.HasPrefix(argument, other+"=") }))
+		}
+		sorted = append(sorted, arguments[i])
+	}
+	for i := range arguments {
+		add(i)
+	}
+	return sorted
+}
+
 // CheckVariableOrder returns an error if a change of an object puts a variable before one that it refers to. Kubernetes expands
 // only the earlier variables, so the pod would get $(NAME) as text.
 func CheckVariableOrder(before, after map[string]any) error {
@@ -29,7 +54,7 @@ func CheckVariableOrder(before, after map[string]any) error {
 	for _, r := range unexpandedIn(after) {
 		isOld := slices.ContainsFunc(known, func(old unexpanded) bool { return old.variableUse == r.variableUse })
 		if r.isListedLater && !isOld {
-			const format = "%s would stand before %s, and Kubernetes expands $(%[2]s) only after it; set %[2]s first, or move it by hand"
+			const format = "%s would stand before %s, and Kubernetes expands $(%[2]s) only after it; swap them by hand"
 			return fmt.Errorf(format, r.variable, r.name)
 		}
 	}

@@ -135,6 +135,7 @@ func (g *goal) explainsMiss(o option, err error) bool {
 // try adds an option to a plan. Setting a key can take away fields that the object had from a default or a global. The
 // plan then sets the lost fields at that key too.
 func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, error) {
+	earlier := p
 	p, err := s.prove(ctx, s.with(p, g, o.steps))
 	if err != nil {
 		return p, err
@@ -146,7 +147,11 @@ func (s *search) try(ctx context.Context, p plan, g *goal, o option) (plan, erro
 	if slices.ContainsFunc(lost, func(s step) bool { return g.isMasked(s.change) }) {
 		return p, errLosesFields
 	}
-	p, err = s.prove(ctx, s.with(p, g, lost))
+	restored := s.with(p, g, lost)
+	if merge.IsItem(g.Path) && merge.IsAbsent(g.Before) { // A new item comes after the copied ones, which it can refer to.
+		restored = s.with(earlier, g, slices.Concat(lost, o.steps))
+	}
+	p, err = s.prove(ctx, restored)
 	if err == nil && len(g.restoringSteps(o, p.output)) > 0 {
 		err = errLosesFields
 	}

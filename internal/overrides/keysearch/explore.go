@@ -61,7 +61,11 @@ func (s *search) test(ctx context.Context, goals []*goal) {
 	}
 	// The own key of each workload is a waiting probe of all the others, and so goes on hiding a default that they share.
 	s.markRound(ctx, group.Where(goals, (*goal).mayGain), func(g *goal) []*probe {
-		return group.Where(g.waitingProbes(), func(p *probe) bool { return !p.arrived && p.sharedBy > 1 && p.isRead })
+		around := merge.At(g.objectBefore, parentOf(g.Path))
+		return group.Where(g.waitingProbes(), func(p *probe) bool {
+			mayBeDefault := !p.arrived || sharesContent(merge.At(s.effective, p.valuesPath), around)
+			return mayBeDefault && p.sharedBy > 1 && p.isRead
+		})
 	})
 }
 

@@ -74,11 +74,14 @@ func (a attempt) checkInPlace(after map[string]any) error {
 }
 
 // checkOther returns an error unless an entry or a patch may make a further change of an object. It may if that change is wanted
-// too. A field that had the same value may also follow, unless it is to get another, or the patch was written for several objects.
+// too. A field that had the same value may also follow, unless it is to get another: that is the same image under an entry of
+// images, or a copy that replacements makes in another kind of object.
 func (a attempt) checkOther(option candidate, id manifest.ID, other merge.Change) error {
 	target, isWanted := a.wantedAt(id, other.Path)
 	hadSameValue := merge.IsScalar(other.Before) && values.Equal(other.Before, a.change.Before)
-	mayFollow := hadSameValue && !isWanted && option.form != extendedPatch
+	_, isImage := imageChangeOf(a.change)
+	isLinked := (option.form == addedEntry && isImage) || id.Kind != a.want.ID.Kind
+	mayFollow := hadSameValue && !isWanted && isLinked
 	switch {
 	case isWanted && isSameValue(target, other.After), mayFollow:
 		return nil

@@ -37,10 +37,15 @@ func (a attempt) overrides(inBase candidate) []candidate {
 	return group.Where(candidates, func(option candidate) bool { return a.blockedPlace(option) == nil })
 }
 
-// hasForeignBase reports whether a shared or a remote file can declare or patch the object.
+// hasForeignBase reports whether a shared or a remote file can declare, generate or patch the object.
 func (a attempt) hasForeignBase() bool {
-	isShared := func(m place) bool { return a.access(m.file) == Shared }
-	return a.HasRemoteBase || slices.ContainsFunc(a.manifestsOf(a.want.ID), isShared)
+	places := a.manifestsOf(a.want.ID)
+	if a.want.ID.Kind == "ConfigMap" {
+		for _, d := range a.documents("configMapGenerator") {
+			places = append(places, place{document: d})
+		}
+	}
+	return a.HasRemoteBase || slices.ContainsFunc(places, func(p place) bool { return a.access(p.file) == Shared })
 }
 
 // sharedOverlay returns the patch or the kustomization that would take a field of a shared base, if other apps read the overlay
@@ -167,15 +172,13 @@ func (p place) newImageOptions(image imageChange, kustomization *document) (cand
 type baseName struct{ name, namespace string }
 
 // namesInBase returns the name in the likeliest manifest, and then the name that the object has before the overlay adds a prefix,
-// a suffix or a hash. Only the latter fits an object that a remote base or a generator makes.
+// a suffix or a hash. Only the latter fits an object that a remote base or a generator makes. It comes once more with the
+// namespace, for a base that is included twice.
 func (a attempt) namesInBase(own *document) (names []baseName) {
 	if manifests := a.manifestsOf(a.want.ID); len(manifests) > 0 {
 		names = append(names, baseName{manifests[0].metadata("name"), manifests[0].metadata("namespace")})
 	}
 	name := strings.TrimPrefix(a.withoutHash(a.want.ID.Name), kube.NestedString(own.Values, "namePrefix"))
 	name = strings.TrimSuffix(name, kube.NestedString(own.Values, "nameSuffix"))
-	if len(names) > 0 && names[0].name == name {
-		return names
-	}
-	return append(names, baseName{name: name})
+	return group.Once(append(names, baseName{name: name}, baseName{name, a.want.ID.Namespace}))
 }

@@ -83,6 +83,10 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 		bot      = "apiVersion: bots.example.test/v1\nkind: Bot\nmetadata:\n  name: web\nspec:\n"
 	)
 	newPatch := func(text string) files { return files{overlay: listed, newFile: text} }
+	twice := func(a, b string) files {
+		const ofBase = "\nresources: [../base]\n"
+		return files{overlay: "resources: [../a, ../b]\n", "a/kustomization.yaml": a + ofBase, "b/kustomization.yaml": b + ofBase}
+	}
 	type steps = [][]string
 	for name, tc := range map[string]struct {
 		lines, kind string
@@ -183,6 +187,22 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 				overlay:                         start + "patches:\n- path: configmap-web-patch.yaml\n",
 				"prod/configmap-web-patch.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\ndata:\n  MODE: fast\n",
 			},
+		},
+		"a key that both generators have": {
+			kind: "ConfigMap", lines: "configMapGenerator:\n- {name: web, behavior: merge, literals: [MODE=fast]}\n", steps: steps{{"data.MODE", "-"}},
+			files: files{"base/kustomization.yaml": "configMapGenerator:\n- name: web\n  literals: [MODE=slow, LEVEL=1]\n"},
+			want: files{
+				overlay:                         start + "configMapGenerator:\n- {name: web, behavior: merge, literals: [MODE=fast]}\npatches:\n- path: configmap-web-patch.yaml\n",
+				"prod/configmap-web-patch.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\ndata:\n  MODE: null\n",
+			},
+		},
+		"one of two copies of a base": {
+			files: twice("namePrefix: a-", "namePrefix: b-"), steps: steps{{"spec.replicas", "3"}},
+			want: files{overlay: "resources: [../a, ../b]\nreplicas:\n- name: a-web\n  count: 3\n"},
+		},
+		"or of two namespaces": {
+			files: twice("namespace: a", "namespace: b"), steps: steps{{"spec.replicas", "3"}},
+			want: files{overlay: "resources: [../a, ../b]\npatches:\n- path: deployment-web-patch.yaml\n", newFile: header + "  namespace: a\nspec:\n  replicas: 3\n"},
 		},
 		"a custom resource": {
 			kind: "Bot", files: files{base: bot + "  replicas: 1\n"}, steps: steps{{"spec.replicas", "2"}},

@@ -86,7 +86,8 @@ func inConfigMaps(ctx context.Context, change workload.Change, workloads []wante
 	for _, w := range workloads {
 		rest, edited := change, map[string]map[string]any{}
 		for _, v := range w.inherited(change) {
-			if w.refusal != "" || v.IsHidden || !w.isOnlyReaderOf(ctx, v.ConfigMap) {
+			belongsInEnv := v.IsHidden || workload.HasReference(change.Literals[v.Variable]) // Kubernetes expands nothing in a ConfigMap.
+			if w.refusal != "" || belongsInEnv || !w.isOnlyReaderOf(ctx, v.ConfigMap) {
 				continue
 			}
 			if edited[v.ConfigMap] == nil {
@@ -116,7 +117,11 @@ func inConfigMaps(ctx context.Context, change workload.Change, workloads []wante
 func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject {
 	for _, v := range w.inherited(change) {
 		if _, isSet := change.Literals[v.Variable]; !isSet && !v.IsHidden {
-			w.refusal = w.app.hide(fmt.Sprintf("it takes %s from a ConfigMap; remove it there, with kubectl apl edit configmap/%s", v.Variable, v.ConfigMap))
+			command := "kubectl apl edit configmap/" + v.ConfigMap
+			if w.app.Argo != nil { // Each environment can have a ConfigMap of that name.
+				command += " --app " + phrase.ShellQuote(w.app.Name)
+			}
+			w.refusal = w.app.hide("it takes " + v.Variable + " from a ConfigMap; remove it there, with " + command)
 		}
 	}
 	return w
