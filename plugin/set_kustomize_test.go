@@ -198,6 +198,14 @@ func TestSetWithoutAChart(t *testing.T) {
 			},
 			"set env deployment/web MODE=fast --app prod", "^OK.*restarts 1 workload.*data.MODE: .fast", "prod/web.env",
 		},
+		"an immutable one, beside a warning": {
+			files{
+				"base/web.yaml": plainWeb + "        envFrom: [configMapRef: {name: web}]\n        limit: 1\n", "prod/web.env": "MODE=slow\n",
+				"prod/kustomization.yaml": "resources: [../base]\nconfigMapGenerator: [{name: web, envs: [web.env], options: {immutable: true}}]\n",
+				"apps/b.yaml":             teamApplication("b", folderSource("prod, plugin: {}")),
+			},
+			"set env deployment/web MODE=fast --app prod --file prod/web.env", "^Warning", "prod/web.env",
+		},
 		"a JSON patch": {
 			files{
 				"prod/kustomization.yaml": "resources: [../base]\npatches: [{path: a.yaml, target: {kind: Deployment}}]\n",

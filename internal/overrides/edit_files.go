@@ -66,6 +66,11 @@ func problemsInFiles(ctx context.Context, checker blame.Checker, a App, texts ma
 	if errBefore != nil || errAfter != nil { // The preview reports a render that fails.
 		return nil, gate.Counts{}
 	}
+	objects, err := after.Render(ctx, nil) // Unlike after.Objects, these have the new hashes in the names of generated objects.
+	if err != nil {
+		return nil, gate.Counts{}
+	}
+	after.Objects = objects
 	withObjects := func(objects []manifest.Text) blame.App {
 		return blame.App{Application: a.Argo.Pair.After.App, Output: &random.Side{Output: random.Output{Texts: objects}}}
 	}

@@ -17,8 +17,9 @@ const (
 
 // Policy holds the settings of an Application that decide when it syncs, and which objects a sync takes.
 type Policy struct {
+	Automated bool
 	// IsSkipped is true if Argo CD neither compares nor syncs the app.
-	Automated, IsSkipped bool
+	IsSkipped bool
 	// Prunes is true if the app deletes by itself what it no longer renders, and AllowsEmpty if that may be all.
 	Prunes, AllowsEmpty bool
 	// RespectsIgnored is true if a sync keeps the live value of an ignored field.
