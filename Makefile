@@ -18,8 +18,8 @@ export CGO_ENABLED := 0
 TOOLS ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kubectl-apl-tools
 $(shell test -e .cache || { rm -f .cache; mkdir -p '$(TOOLS)' 2>/dev/null && ln -s '$(TOOLS)' .cache; })
 
-# Where hack/tools.sh links the programs that it installs.
-export PATH := $(PATH):$(CURDIR)/bin/tools
+# Where hack/tools.sh links the programs that it installs. They come first, since the machine can have other versions.
+export PATH := $(CURDIR)/bin/tools:$(PATH)
 SNAPSHOT := --snapshot --clean --parallelism 2 --timeout 80m
 RELEASE_SKIP ?= sign
 CHART_DIR ?= bin/chart

@@ -1,6 +1,7 @@
 #!/bin/sh
-# Provides the programs that a release and its tests need. One that is not on the PATH is installed into .cache, once,
-# and linked into bin/tools, which make adds to the PATH. Usage, through make: hack/tools.sh PROGRAM...
+# Provides the programs that a release and its tests need. One that is not on the PATH, or has another major version
+# there, is installed into .cache, once, and linked into bin/tools, which make puts first on the PATH.
+# Usage, through make: hack/tools.sh PROGRAM...
 set -eu
 cache=$(cd .cache && pwd -P)
 
@@ -22,8 +23,16 @@ package() {
 	esac
 }
 
+# has_major PROGRAM PACKAGE succeeds unless a program tells another major version than the package has. GitHub's runners
+# come with Helm 3. Only the programs whose output the tests compare are asked.
+has_major() {
+	case $1 in helm | kustomize | platform-helm) ;; *) return 0 ;; esac
+	pinned=${2#*=}
+	"$1" version 2>/dev/null | grep -Eo 'v[0-9]+\.' | head -n 1 | grep -qxF "v${pinned%%.*}."
+}
+
 missing() {
-	echo "$1 is not on the PATH; install it$2" >&2
+	echo "$1 is not on the PATH, or has another major version; install it$2" >&2
 	exit 2
 }
 
@@ -36,11 +45,11 @@ unpack_promtool() (
 )
 
 for program; do
+	spec=$(package "$program")
 	case $(command -v "$program" || true) in
 	'' | */bin/tools/"$program") ;; # Our own link can lead to an earlier version.
-	*) continue ;;
+	*) ! has_major "$program" "$spec" || continue ;;
 	esac
-	spec=$(package "$program")
 	dir=$cache/programs/$(echo "${spec:-$program}" | tr '=' -)
 	if [ ! -e "$dir/.complete" ]; then
 		echo "installing ${spec:-$program}, once"

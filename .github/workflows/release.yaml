@@ -45,7 +45,7 @@ jobs:
           make chart RELEASE="$GITHUB_REF_NAME"
           hack/tools.sh goreleaser syft cosign
           echo "$PWD/bin/tools" >> "$GITHUB_PATH"
-      - uses: docker/login-action@v3
+      - uses: docker/login-action@v4
         with:
           registry: ${{ env.REGISTRY_HOST }}
           username: ${{ secrets.REGISTRY_USERNAME || github.actor }}

@@ -16,11 +16,11 @@ runs:
         go-version: ${{ steps.go.outputs.minor }}
         check-latest: true
         cache: false
-    - uses: mamba-org/setup-micromamba@v2 # for hack/tools.sh
+    - uses: mamba-org/setup-micromamba@v3 # for hack/tools.sh
       with:
         init-shell: none
     - if: inputs.job != ''
-      uses: actions/cache@v4
+      uses: actions/cache@v5
       with:
         path: |
           ~/.cache/go-build
