@@ -79,8 +79,11 @@ func Offers(o manifest.Object) []Offer {
 		byLabels := Offer{Target: Target{Kind: SelectedService, Namespace: o.ID.Namespace}, Labels: kube.NestedMap(o.Tree, "metadata", "labels")}
 		byLabels.Parts = append([]string{}, partsAt(spec, "port", "ports.*.name")...)
 		return []Offer{named(o, kind, "", partsAt(spec, "port", "ports.*.port", "ports.*.name")), byLabels}
-	case account, claim, "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io":
-		return []Offer{named(o, o.ID.Kind, "", nil)}
+	}
+	for _, plain := range plainKinds() {
+		if plain.kind == kind {
+			return []Offer{named(o, plain.target, "", partsAt(o.Tree, "template", plain.templates))}
+		}
 	}
 	if hasWholePod(o.ID) {
 		return []Offer{named(o, o.ID.Kind, "", nil), podsOf(o)}
@@ -93,6 +96,9 @@ func Offers(o manifest.Object) []Offer {
 
 // named returns an offer in the namespace of an object. An empty name stands for that of the object.
 func named(o manifest.Object, kind, name string, parts []string) Offer {
+	if isClusterScoped(kind) { // Without its CRD, the object has got the namespace of its app.
+		o.ID.Namespace = ""
+	}
 	return Offer{Target: Target{Kind: kind, Namespace: o.ID.Namespace, Name: cmp.Or(name, o.ID.Name)}, Parts: parts}
 }
 

@@ -53,7 +53,7 @@ func permitsFor(o manifest.Object, named Reference, fields object) (needed []Ref
 	parents := kube.Nested[[]any](o.Tree, "spec", "parentRefs")
 	if named.Kind != gateway {
 		isInMesh := slices.ContainsFunc(parents, func(parent any) bool { return kube.NestedString(parent, "kind") == Service })
-		if named.Namespace == o.ID.Namespace || isInMesh {
+		if named.Namespace == o.ID.Namespace || isClusterScoped(named.Kind) || isInMesh {
 			return nil
 		}
 		r.Target = Target{Kind: grant, Namespace: named.Namespace}

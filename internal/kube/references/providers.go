@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -59,7 +60,7 @@ func providerOf(kind string) provider {
 // IsKnown reports whether the tables have the kind of an object. What any other provides is unknown.
 func IsKnown(id manifest.ID) bool {
 	kind := kindOf(id)
-	namesOthers := rowsOf(kind) != nil || kind == monitorKind
+	namesOthers := rowsOf(kind) != nil && !workload.IsOperated(id)
 	return providerOf(kind) != nil || namesOthers || hasWholePod(id)
 }
 

@@ -1,5 +1,5 @@
-// Package references tells which objects an object needs, and which it provides. table.go has the places where one kind
-// names another. The IDs of all objects must have the namespaces that they get in the cluster.
+// Package references tells which objects an object needs, and which it provides. The table files have the places where one
+// kind names another. The IDs of all objects must have the namespaces that they get in the cluster.
 package references
 
 import (
@@ -88,36 +88,27 @@ func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Gr
 // read returns the references that one map of a row has.
 func (r row) read(from manifest.ID, found field) (references []Reference) {
 	fields := kube.NestedMap(found.value)
-	whole := Reference{
-		Target: Target{Kind: r.kind, Namespace: cmp.Or(kube.NestedString(fields, r.namespace), from.Namespace), Name: kube.NestedString(fields, r.name)},
-		At:     found.at.Key(r.name), Slot: found.slot, OnlyIfEdited: r.onlyIfEdited,
-	}
-	if r.hasKind {
-		whole.Kind = cmp.Or(kube.NestedString(fields, "kind"), r.kind)
-	}
-	if whole.Kind == "ClusterRole" {
-		whole.Namespace = ""
-	}
-	if r.isHost {
-		whole.Target = serviceOfHost(whole.Name, from.Namespace)
+	whole := Reference{Target: r.target(from, found.value), At: found.at, Slot: found.slot, OnlyIfEdited: r.onlyIfEdited}
+	if r.name != "" {
+		whole.At = found.at.Key(r.name)
 	}
 	isAction := kube.NestedString(fields, "port", "name") == "use-annotation" // AWS's controller then reads an annotation.
-	if whole.Name == "" || isAction || fields["optional"] == true || !isProvidedByGit(whole.Target) {
+	isOptional := isAction || fields["optional"] == true
+	if isOptional || !isName(whole.Name) || !isProvidedByGit(whole.Target) {
 		return nil
 	}
 	withPart := func(word, path string) {
-		for _, part := range find(fields, path) {
+		for _, part := range partsAt(fields, word, path) {
 			one := whole
-			one.Part = word + " " + fmt.Sprint(part.value)
-			references = append(references, one)
+			one.Part = part
+			if isName(part) {
+				references = append(references, one)
+			}
 		}
 	}
-	if r.keys != "" {
-		withPart("key", r.keys)
-	}
-	if r.listener != "" {
-		withPart("listener", r.listener)
-	}
+	withPart("key", r.keys)
+	withPart("listener", r.listener)
+	withPart("template", r.template)
 	for _, path := range r.ports {
 		withPart("port", path)
 	}
@@ -125,6 +116,35 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 		return []Reference{whole}
 	}
 	return references
+}
+
+// isName reports false for an empty text, and for one that a controller such as Argo Workflows still has to fill in.
+func isName(text string) bool { return text != "" && !strings.Contains(text, "{{") }
+
+// target returns the object that a value of a row names. It has no name if that is another project's, or its namespace is unknown.
+func (r row) target(from manifest.ID, value any) Target {
+	text := func(field string) string { return kube.NestedString(value, field) }
+	t := Target{Kind: r.kind, Namespace: cmp.Or(text(r.namespace), from.Namespace), Name: text(r.name)}
+	if r.name == "" {
+		t.Name = kube.NestedString(value)
+	}
+	if r.hasKind {
+		t.Kind = cmp.Or(text("kind"), r.kind)
+	}
+	if kube.Nested[bool](value, "clusterScope") {
+		t.Kind = r.clusterKind
+	}
+	switch {
+	case cmp.Or(text(r.unless), r.ownValue) != r.ownValue:
+		return Target{}
+	case r.parse != nil:
+		return r.parse(t.Name, from.Namespace)
+	case isClusterScoped(t.Kind):
+		t.Namespace = ""
+	case isClusterScoped(from.Kind) && text(r.namespace) == "":
+		return Target{}
+	}
+	return t
 }
 
 // serviceOfHost returns the Service that Istio takes a host for. It has no name for a host outside the cluster.
@@ -135,6 +155,24 @@ func serviceOfHost(host, namespace string) Target {
 		return Target{}
 	}
 	return Target{Kind: Service, Namespace: cmp.Or(rest, namespace), Name: name}
+}
+
+// istioGatewayOf reads NAME, NAMESPACE/NAME, or the older NAME.NAMESPACE. It has no name for mesh, which stands for all sidecars.
+func istioGatewayOf(text, namespace string) Target {
+	t := Target{Kind: istioGateway, Namespace: namespace, Name: text}
+	before, after, hasSlash := strings.Cut(text, "/")
+	labels := strings.Split(text, ".")
+	switch {
+	case text == "mesh":
+		return Target{}
+	case before == ".":
+		t.Name = after
+	case hasSlash:
+		t.Namespace, t.Name = before, after
+	case len(labels) > 1:
+		t.Name, t.Namespace = labels[0], labels[1]
+	}
+	return t
 }
 
 // isProvidedByGit reports false for what Kubernetes has by itself, and for a kind that Offers does not know.
@@ -148,7 +186,8 @@ func isProvidedByGit(t Target) bool {
 		builtIn := []string{"cluster-admin", "admin", "edit", "view", "extension-apiserver-authentication-reader"}
 		return !slices.Contains(builtIn, t.Name) && !strings.HasPrefix(t.Name, "system:")
 	}
-	return slices.Contains([]string{secret, claim, Service, gateway, "Deployment", "StatefulSet", "DaemonSet", "Rollout"}, t.Kind)
+	isPlain := slices.ContainsFunc(plainKinds(), func(k plainKind) bool { return k.target == t.Kind })
+	return isPlain || slices.Contains([]string{secret, Service, gateway, "Deployment", "StatefulSet", "DaemonSet", "Rollout"}, t.Kind)
 }
 
 // field is a value with its place.

@@ -1,6 +1,9 @@
 package references
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // The kinds that references name, apart from those that an object spells out itself.
 const (
@@ -9,6 +12,8 @@ const (
 	account   = "ServiceAccount"
 	claim     = "PersistentVolumeClaim"
 	gateway   = "Gateway"
+	// istioGateway tells Istio's kind from that of the Gateway API.
+	istioGateway = "Istio Gateway"
 	// Service is the kind of a Service, and Pod that of the pods which one selects.
 	Service = "Service"
 	Pod     = "Pod"
@@ -18,20 +23,57 @@ const (
 
 const gatewayKind = gateway + "." + gatewayGroup
 
+// plainKind is a kind whose objects provide themselves, and nothing else that a reference names.
+type plainKind struct {
+	// kind is written as in Issuer.cert-manager.io, and target as in a Target.
+	kind, target string
+	// templates is the path to the names of an object's templates, or "".
+	templates string
+}
+
+func plainKinds() []plainKind {
+	const templates = "spec.templates.*.name"
+	return []plainKind{
+		{kind: account, target: account},
+		{kind: claim, target: claim},
+		{kind: "Role.rbac.authorization.k8s.io", target: "Role"},
+		{kind: "ClusterRole.rbac.authorization.k8s.io", target: "ClusterRole"},
+		{kind: "GatewayClass." + gatewayGroup, target: "GatewayClass"},
+		{kind: "Gateway.networking.istio.io", target: istioGateway},
+		{kind: "VirtualService.networking.istio.io", target: "VirtualService"},
+		{kind: "Issuer.cert-manager.io", target: "Issuer"},
+		{kind: "ClusterIssuer.cert-manager.io", target: "ClusterIssuer"},
+		{kind: "SecretStore.external-secrets.io", target: "SecretStore"},
+		{kind: "ClusterSecretStore.external-secrets.io", target: "ClusterSecretStore"},
+		{kind: "WorkflowTemplate.argoproj.io", target: "WorkflowTemplate", templates: templates},
+		{kind: "ClusterWorkflowTemplate.argoproj.io", target: "ClusterWorkflowTemplate", templates: templates},
+		{kind: "AlertmanagerConfig.monitoring.coreos.com", target: "AlertmanagerConfig"},
+	}
+}
+
+// isClusterScoped reports whether a kind of these tables, without its group, has no namespace.
+func isClusterScoped(kind string) bool {
+	return kind == "GatewayClass" || (strings.HasPrefix(kind, "Cluster") && kind != "Cluster")
+}
+
 // row is one place where a kind names another object. Paths have dots, and a * stands for each item of a list.
 type row struct {
-	// at leads to the map that has the fields below.
+	// at leads to the map that has the fields below. For a row without a name, it leads to the name itself.
 	at string
 	// kind is the kind of the named object. A field "kind" of the map wins over it if hasKind is set.
 	kind    string
 	hasKind bool
+	// clusterKind replaces the kind if the field clusterScope is true.
+	clusterKind string
+	// unless is a field that makes the name one of another project's kind, if it has a value other than ownValue.
+	unless, ownValue string
 	// name and namespace are fields. Without a namespace, the named object is in that of the one that names it.
 	name, namespace string
-	// isHost is true if the name is the host of a Service, which can have its namespace.
-	isHost bool
-	// keys, listener and ports are the paths to the parts that the named object must have.
-	keys, listener string
-	ports          []string
+	// parse reads a name that can have its namespace, as the host of a Service can. It may be nil.
+	parse func(name, namespace string) Target
+	// keys, listener, template and ports are the paths to the parts that the named object must have.
+	keys, listener, template string
+	ports                    []string
 	// onlyIfEdited is true if the object still works once the named one is gone.
 	onlyIfEdited bool
 }
@@ -42,22 +84,11 @@ func rowsOf(kind string) []row {
 	ingressPorts := []string{"port.number", "port.name"}
 	switch kind {
 	case "Ingress.networking.k8s.io":
-		return []row{
+		return slices.Concat(issuerAnnotations(), []row{
 			{at: "spec.defaultBackend.service", kind: Service, name: "name", ports: ingressPorts},
 			{at: "spec.rules.*.http.paths.*.backend.service", kind: Service, name: "name", ports: ingressPorts},
 			{at: "spec.tls.*", kind: secret, name: "secretName"},
-		}
-	case "HTTPRoute.gateway.networking.k8s.io", "GRPCRoute.gateway.networking.k8s.io",
-		"TCPRoute.gateway.networking.k8s.io", "TLSRoute.gateway.networking.k8s.io", "UDPRoute.gateway.networking.k8s.io":
-		return []row{
-			{at: "spec.rules.*.backendRefs.*", kind: Service, hasKind: true, name: "name", namespace: "namespace", ports: []string{"port"}},
-			{at: "spec.parentRefs.*", kind: gateway, hasKind: true, name: "name", namespace: "namespace", listener: "sectionName", ports: []string{"port"}},
-		}
-	case gatewayKind:
-		return []row{{at: "spec.listeners.*.tls.certificateRefs.*", kind: secret, hasKind: true, name: "name", namespace: "namespace"}}
-	case "VirtualService.networking.istio.io":
-		destination := []row{{at: "route.*.destination", kind: Service, name: "host", isHost: true, ports: []string{"port.number"}}}
-		return slices.Concat(below("spec.http.*.", destination), below("spec.tcp.*.", destination), below("spec.tls.*.", destination))
+		})
 	case "Route.route.openshift.io":
 		return []row{{at: "spec.to", kind: Service, hasKind: true, name: "name"}, {at: "spec.alternateBackends.*", kind: Service, hasKind: true, name: "name"}}
 	case "HTTPProxy.projectcontour.io", "IngressRoute.traefik.io":
@@ -72,31 +103,48 @@ func rowsOf(kind string) []row {
 			{at: "subjects.*", hasKind: true, name: "name", namespace: "namespace", onlyIfEdited: true},
 		}
 	}
-	return nil
+	return projectRows(kind)
 }
 
 func podRows() []row {
-	container := []row{
+	return slices.Concat(below("spec.containers.*.", containerRows()), below("spec.initContainers.*.", containerRows()), podSpecRows("spec"))
+}
+
+func containerRows() []row {
+	return []row{
 		{at: "env.*.valueFrom.secretKeyRef", kind: secret, name: "name", keys: "key"},
 		{at: "env.*.valueFrom.configMapKeyRef", kind: configMap, name: "name", keys: "key"},
 		{at: "envFrom.*.secretRef", kind: secret, name: "name"},
 		{at: "envFrom.*.configMapRef", kind: configMap, name: "name"},
 	}
-	return slices.Concat(below("spec.containers.*.", container), below("spec.initContainers.*.", container), []row{
-		{at: "spec", kind: account, name: "serviceAccountName"},
-		{at: "spec.imagePullSecrets.*", kind: secret, name: "name"},
-		{at: "spec.volumes.*.secret", kind: secret, name: "secretName", keys: "items.*.key"},
-		{at: "spec.volumes.*.configMap", kind: configMap, name: "name", keys: "items.*.key"},
-		{at: "spec.volumes.*.projected.sources.*.secret", kind: secret, name: "name", keys: "items.*.key"},
-		{at: "spec.volumes.*.projected.sources.*.configMap", kind: configMap, name: "name", keys: "items.*.key"},
-		{at: "spec.volumes.*.persistentVolumeClaim", kind: claim, name: "claimName"},
-	})
+}
+
+// podSpecRows returns the rows of a pod apart from its containers. A workflow has the same fields.
+func podSpecRows(spec string) []row {
+	return []row{
+		{at: spec, kind: account, name: "serviceAccountName"},
+		{at: spec + ".imagePullSecrets.*", kind: secret, name: "name"},
+		{at: spec + ".volumes.*.secret", kind: secret, name: "secretName", keys: "items.*.key"},
+		{at: spec + ".volumes.*.configMap", kind: configMap, name: "name", keys: "items.*.key"},
+		{at: spec + ".volumes.*.projected.sources.*.secret", kind: secret, name: "name", keys: "items.*.key"},
+		{at: spec + ".volumes.*.projected.sources.*.configMap", kind: configMap, name: "name", keys: "items.*.key"},
+		{at: spec + ".volumes.*.persistentVolumeClaim", kind: claim, name: "claimName"},
+	}
 }
 
 func below(prefix string, rows []row) []row {
 	rows = slices.Clone(rows)
 	for i := range rows {
 		rows[i].at = prefix + rows[i].at
+	}
+	return rows
+}
+
+// atEach returns a copy of a row for each of some paths, which have spaces between them.
+func atEach(paths string, r row) (rows []row) {
+	for path := range strings.FieldsSeq(paths) {
+		r.at = path
+		rows = append(rows, r)
 	}
 	return rows
 }
