@@ -23,7 +23,7 @@ import (
 
 // The reasons why an object is not fully checked.
 const (
-	noDefinition       = "no CRD"
+	noDefinition       = dryrun.NoDefinition
 	unusableDefinition = "unusable CRD"
 	noValidation       = "no rules for the kind"
 	featureGate        = "depends on a feature gate"
@@ -55,7 +55,7 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 		result.Problems = append(result.Problems, invalidOperatedPods(o)...)
 	}
 	if !result.Refused() {
-		result.Problems = slices.Concat(result.Problems, invalidImages(o), tinyAmounts(o))
+		result.Problems = slices.Concat(result.Problems, unusableImages(o), tinyAmounts(o))
 	}
 	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result

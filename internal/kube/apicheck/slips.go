@@ -36,16 +36,25 @@ func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
 	}}
 }
 
-// invalidImages finds the images of a pod template that the kubelet cannot parse. The API server takes any text.
-func invalidImages(o manifest.Object) (problems []dryrun.Problem) {
+// unusableImages finds the containers of a pod template that have no image, or one that the kubelet cannot parse. The API server
+// takes any text, and a CRD often leaves the template unchecked.
+func unusableImages(o manifest.Object) (problems []dryrun.Problem) {
 	pod, _ := workload.PodOf(o)
-	spec := values.Path{}.Key("spec")
 	for _, list := range []string{"initContainers", "containers"} {
 		for i, container := range kube.Nested[[]any](pod.Template, "spec", list) {
+			at := values.Path{}.Key("spec").Key(list).Index(i)
 			image := kube.NestedString(container, "image")
-			if _, err := reference.ParseNormalizedNamed(image); err != nil && image != "" {
+			_, err := reference.ParseNormalizedNamed(image)
+			switch {
+			case image == "" && pod.OperatorOwns(kube.NestedString(container, "name")): // The operator has a default.
+			case image == "":
 				problems = append(problems, dryrun.Problem{
-					Type: dryrun.Suspect, At: pod.Field(spec.Key(list).Index(i).Key("image")),
+					Type: dryrun.Suspect, At: pod.Field(at), Message: "the container has no image, so no pod can be made",
+					Next: "set its image; a strategic merge patch of a custom resource replaces the whole list of containers",
+				})
+			case err != nil:
+				problems = append(problems, dryrun.Problem{
+					Type: dryrun.Suspect, At: pod.Field(at.Key("image")),
 					Message: "this is no valid image name, so the pods will not start", Next: "write it as REGISTRY/NAME:TAG",
 				})
 			}

@@ -51,6 +51,9 @@ type Result struct {
 	DiffFails bool
 }
 
+// NoDefinition is the reason in Result.Unchecked for a custom resource whose CRD is not known.
+const NoDefinition = "no CRD"
+
 // Refused reports whether the API server refuses the object.
 func (r Result) Refused() bool {
 	return slices.ContainsFunc(r.Problems, Problem.Refuses)

@@ -53,6 +53,7 @@ func Judge(ctx context.Context, server Server, c Change) Result {
 	if c.isPartial(sent) {
 		return Result{Unchecked: "Validate=false"}
 	}
+	sent = c.asPatchOfMetadata(sent)
 	result := c.afterSecondTry(request, sent)
 	result.Problems = append(result.Problems, c.unsendable(result)...)
 	if c.Sync.DiffsOnServer(c.Object) {

@@ -71,6 +71,37 @@ func (c Change) isPartial(result Result) bool {
 	return c.Sync.MayBePartial(c.Object) && slices.ContainsFunc(result.Problems, isLacking)
 }
 
+// asPatchOfMetadata turns the missing fields of an object that has only metadata into one doubt. Such a manifest is the usual
+// way to label or annotate an object that something else has created, and an apply then leaves the other fields alone.
+func (c Change) asPatchOfMetadata(result Result) Result {
+	keepsOtherFields := hasOnlyMetadata(c.Before) && !c.Sync.Replaces(c.Object) && !syncrules.IsHook(c.Object)
+	if !hasOnlyMetadata(c.Object) || !keepsOtherFields {
+		return result
+	}
+	isLacking := func(p Problem) bool { return p.Type == Invalid && (len(p.At) == 0 || !isInHeader(p.At[0].Key)) }
+	if !slices.ContainsFunc(result.Problems, isLacking) {
+		return result
+	}
+	result.Unchecked = "only metadata"
+	result.Problems = append(slices.DeleteFunc(slices.Clone(result.Problems), isLacking), Problem{
+		Type: Suspect, At: values.Path{}.Key("metadata"), Message: "the manifest has only metadata, so the sync fails unless the object exists",
+		Next: "add its other fields; if it exists, say so with the sync options ServerSideApply=true,Validate=false",
+	})
+	return result
+}
+
+// hasOnlyMetadata reports true for a nil object too.
+func hasOnlyMetadata(object map[string]any) bool {
+	for key := range object {
+		if !isInHeader(key) {
+			return false
+		}
+	}
+	return true
+}
+
+func isInHeader(key string) bool { return key == "apiVersion" || key == "kind" || key == "metadata" }
+
 // unsendable returns the problems that the repo server or kubectl apply has, or adds, before the API server gets the object.
 func (c Change) unsendable(result Result) (problems []Problem) {
 	metadata := values.Path{}.Key("metadata")

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -20,6 +21,9 @@ func Coverage(s finding.Summary, failedRenders int) string {
 	}
 	if s.Objects != nil {
 		objects = objectCounts(s.Objects)
+	}
+	if s.Objects != nil && s.Objects.Unchecked[dryrun.NoDefinition] > 0 {
+		objects += " " + supplyDefinitions
 	}
 	return phrase.Join(" ", apps, objects)
 }
@@ -40,3 +44,6 @@ func objectCounts(o *finding.Objects) string {
 	}
 	return text
 }
+
+// supplyDefinitions follows a count of objects that lack a CRD, in the commands that take -f.
+const supplyDefinitions = "To supply CRDs, pass their manifests or a recording with -f."
