@@ -40,6 +40,8 @@ type describer struct {
 	unjudged map[*graph.Pair]error
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
+	// isValidation is true in a run of Validate.
+	isValidation bool
 	// isHelmAssumed, isRollback and history come from the Request.
 	isHelmAssumed bool
 	isRollback    bool
@@ -68,8 +70,8 @@ func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *descript
 	return &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m, subjects: map[int]Subject{}}
 }
 
-// tryKeys renders the app again, to find the overrides that a new chart rejects or ignores, and the new keys that its
-// charts do not read.
+// tryKeys renders the app again, to find the overrides that a new chart rejects or ignores, the new keys that its
+// charts do not read, and the entries of Kustomize that match nothing.
 func (c *description) tryKeys(ctx context.Context) {
 	c.PairAllCharts(func(before, after *rendered.Release) {
 		if after.In.Tool == render.ToolKustomize {
@@ -80,6 +82,9 @@ func (c *description) tryKeys(ctx context.Context) {
 			c.checkNewKeys(ctx, before, after)
 		}
 	})
+	if c.checksKeys || c.isValidation {
+		c.checkEntries(ctx)
+	}
 }
 
 // describe fills in the app's entry in the report. Call it after tryKeys. The assumptions are about the APIs of the app's

@@ -172,7 +172,8 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
-		isHelmAssumed: request.IsHelmAssumed, isRollback: request.IsRollback, unjudged: relations.Unjudged(problems),
+		isHelmAssumed: request.IsHelmAssumed, isRollback: request.IsRollback, isValidation: request.isNew != nil,
+		unjudged: relations.Unjudged(problems),
 	}
 	descriptions := make([]*description, len(comparisons))
 	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {

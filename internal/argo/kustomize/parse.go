@@ -53,7 +53,7 @@ func explainInvalid(name string, text []byte, cause error) error {
 
 // Plugin is the configuration of a generator, a transformer or a validator.
 type Plugin struct {
-	APIVersion, Kind string
+	APIVersion, Kind, Name string
 	// YAML is the text that the library decodes.
 	YAML []byte
 }
@@ -78,7 +78,7 @@ func Plugins(text []byte) ([]Plugin, error) {
 	}
 	var plugins []Plugin
 	for _, node := range nodes {
-		p := Plugin{APIVersion: node.GetApiVersion(), Kind: node.GetKind()}
+		p := Plugin{APIVersion: node.GetApiVersion(), Kind: node.GetKind(), Name: node.GetName()}
 		p.YAML, err = node.MarshalJSON()
 		if err != nil {
 			return nil, WithoutValues(err)
@@ -116,8 +116,10 @@ func (p Plugin) wrongType() error { return fmt.Errorf("a field of the %q has the
 
 // Inputs is what a built-in plugin reads.
 type Inputs struct {
-	// Parsed holds the paths of the files that it parses as YAML, and Data those of the others.
-	Parsed, Data []string
+	// Parsed holds the paths of the files that it parses as YAML.
+	Parsed []string
+	// Data holds the entries of a generator.
+	Data types.KvPairSources
 	// Inline holds the patches that it has as text.
 	Inline []string
 }
@@ -126,7 +128,7 @@ type Inputs struct {
 func (p Plugin) Inputs() (Inputs, error) {
 	var fields struct {
 		Path, TargetFilePath, Patch, Patches, JSONOp string
-		Paths, Files, Envs                           []string
+		Paths, Files, Envs, Literals                 []string
 		Replacements                                 []struct{ Path string }
 	}
 	if err := yaml.Unmarshal(p.YAML, &fields); err != nil {
@@ -134,7 +136,7 @@ func (p Plugin) Inputs() (Inputs, error) {
 	}
 	in := Inputs{
 		Parsed: []string{fields.Path, fields.TargetFilePath},
-		Data:   fields.Envs,
+		Data:   types.KvPairSources{EnvSources: fields.Envs, FileSources: fields.Files, LiteralSources: fields.Literals},
 		Inline: []string{fields.Patch, fields.Patches, fields.JSONOp},
 	}
 	for _, entry := range fields.Paths {
@@ -146,9 +148,6 @@ func (p Plugin) Inputs() (Inputs, error) {
 	}
 	for _, replacement := range fields.Replacements {
 		in.Parsed = append(in.Parsed, replacement.Path)
-	}
-	for _, entry := range fields.Files {
-		in.Data = append(in.Data, entry[strings.Index(entry, "=")+1:])
 	}
 	return in, nil
 }

@@ -17,12 +17,13 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	}
 	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
 	fileDefines := func(f File) bool { return textDefines(f.Text) }
+	parsedDefines := func(p parsedText) bool { return textDefines(p.Text) }
 	chartDefines := func(c Chart) bool { return l.definedKinds(c).Has(group, kind) }
 	switch r := s.renderer.(type) {
 	case *helmSource:
 		return chartDefines(r.files)
 	case *kustomizeSource:
-		return slices.ContainsFunc(r.parsed, fileDefines) || slices.ContainsFunc(r.charts, chartDefines)
+		return slices.ContainsFunc(r.parsed, parsedDefines) || slices.ContainsFunc(r.charts, chartDefines)
 	case *directory:
 		if r.program != nil && slices.ContainsFunc(slices.Collect(maps.Values(r.program.Texts)), textDefines) {
 			return true

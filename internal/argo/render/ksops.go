@@ -59,7 +59,7 @@ func (w *kustomizeWalk) followKsops(k *kustomization, config map[string]any) boo
 			continue
 		}
 		text = needsHash.ReplaceAllFunc(text, hashAnnotation)
-		w.noteInline(k.file.Name, text)
+		w.noteInline(k.file, text)
 		k.Resources = append(k.Resources, w.addFile(k, text))
 	}
 	return len(texts) > 0

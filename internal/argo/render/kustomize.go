@@ -50,7 +50,9 @@ type kustomizeSource struct {
 	// dir is the folder of the source in the snapshot, and file the name of its kustomization in the repo.
 	dir, file string
 	// parsed holds the texts that the library parses as YAML.
-	parsed []File
+	parsed []parsedText
+	// folders holds the kustomizations, each once.
+	folders []*kustomization
 	// settings holds the kustomizations, and the value files of their charts.
 	settings []File
 	// charts holds those that its kustomizations render.
@@ -65,24 +67,16 @@ func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.
 			return nil, fmt.Errorf("%s: %w", file.Name, err)
 		}
 	}
-	snapshot := k.snapshot
-	snapshot.Files = maps.Clone(snapshot.Files)
-	for _, name := range slices.Sorted(maps.Keys(k.generated)) {
-		text, err := k.generated[name](ctx, options.Engine)
-		if err != nil {
-			return nil, err
-		}
-		if options.Rewrite != nil {
-			text = options.Rewrite(text)
-		}
-		snapshot.Files[name] = text
+	snapshot, err := k.withGenerated(ctx, options)
+	if err != nil {
+		return nil, err
 	}
 	objects, err := k.builder.Build(ctx, snapshot, k.dir)
 	if errors.Is(err, errors.ErrUnsupported) {
 		return nil, Unsupported("%s: %s", k.file, err)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", k.file, err)
+		return nil, k.locate(err)
 	}
 	documents := make([]chart.Document, len(objects))
 	for i, text := range objects {
@@ -90,6 +84,23 @@ func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.
 		documents[i] = chart.Document{Source: k.file, Text: text, Test: isTest}
 	}
 	return documents, nil
+}
+
+// withGenerated returns the snapshot with the files that are made for each render.
+func (k *kustomizeSource) withGenerated(ctx context.Context, options Options) (kustomize.Snapshot, error) {
+	snapshot := k.snapshot
+	snapshot.Files = maps.Clone(snapshot.Files)
+	for _, name := range slices.Sorted(maps.Keys(k.generated)) {
+		text, err := k.generated[name](ctx, options.Engine)
+		if err != nil {
+			return snapshot, err
+		}
+		if options.Rewrite != nil {
+			text = options.Rewrite(text)
+		}
+		snapshot.Files[name] = text
+	}
+	return snapshot, nil
 }
 
 // loadKustomize reads all that the kustomization of the source refers to. It builds nothing.

@@ -28,7 +28,11 @@ func (w *kustomizeWalk) plugins(ctx context.Context, k *kustomization, entries [
 			inFiles = append(inFiles, w.pluginFiles(ctx, k, entry)...)
 		}
 	}
-	for _, file := range append(inline, inFiles...) {
+	for i, file := range append(inline, inFiles...) {
+		config := file
+		if i < len(inline) { // Lines count from the start of the file.
+			config = k.file
+		}
 		plugins, err := kustomize.Plugins(file.Text)
 		if err != nil {
 			w.refuse(fmt.Errorf("%s: %w", file.Name, err))
@@ -38,7 +42,7 @@ func (w *kustomizeWalk) plugins(ctx context.Context, k *kustomization, entries [
 			case plugin.IsChart():
 				w.noteChart(k, file, plugin)
 			case plugin.IsBuiltIn():
-				w.followBuiltIn(ctx, k, file, plugin)
+				w.followBuiltIn(ctx, k, config, plugin)
 			default:
 				w.followExternal(k, file, plugin)
 			}
@@ -91,18 +95,25 @@ func (w *kustomizeWalk) followBuiltIn(ctx context.Context, k *kustomization, con
 	if err != nil {
 		w.refuse(fmt.Errorf("%s: %w", config.Name, err))
 	}
-	if slices.ContainsFunc(slices.Concat(inputs.Parsed, inputs.Data), kustomize.IsWebAddress) {
+	paths := slices.Concat(inputs.Parsed, inputs.Data.EnvSources)
+	for _, entry := range inputs.Data.FileSources {
+		_, name := splitFileSource(entry)
+		paths = append(paths, name)
+	}
+	if slices.ContainsFunc(paths, kustomize.IsWebAddress) {
 		w.skip(Unsupported("%s: a URL in the configuration of a %s is not supported", config.Name, phrase.Printable(plugin.Kind)))
 		return
 	}
 	for _, entry := range inputs.Parsed {
 		w.parsedFile(ctx, k, entry)
 	}
-	for _, entry := range inputs.Data {
-		w.includeData(ctx, k, entry, entry, plugin.Kind == "SecretGenerator")
+	var secret *secretGenerator
+	if plugin.Kind == "SecretGenerator" {
+		secret = &secretGenerator{plugin.Name, config}
 	}
+	w.followData(ctx, k, inputs.Data, secret)
 	for _, patch := range inputs.Inline {
-		w.noteInline(config.Name, []byte(patch))
+		w.noteInline(config, []byte(patch))
 	}
 }
 

@@ -109,7 +109,7 @@ func (w *kustomizeWalk) refuseEntry(from *kustomization, entry, problem string) 
 		w.refuse(errors.New(message))
 		return
 	}
-	w.refuse(&values.Error{Name: from.file.Name, Line: from.lineOf(entry), Message: message})
+	w.refuse(&values.Error{Name: from.file.Name, Line: from.file.lineOf(entry), Message: message})
 }
 
 // need notes that an entry only works with a build option. If the options are unknown, it is taken to be set.
@@ -187,6 +187,7 @@ func (w *kustomizeWalk) follow(ctx context.Context, k *kustomization) {
 	}
 	w.sizes[k.path()] = 0
 	w.result.settings = append(w.result.settings, k.file)
+	w.result.folders = append(w.result.folders, k)
 	w.result.snapshot.Kustomizations[k.path()] = k.Kustomization
 	for i, entry := range k.Resources {
 		k.Resources[i] = w.resource(ctx, k, entry)
@@ -226,7 +227,7 @@ func (w *kustomizeWalk) resource(ctx context.Context, from *kustomization, entry
 
 // noteParsed records a file that the library parses, and whose objects or fields can end up in the output.
 func (w *kustomizeWalk) noteParsed(from *kustomization, file *includedFile) {
-	w.noteInline(file.Name, file.Text)
+	w.noteText(parsedText{File: file.File})
 	if file.isDownloaded || from.repo.isRemote {
 		w.HasRemoteBase = true
 		return
@@ -237,9 +238,15 @@ func (w *kustomizeWalk) noteParsed(from *kustomization, file *includedFile) {
 	}
 }
 
-// noteInline records a text that the library parses. A CRD has the words of an Application, but declares no app.
-func (w *kustomizeWalk) noteInline(name string, text []byte) {
-	w.result.parsed = append(w.result.parsed, File{name, text})
+// noteInline records a text of a file that the library parses.
+func (w *kustomizeWalk) noteInline(around File, text []byte) {
+	w.noteText(parsedText{File: File{around.Name, text}, around: around.Text})
+}
+
+// noteText records a text that the library parses. A CRD has the words of an Application, but declares no app.
+func (w *kustomizeWalk) noteText(parsed parsedText) {
+	w.result.parsed = append(w.result.parsed, parsed)
+	text := parsed.Text
 	if w.Declares == Likely || wordsOf(text).likelihood() == Never {
 		return
 	}
@@ -268,22 +275,25 @@ func (w *kustomizeWalk) followPatches(ctx context.Context, k *kustomization) {
 	for _, patches := range [][]types.Patch{k.Patches, k.PatchesJson6902} { //nolint:staticcheck // Kustomize still reads it.
 		for i, patch := range patches {
 			patches[i].Path = w.parsedFile(ctx, k, patch.Path)
-			w.noteInline(k.file.Name, []byte(patch.Patch))
+			w.noteInline(k.file, []byte(patch.Patch))
 		}
 	}
 	merges := k.PatchesStrategicMerge //nolint:staticcheck // Kustomize still reads it.
 	for i, patch := range merges {
 		if kustomize.IsInline(string(patch)) {
-			w.noteInline(k.file.Name, []byte(patch))
+			w.noteInline(k.file, []byte(patch))
 		} else {
 			merges[i] = types.PatchStrategicMerge(w.parsedFile(ctx, k, string(patch)))
 		}
 	}
+	for i := first; i < len(w.result.parsed); i++ {
+		w.result.parsed[i].isPatch = true
+	}
 	for i, replacement := range k.Replacements {
 		k.Replacements[i].Path = w.parsedFile(ctx, k, replacement.Path)
 	}
-	patches := slices.Concat(w.result.parsed[first:], []File{k.file})
-	w.patchesSource = w.patchesSource || slices.ContainsFunc(patches, func(f File) bool { return namesSource.Match(f.Text) })
+	patches := slices.Concat(w.result.parsed[first:], []parsedText{{File: k.file}})
+	w.patchesSource = w.patchesSource || slices.ContainsFunc(patches, func(f parsedText) bool { return namesSource.Match(f.Text) })
 }
 
 // followSettings reads the schemas, and the files of the built-in generators.
@@ -297,9 +307,9 @@ func (w *kustomizeWalk) followSettings(ctx context.Context, k *kustomization) {
 		k.OpenAPI["path"] = w.parsedFile(ctx, k, entry)
 	}
 	for _, generator := range k.ConfigMapGenerator {
-		w.followData(ctx, k, generator.KvPairSources, false)
+		w.followData(ctx, k, generator.KvPairSources, nil)
 	}
 	for _, generator := range k.SecretGenerator {
-		w.followData(ctx, k, generator.KvPairSources, true)
+		w.followData(ctx, k, generator.KvPairSources, &secretGenerator{generator.Name, k.file})
 	}
 }

@@ -33,7 +33,8 @@ func (l *Loader) Mentions(s *Source, word string) bool {
 	case *helmSource:
 		return inChart(r.files)
 	case *kustomizeSource:
-		return slices.ContainsFunc(r.parsed, inFile) || slices.ContainsFunc(r.settings, inFile) || slices.ContainsFunc(r.charts, inChart)
+		inParsed := func(p parsedText) bool { return inText(p.Text) }
+		return slices.ContainsFunc(r.parsed, inParsed) || slices.ContainsFunc(r.settings, inFile) || slices.ContainsFunc(r.charts, inChart)
 	case *directory:
 		return r.program != nil && slices.ContainsFunc(slices.Collect(maps.Values(r.program.Texts)), inText)
 	}

@@ -119,6 +119,8 @@ type Source struct {
 	Parts []File
 	// HasRemoteBase is true if it takes others from elsewhere.
 	HasRemoteBase bool
+	// SecretData holds what the generators of its Secrets read.
+	SecretData []SecretEntry
 	// BuildOptions holds the flags of kustomize build that the source needs, such as --enable-helm. It is empty if the
 	// flags of Argo CD are known.
 	BuildOptions []string

@@ -56,6 +56,19 @@ rules:
   example: |-
     kubectl apl diff --base main --fetch
 
+- id: entry-unmatched
+  severity: warning
+  meaning: an entry of a kustomization matches nothing
+  cause: >-
+    With `--base`, and in `validate`: Kustomize skips an entry of `images`, or a patch whose `target` selects no object. Often a
+    base has renamed the image already. A patch also comes before the `namespace`, `namePrefix` and `labels` of its own
+    kustomization. Components and remote bases are not checked, and an app gets at most 20 of these warnings.
+  fix: Name the image or the object as the bases leave it, or remove the entry.
+  example: |-
+    images:
+    - name: registry.example.test/shop # the newName in the base
+      newTag: 1.5.0
+
 - id: template-not-rendered
   severity: info
   meaning: the assumed values do not render the changed lines
@@ -129,7 +142,8 @@ rules:
     a list has an entry twice, which client-side apply mishandles; an object has the fields of a built-in
     kind, but another API group; a custom resource without a known CRD has an older version than the others of its kind; a
     new Application is in another namespace than all others; a field of `metadata` stands beside it; one of Kubernetes' own
-    API groups has no such kind; an image name is invalid; an amount of memory or storage lacks its unit, or has `m` for `Mi`;
+    API groups has no such kind; an image name is missing or invalid; a manifest has only
+    metadata, so that its object has to exist; an amount of memory or storage lacks its unit, or has `m` for `Mi`;
     a DaemonSet leaves nodes; an operator leaves the existing claims as they are; Pod Security forbids the pods; a SealedSecret has the
     encrypted data of another name or namespace; or the API server refuses an object under a condition that only
     the cluster knows.
