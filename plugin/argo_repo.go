@@ -33,6 +33,7 @@ func (a *argoFlags) addPreview(f flags) {
 	if f.Lookup("filename") == nil {
 		f.StringSliceVarP(&a.filenames, "filename", "f", nil, "outside App Platform, a recording, or Applications that are not in git")
 		a.target.addTarget(f)
+		a.target.addArgoVersion(f)
 		f.Lookup("kube-version").Usage = "outside App Platform, the Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
 		f.Lookup("api-versions").Usage = "outside App Platform, API versions to render for, besides Helm's own"
 		f.mark(rare, "filename")

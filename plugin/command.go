@@ -124,6 +124,11 @@ func (c *command) warn(format string, args ...any) {
 	c.printMessage("warning: " + escaped(fmt.Sprintf(format, args...)))
 }
 
+// note prints something that is normal, but may explain a result.
+func (c *command) note(format string, args ...any) {
+	c.printMessage("note: " + escaped(fmt.Sprintf(format, args...)))
+}
+
 // logStep prints a change to the cluster immediately, so that the log of a killed run shows its progress.
 func (c *command) logStep(parts ...string) {
 	c.printMessage(finding.Visible(strings.Join(parts, ": ")))

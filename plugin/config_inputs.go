@@ -66,9 +66,13 @@ func (c *command) applyInputs() error {
 				if errors.Is(err, fs.ErrNotExist) && c.cmd.Name() == "collect" { // It works without charts too.
 					continue
 				}
+				location := fmt.Sprintf("%s:%d:%d: inputs.%s", layout.ConfigFile, input.Line, input.Column, in.key)
+				if errors.Is(err, fs.ErrNotExist) && in.key == "charts" { // CI and other clones often lack the folder.
+					c.note("%s: %v; no chart is read from it", location, err)
+					continue
+				}
 				if err != nil {
-					return fmt.Errorf("%s:%d:%d: inputs.%s: %w; correct it, or pass --%s",
-						layout.ConfigFile, input.Line, input.Column, in.key, err, in.flag)
+					return fmt.Errorf("%s: %w; correct it, or pass --%s", location, err, in.flag)
 				}
 			}
 			_ = f.Value.Set(input.Value) // a string flag takes any text

@@ -67,7 +67,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 		return fmt.Errorf("-o %s needs --base", o.format)
 	}
 	if err := cmp.Or(o.onlyWith("manifests", "server-side"), o.excludes("manifests", "filename"),
-		o.onlyWith("base", "merge-base", "fail-on", "helmfile", "repo-map", buildOptionsFlag, "argocd-version", "schema-dir", "kube-version", "api-versions")); err != nil {
+		o.onlyWith("base", "merge-base", "fail-on", "helmfile", "repo-map", buildOptionsFlag, argoVersionFlag, "schema-dir", "kube-version", "api-versions")); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -41,8 +40,9 @@ func (b *baseFlags) add(f flags) {
 	f.complete("fail-on", cobra.FixedCompletions(result.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
-	f.StringVar(&b.target.ArgoCD, "argocd-version", "", "with --base, the version of Argo CD (default: "+argoversion.Reference+")")
-	f.mark(rare, buildOptionsFlag, "argocd-version")
+	f.mark(rare, buildOptionsFlag)
+	b.target.addArgoVersion(f)
+	f.Lookup(argoVersionFlag).Usage = "with --base, " + f.Lookup(argoVersionFlag).Usage
 	b.addHelmfile(f)
 	f.schemaDir(&b.schemaDir)
 	f.mark(rare, "schema-dir")

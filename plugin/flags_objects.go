@@ -39,6 +39,14 @@ func (o *objectFlags) addTarget(f flags) {
 	f.mark(rare, "kube-version", "api-versions")
 }
 
+const argoVersionFlag = "argocd-version"
+
+// addArgoVersion adds the flag that a render or a preview advises if the version of Argo CD decides its result.
+func (o *objectFlags) addArgoVersion(f flags) {
+	f.StringVar(&o.ArgoCD, argoVersionFlag, "", "the version of Argo CD (default: "+argoversion.Reference+")")
+	f.mark(rare, argoVersionFlag)
+}
+
 func (o *objectFlags) addCharts(f flags) {
 	f.dir(&o.Checkout, "charts", "checkout of apl-core, to render -artifacts releases")
 	f.mark(fromInputs, "charts")

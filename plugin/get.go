@@ -90,7 +90,7 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	case o.isArgoRepo(ctx):
 		return o.printSources(ctx, names, template)
 	}
-	if err := o.refuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
+	if err := o.refuseArgoFlags("filename", "kube-version", "api-versions", argoVersionFlag); err != nil {
 		return err
 	}
 	list, overrides, err := o.read(ctx, names)

@@ -210,6 +210,9 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		}
 		r = view.Approval(plan, o.clusterName(), made+".", o.rollbackCommand(plan), o.dry(), err)
 	}
+	if plan.Commit != "" && !printsApprovalPage { // The cluster can have had errors that CI is going to find.
+		r.Next = append(r.Next, "kubectl apl validate"+o.chartsForValidate())
+	}
 	r.Undo = o.undoSteps(plan, ending)
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), ending)
 }
@@ -230,6 +233,14 @@ func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
 		}
 		return err == nil, err
 	}}
+}
+
+// chartsForValidate returns the flag with which validate gets the charts. It returns "" if the advice gets one of this run.
+func (o *migrateOptions) chartsForValidate() string {
+	if o.charts.dir != "" || o.has("helmfile") || o.has("offline") {
+		return ""
+	}
+	return " --fetch"
 }
 
 // clusterName returns a name for the cluster, or "" if there is none. It prefers "NAME at DOMAIN" from the cluster file

@@ -153,13 +153,16 @@ func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree,
 // are valid only while the tree is open, since a CRD is read when it is first needed. It asks the live cluster only with --wait,
 // because only then is the current context known to be the app's cluster. Call it before the first use of o.helm.
 func (o *repoOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (facts.Cluster, error) {
+	if err := o.argo.target.validate(); err != nil {
+		return facts.Cluster{}, err
+	}
 	if o.live == nil {
 		o.live = &facts.Cluster{}
 		if o.has("wait") {
 			*o.live = o.deps().ClusterFacts(ctx, facts.Flags{})
 		}
 	}
-	return o.readRepoFacts(ctx, *o.live, nil, tree)
+	return o.readRepoFacts(ctx, o.argo.target.Facts().Or(*o.live), nil, tree)
 }
 
 // valuesRepo returns the apps of a values repo with their charts, and without the facts of their cluster.
@@ -241,9 +244,9 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 // rootFlags returns the typed flags with which the next command finds the same apps. In a values repo, they mean something else.
 func (c *command) rootFlags() []string {
 	if c.argoRoot == "" {
-		return nil
+		return typedFlags(c.cmd.Flags(), argoVersionFlag)
 	}
-	return typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions")
+	return typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions", argoVersionFlag)
 }
 
 // stepAfterPush returns the command that follows a push into the cluster, or "" outside App Platform.

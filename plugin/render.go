@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
@@ -47,12 +46,12 @@ Exits 1 if an app fails to render, and 2 if one is left out for another reason.`
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording, or Applications that are not in git")
 	f.StringArrayVar(&o.base.repos, "repo-map", nil, "read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&o.base.buildOptions, buildOptionsFlag, "", "kustomize.buildOptions of argocd-cm (default: from the repo)")
-	f.StringVar(&o.base.target.ArgoCD, "argocd-version", "", "the version of Argo CD (default: "+argoversion.Reference+")")
+	o.base.target.addArgoVersion(f)
 	o.charts.add(f, false)
 	f.schemaDir(&o.base.schemaDir)
 	o.base.target.addTarget(f)
 	f.Lookup("kube-version").Usage = "Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
-	f.mark(rare, buildOptionsFlag, "argocd-version", "schema-dir")
+	f.mark(rare, buildOptionsFlag, "schema-dir")
 	return o.cmd
 }
 

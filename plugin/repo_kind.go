@@ -42,20 +42,28 @@ func (c *command) findArgoRepo(ctx context.Context) string {
 	if git.Run(ctx, "grep", "--quiet", "--untracked", "--extended-regexp", declaration, "--", ":!*.md") == nil {
 		return root
 	}
-	if c.cmd.Annotations[worksAnywhere] == "" || isValuesRepo(root) {
+	if c.cmd.Annotations[worksAnywhere] == "" || hasAny(root, "env/apps", "env/teams", "env/manifests", layout.ValuesDir) {
 		return ""
 	}
 	// The Applications of these can all be elsewhere.
-	if found, _ := git.Output(ctx, "ls-files", "--", "*kustomization.yaml", "*kustomization.yml", "*Chart.yaml"); found == "" {
-		return ""
+	if found, _ := git.Output(ctx, "ls-files", "--", "*kustomization.yaml", "*kustomization.yml", "*Chart.yaml"); found != "" {
+		return root
 	}
-	return root
+	if git.Run(ctx, "grep", "--quiet", "--extended-regexp", `^apiVersion:`, "--", "*.yaml", "*.yml") == nil {
+		return root
+	}
+	return ""
 }
 
 // hasPlatformFiles reports whether a folder has the settings, the manifests or the value files of App Platform.
 func hasPlatformFiles(dir string) bool {
+	return hasAny(dir, "env/settings", layout.NamespacesDir, layout.GlobalDir, layout.ValuesDir+"/*/*/values.[mc]*.yaml")
+}
+
+// hasAny reports whether a path below a folder fits one of some patterns.
+func hasAny(dir string, patterns ...string) bool {
 	files := os.DirFS(dir)
-	return slices.ContainsFunc([]string{"env/settings", layout.NamespacesDir, layout.GlobalDir, layout.ValuesDir + "/*/*/values.[mc]*.yaml"}, func(pattern string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		found, _ := fs.Glob(files, pattern) // The patterns are valid.
 		return found != nil
 	})

@@ -39,6 +39,7 @@ any app's, in all apps of that commit. Repeat a failed undo to finish it.`,
 	f.StringVar(&o.commit, "commit", "", "take back the commit `ID`, as history lists it")
 	f.BoolVar(&o.apply, "write", false, "commit the edit to the custom files")
 	o.addEditFlags(f, "like --write, and push the commit")
+	o.argo.target.addArgoVersion(f)
 	return o.cmd
 }
 

@@ -35,7 +35,8 @@ type validateOptions struct {
 	command
 	options                           check.Options
 	charts                            chartFlags
-	skipCharts, skipRender, staged    bool
+	skipCharts, skipRender            bool
+	staged, onlyNew                   bool
 	schemaDir, releases, changedSince string
 	failOn                            finding.FailOn
 
@@ -72,6 +73,8 @@ It works in any Argo CD repository.`,
 	f.BoolVar(&o.skipRender, "skip-render", false, "do not render the charts")
 	f.StringVar(&o.changedSince, "changed-since", "", "check only what changed since the merge base with this revision")
 	f.BoolVar(&o.staged, "staged", false, "check what git commit would commit, not the work tree")
+	f.BoolVar(&o.onlyNew, "only-new", false, "fail only for what the change adds, as --staged does")
+	f.mark(rare, "only-new")
 	f.BoolVar(&o.options.StrictKeys, "strict-keys", false, "warn about custom keys that the chart does not use")
 	choice(f, &o.failOn, "fail-on", finding.FailOnError, "when to exit 1", finding.FailOns()...)
 	o.charts.add(f, false)
@@ -79,6 +82,7 @@ It works in any Argo CD repository.`,
 	f.releases(&o.releases)
 	f.environments(&o.inputs)
 	o.target.addTarget(f)
+	o.target.addArgoVersion(f)
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording or CRDs, to check objects as the cluster would")
 	f.readsRepo()
 	o.argo.addPreview(f)
@@ -92,6 +96,9 @@ It works in any Argo CD repository.`,
 func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err := cmp.Or(o.excludes("skip-charts", "charts", "fetch", "schema-dir"), o.target.validate()); err != nil {
 		return err
+	}
+	if o.onlyNew && !o.staged && o.changedSince == "" {
+		return errors.New("--only-new needs a change; add --changed-since or --staged")
 	}
 	o.streams.busy(ctx, "validating")
 	tuneGCForSmallHeap(o.env)
@@ -112,6 +119,11 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	defer tree.Close()
+	if checksValuesRepo && o.changedSince != "" {
+		if err := o.refuseArgoFlags("only-new"); err != nil {
+			return err
+		}
+	}
 	o.known, err = o.readRepoFacts(ctx, o.target.Facts(), o.filenames, tree)
 	if err != nil {
 		return err
@@ -186,7 +198,12 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 		return nil, err
 	}
 	in.History = o.fileLog(o.configDir()) // Not t.Dir: with --staged, t is a temporary copy without the git history.
-	return check.Run(ctx, in, o.options)
+	result, err := check.Run(ctx, in, o.options)
+	if err != nil || !o.staged || o.changedSince != "" {
+		return result, err
+	}
+	result.Findings, err = o.lowerOld(ctx, in, t, result.Findings)
+	return result, err
 }
 
 // input returns the input that the checks of the values repo and the checks of the environments share.

@@ -84,7 +84,9 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	if err != nil {
 		return nil, err
 	}
-	found, err := overrides.Validate(ctx, p.repo, overrides.ValidateRequest{Request: p.request, Selection: selection, Config: settings, RefusesNewSecrets: o.staged})
+	found, err := overrides.Validate(ctx, p.repo, overrides.ValidateRequest{
+		Request: p.request, Selection: selection, Config: settings, OnlyNew: o.staged || o.onlyNew, FailOn: o.failOn,
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -2,12 +2,23 @@ package plugin
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // withStaged wraps the command so that, with --staged, it reads a private copy of the index. The copy must exist before
@@ -33,4 +44,59 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 		}
 		return run(cmd, args)
 	}
+}
+
+// lowerOld checks HEAD of a values repo as the staged files were, and keeps the findings that HEAD has too from failing the run. A
+// missing chart stays an error, since it is about this run.
+func (o *validateOptions) lowerOld(ctx context.Context, staged check.Input, t *repotree.Tree, found []finding.Finding) ([]finding.Finding, error) {
+	if len(severity.Blocking(found, o.failOn)) == 0 {
+		return found, nil
+	}
+	clone, err := o.openHistory(o.configDir())
+	if err != nil {
+		return nil, err
+	}
+	head, err := withCommitted(staged, clone, t.WithLinks(o.stagedChanges))
+	if err != nil {
+		return nil, fmt.Errorf("--staged: %w", err)
+	}
+	old, err := check.Run(ctx, head, o.options)
+	if err != nil {
+		return nil, err
+	}
+	isAboutRun := func(f finding.Finding) bool { return f.Rule == "chart-missing" }
+	before := severity.Side{Findings: slices.DeleteFunc(old.Findings, isAboutRun), Read: head.Read}
+	return severity.LowerOld(before, severity.Side{Findings: found, Read: staged.Read}, o.failOn), nil
+}
+
+// withCommitted returns an input that has some of its files as HEAD has them.
+func withCommitted(in check.Input, clone *gitrepo.Repo, changed []string) (check.Input, error) {
+	committed := map[string][]byte{}
+	isChanged := map[string]bool{}
+	for _, name := range group.Where(changed, func(name string) bool { return strings.HasPrefix(name, "env/") }) {
+		text, isFound, err := clone.HeadFile(name)
+		if err != nil {
+			return in, err
+		}
+		isChanged[name] = true
+		if isFound {
+			committed[name] = text
+		}
+	}
+	head := in
+	head.Files = group.Where(in.Files, func(file check.File) bool { return !isChanged[file.Path] })
+	for name := range committed {
+		head.Files = append(head.Files, check.File{Path: name})
+	}
+	slices.SortFunc(head.Files, func(a, b check.File) int { return strings.Compare(a.Path, b.Path) })
+	head.Read = func(name string) ([]byte, error) {
+		if !isChanged[name] {
+			return in.Read(name)
+		}
+		if text, isFound := committed[name]; isFound {
+			return text, nil
+		}
+		return nil, fs.ErrNotExist
+	}
+	return head, nil
 }

@@ -29,8 +29,10 @@ type ValidateRequest struct {
 	preview.Selection
 	// Config is .apl.yaml.
 	Config *config.Config
-	// RefusesNewSecrets makes a secret an error if the base lacks it, as a pre-commit hook has to.
-	RefusesNewSecrets bool
+	// OnlyNew lets only what the change adds fail the run, as a pre-commit hook has to. An added secret is then an error.
+	OnlyNew bool
+	// FailOn tells OnlyNew which findings fail the run.
+	FailOn finding.FailOn
 }
 
 // Validation is the result of Validate.
@@ -45,7 +47,9 @@ type validator struct {
 	ValidateRequest
 	index *argoapps.Index
 	// rules has no severities of .apl.yaml, because a finding can still get another rule id.
-	rules      Rules
+	rules Rules
+	// unexcepted finds the secrets that .apl.yaml accepts too.
+	unexcepted *check.Custom
 	severities severity.ByRule
 	checker    blame.Checker
 	change     *secretChange
@@ -64,6 +68,42 @@ type checkedApp struct {
 // Validate checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
 // their layers as an edit does. The findings have the severities of .apl.yaml.
 func Validate(ctx context.Context, sides *source.Repo, request ValidateRequest) (*Validation, error) {
+	validation, err := validateWorkTree(ctx, sides, request)
+	if err != nil || !request.OnlyNew || sides.Commit == "" {
+		return validation, err
+	}
+	var apps []string
+	for _, same := range group.By(severity.Blocking(validation.Findings, request.FailOn), func(f finding.Finding) string { return f.App }) {
+		if same[0].App != "" { // A finding without an app is about a secret that the change adds.
+			apps = append(apps, same[0].App)
+		}
+	}
+	if len(apps) == 0 {
+		return validation, nil
+	}
+	before := severity.Side{Findings: findingsOfBase(ctx, sides, request, apps), Read: sides.Base.Tree.ReadFile}
+	after := severity.Side{Findings: validation.Findings, Read: sides.Work.Tree.ReadFile}
+	validation.Findings = severity.LowerOld(before, after, request.FailOn)
+	return validation, ctx.Err()
+}
+
+// findingsOfBase checks some apps in the base. If that fails, as in a base without apps, no finding is known to be old.
+func findingsOfBase(ctx context.Context, sides *source.Repo, request ValidateRequest, apps []string) []finding.Finding {
+	base, err := sides.OpenBase(ctx)
+	if err != nil {
+		return nil
+	}
+	defer base.Close()
+	request.Apps = nil
+	request.Selection = preview.Selection{Names: apps, MayLackCharts: request.MayLackCharts}
+	validation, err := validateWorkTree(ctx, base, request)
+	if err != nil {
+		return nil
+	}
+	return validation.Findings
+}
+
+func validateWorkTree(ctx context.Context, sides *source.Repo, request ValidateRequest) (*Validation, error) {
 	previewed, err := preview.Validate(ctx, sides, request.Request, request.Selection)
 	if err != nil {
 		return nil, err
@@ -76,10 +116,11 @@ func Validate(ctx context.Context, sides *source.Repo, request ValidateRequest) 
 	if err != nil {
 		return nil, err
 	}
-	added := slices.Concat(oncePerPlace(inLayers), v.secretsOutsideLayers(ctx, previewed.Entries))
+	added := oncePerPlace(inLayers)
 	for i, f := range added {
 		added[i].Severity = v.severityOf(f)
 	}
+	added = append(added, v.checkFiles(ctx, previewed.Entries, added)...)
 	isOn := func(f finding.Finding) bool { return f.Severity != config.Off }
 	findings := group.Where(slices.Concat(slices.Concat(found...), added), isOn)
 	checked := check.Result{Findings: findings, Checked: previewed.Checked, Rendered: len(previewed.Checked), Objects: previewed.Objects}
@@ -94,8 +135,9 @@ func newValidator(sides *source.Repo, previewed *preview.Validation, request Val
 	return &validator{
 		ValidateRequest: request, index: argoapps.Of(previewed.Apps, request.Request),
 		rules: NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
-		checker: blame.Checker{Server: known.Server(request.Server, true), Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
-		change:  &secretChange{sides: sides, paths: sides.Changed(), detector: request.Detector},
+		unexcepted: NewRules(&config.Config{Helm: request.Helm}, request.Schemas, nil).Checks,
+		checker:    blame.Checker{Server: known.Server(request.Server, true), Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
+		change:     &secretChange{sides: sides, paths: sides.Changed(), detector: request.Detector},
 	}
 }
 
@@ -204,23 +246,28 @@ func oncePerPlace(byApp [][]finding.Finding) (kept []finding.Finding) {
 	return kept
 }
 
-// severityOf returns the severity of a finding about a layer. Repositories that have passed without these checks keep their exit
-// code, so it is an error only if .apl.yaml says so, or for a secret that a commit is about to add.
+// severityOf returns the severity of a finding about a layer. Repositories that have passed without these checks keep
+// their exit code, so it is an error only if .apl.yaml says so, or for a secret that a change adds.
 func (v *validator) severityOf(f finding.Finding) finding.Severity {
 	isAccepted := f.File == layout.ConfigFile
 	switch {
+	case f.Rule == check.RuleSecret && !isAccepted:
+		return v.severityOfSecret(f, v.change.adds(f), v.change.isLikely(f))
 	case v.severities[f.Rule] != "" && !isAccepted:
 		return v.severities[f.Rule]
 	case f.Severity == finding.Info:
 		return f.Severity
-	case f.Rule != check.RuleSecret:
-		return finding.Warning
 	}
-	isAdded := v.change.adds(f)
+	return finding.Warning
+}
+
+func (v *validator) severityOfSecret(f finding.Finding, isAdded, isLikely bool) finding.Severity {
 	switch {
-	case isAdded && v.RefusesNewSecrets:
+	case v.severities[f.Rule] != "":
+		return v.severities[f.Rule]
+	case f.Severity == finding.Info, isAdded && v.OnlyNew:
 		return f.Severity
-	case isAdded, v.change.isLikely(f):
+	case isAdded, isLikely:
 		return finding.Warning
 	}
 	return finding.Info

@@ -37,7 +37,7 @@ func validateChange(t *testing.T, committed, changed previewtest.Files, isHook b
 	defer sides.Close()
 	validated, err := Validate(t.Context(), sides, ValidateRequest{
 		Request:   preview.Request{Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}},
-		Selection: preview.Selection{OnlyChanged: isHook, MayLackCharts: true}, Config: fixture.Must(files.Config()), RefusesNewSecrets: isHook,
+		Selection: preview.Selection{OnlyChanged: isHook, MayLackCharts: true}, Config: fixture.Must(files.Config()), OnlyNew: isHook,
 	})
 	fixture.Check(t, err)
 	fixture.Conceals(t, validated, "warm-kettle-19")
@@ -140,7 +140,7 @@ data:
 		},
 		"a secret in an env file": {
 			committed: plain, isHook: true, want: []string{"error values-secret plain/db.env:2"},
-			changed: files{"plain/kustomization.yaml": "secretGenerator: [{name: a, envs: [db.env]}]\n", "plain/db.env": "HOST=db\nPASSWORD=warm-kettle-19\n"},
+			changed: files{"plain/kustomization.yaml": "configMapGenerator: [{name: a, envs: [db.env]}]\n", "plain/db.env": "HOST=db\nPASSWORD=warm-kettle-19\n"},
 		},
 		"the same mistake in two charts of one app": {
 			committed: previewtest.Join(plain, previewtest.Chart("plain/charts/web", defaults, template), files{

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -32,7 +33,7 @@ func (c *description) failure(ctx context.Context, err error) finding.Finding {
 		f.Line = line
 	}
 	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
-		f.Message += " (it fails in the base too)"
+		f.Message += severity.FailsInBase
 		return f
 	}
 	if was, is := c.Before.Releases, c.After.Releases; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {

@@ -31,6 +31,8 @@ const (
 type Selection struct {
 	// Paths holds files and folders of the repo. They select the apps that read them, beside the apps of Request.Apps.
 	Paths []string
+	// Names, if it has any, selects only the apps that a report lists by these names. It may have names that no app has.
+	Names []string
 	// OnlyChanged leaves out the apps that have the same input in the base.
 	OnlyChanged bool
 	// MayLackCharts makes a chart or a repo that is not available a warning.
@@ -76,10 +78,10 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	request.LongNames = true
 	request.KeysChecked = true // Without an earlier state, no key is new.
 	// An app often has the name of its folder.
-	request.FetchFor = slices.Concat(request.Apps, selection.Paths)
+	request.FetchFor = slices.Concat(request.Apps, selection.Paths, selection.Names)
 	request.checksChange = selection.OnlyChanged
 	if !selection.OnlyChanged {
-		request.Assumed = selection.Paths
+		request.Assumed = slices.Concat(selection.Paths, selection.Names)
 	}
 	isSelected := map[string]bool{}
 	request.isNew = func(p *graph.Pair) bool {
@@ -104,7 +106,7 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		v.Close()
 		return nil, err
 	}
-	if !selection.OnlyChanged && len(request.Apps)+len(selection.Paths) == 0 {
+	if !selection.OnlyChanged && len(request.FetchFor) == 0 {
 		v.Others = len(v.Map.Others())
 	}
 	for _, a := range report.Apps {
@@ -132,6 +134,9 @@ func (v *Validation) addUnread(a result.App, selection Selection) {
 
 // has reports whether a pair is selected. graph.Select has marked the pairs of the named apps.
 func (s Selection) has(p *graph.Pair, names []string) bool {
+	if len(s.Names) > 0 {
+		return slices.Contains(s.Names, p.Name())
+	}
 	isChanged := !p.SameInput() || !p.SameSpec() || (p.After.MayBeReached() && !p.IsShownByOthers())
 	if s.OnlyChanged && !isChanged && !p.After.ChangesUnderOtherURL() {
 		return false

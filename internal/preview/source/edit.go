@@ -61,6 +61,18 @@ func OpenWorkTree(ctx context.Context, o Options) (*Repo, error) {
 	return Open(ctx, o)
 }
 
+// OpenBase returns a repo that has the base of another one on both sides. The caller must call Close.
+func (r *Repo) OpenBase(ctx context.Context) (*Repo, error) {
+	return openWith(ctx, r.options, func(base *Repo, ctx context.Context) error {
+		if err := base.open(ctx); err != nil {
+			return err
+		}
+		base.Work.Tree = base.Base.Tree
+		base.Work.revision = base.Commit
+		return nil
+	})
+}
+
 // openFolder reads both sides from a plain folder, which has no remotes, branches or commits.
 func (r *Repo) openFolder(ctx context.Context) error {
 	r.Root = r.options.Dir
