@@ -1,12 +1,12 @@
 name: kubectl-apl
-description: Validates a values repo, and shows in a comment what a pull request does to the cluster.
+description: Validates an Argo CD repository, and shows in a comment what a pull request does to the cluster.
 branding:
   icon: check-circle
   color: blue
 
 inputs:
   path:
-    description: The folder of the values repo.
+    description: The folder of the repository.
     default: .
   charts:
     description: A checkout of apl-core, for its charts.
@@ -17,6 +17,9 @@ inputs:
   validate-args:
     description: Arguments for validate only, such as --strict-keys.
     default: ""
+  validate-fail-on:
+    description: Which findings of validate fail the job. It takes error, warning or never. In a values repo, errors do by default. In any other, none do by default, and only those that the change adds count.
+    default: ""
   diff-args:
     description: Arguments for diff only, such as the names of apps. Each pair of path and diff-args has its own comment.
     default: ""
@@ -24,7 +27,7 @@ inputs:
     description: What fails the job in a pull request or a merge queue, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
     default: ""
   validate:
-    description: Set it to false to get only the preview. An Argo CD repository that is no values repo gets only that anyway.
+    description: Set it to false to get only the preview.
     default: "true"
   comment:
     description: Set it to false to get the preview only in the job's summary.
@@ -50,6 +53,7 @@ runs:
       env:
         APL_VERSION: ${{ inputs.version }}
         APL_VALIDATE: ${{ inputs.validate }}
+        APL_VALIDATE_FAIL_ON: ${{ inputs.validate-fail-on }}
         APL_COMMENT: ${{ inputs.comment }}
 
     - name: Restore an earlier build
@@ -93,7 +97,9 @@ runs:
         APL_CHARTS: ${{ inputs.charts }}
         APL_ARGS: ${{ inputs.args }}
         APL_VALIDATE_ARGS: ${{ inputs.validate-args }}
+        APL_VALIDATE_FAIL_ON: ${{ inputs.validate-fail-on }}
 
+    # Outside a values repo, this step also validates the change, since it finds the base.
     - name: Preview the change
       id: preview
       if: ${{ !cancelled() && steps.install.outcome == 'success' && steps.choose.outputs.previews == 'true' }}
@@ -103,6 +109,9 @@ runs:
         APL_PATH: ${{ inputs.path }}
         APL_CHARTS: ${{ inputs.charts }}
         APL_ARGS: ${{ inputs.args }}
+        APL_VALIDATE: ${{ inputs.validate }}
+        APL_VALIDATE_ARGS: ${{ inputs.validate-args }}
+        APL_VALIDATE_FAIL_ON: ${{ inputs.validate-fail-on }}
         APL_DIFF_ARGS: ${{ inputs.diff-args }}
         APL_FAIL_ON: ${{ inputs.fail-on }}
         APL_BRANCH: ${{ github.event.pull_request.base.ref }}

@@ -36,6 +36,7 @@ choose() {
 	for value in "$APL_VALIDATE" "$APL_COMMENT"; do
 		case $value in true | false) ;; *) fail 'the inputs validate and comment take true or false' ;; esac
 	done
+	check_validate_fail_on
 	case $GITHUB_EVENT_NAME in pull_request | merge_group) echo previews=true >>"$GITHUB_OUTPUT" ;; esac
 	# The runner unpacks an action into _actions/OWNER/NAME/REF. github.action_ref is of no use: inside another
 	# composite action, it is the ref of that one.
@@ -69,9 +70,12 @@ install() {
 }
 
 validate() {
-	wants_validation || return 0
+	if ! validates_all; then
+		echo 'The input path is no values repo of App Platform, so only the change of a pull request is validated, with its preview.'
+		return
+	fi
 	code=0
-	apl validate "$APL_VALIDATE_ARGS" -o github >"$tmp/out" 2>"$tmp/log" || code=$?
+	validate_all github >"$tmp/out" 2>"$tmp/log" || code=$?
 	show "$tmp/log"
 	# Findings name files from the input path, and GitHub wants them from the root of the repository.
 	PREFIX=$(git -C "$APL_PATH" rev-parse --show-prefix 2>/dev/null | sed 's/%/%25/g; s/:/%3A/g; s/,/%2C/g') awk '
@@ -123,11 +127,21 @@ summarize() {
 	fi
 }
 
+# annotate_change validates the change, and sets $verdict to the exit code. A validation of everything has annotated it already.
+annotate_change() {
+	validate_change "$APL_BRANCH" github >"$tmp/out" 2>"$tmp/validate-log" || verdict=$?
+	show "$tmp/validate-log"
+	validates_all || cat "$tmp/out"
+	keep_findings "$APL_BRANCH" "$verdict"
+	[ "$verdict" -le 1 ] || findings_block || annotate warning "validate could not check the change; the step's log has the cause"
+}
+
 preview() {
 	# Gitea has no limit of its own. Its database takes this much.
 	[ "${GITEA_ACTIONS:-}" != true ] || export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
-	code=2
+	code=2 verdict=0
 	if find_base 2>"$tmp/log"; then
+		! validates_change || annotate_change
 		code=0 problem="diff could not compare the change; the step's log has the cause"
 		compare "$APL_BRANCH" markdown >"$tmp/report" 2>>"$tmp/log" || code=$?
 	fi
@@ -149,6 +163,11 @@ preview() {
 	if blocks "$code"; then
 		annotate error "the change has what fail-on names; $report_place shows it"
 		exit "$code"
+	fi
+	if [ "$verdict" -ne 0 ] && findings_block; then
+		[ "$verdict" -eq 1 ] || fail "validate could not check the change; the step's log has the cause"
+		annotate error "Blocked: validate finds a mistake in this change (validate-fail-on: $APL_VALIDATE_FAIL_ON); $report_place shows it"
+		exit 1
 	fi
 }
 

@@ -75,21 +75,24 @@ junit=kubectl-apl-validate.xml page=kubectl-apl-diff.html
 # The merge request may hold a report of its own making, or a link by that name.
 rm -rf -- "$junit" "$page"
 
-# A runner may leave out a variable that is empty.
-: "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}" "${APL_VALIDATE:=true}"
-case $APL_VALIDATE in true | false) ;; *) fail 'the input validate takes true or false' ;; esac
+case ${APL_VALIDATE:=true} in true | false) ;; *) fail 'the input validate takes true or false' ;; esac
+check_validate_fail_on
 
 ref=$APL_REF
 is_release "$ref" || ref=source
 KUBECTL_APL_REPOSITORY=${APL_REPOSITORY:-${KUBECTL_APL_REPOSITORY:-}} "$root/ci/install.sh" "$tmp/bin" "${APL_VERSION:-$ref}"
 PATH=$tmp/bin:$PATH
 
-# The first run is for the log. The second has the same verdict and warnings.
-verdict=0
-if [ "$APL_VALIDATE" = true ] && wants_validation; then
-	apl validate "$APL_VALIDATE_ARGS" -o text || verdict=$?
-	apl validate "$APL_VALIDATE_ARGS" -o junit >"$tmp/junit" 2>/dev/null || true
+# report COMMAND... runs a validation for the test report, and again for the log. Both runs have the same verdict.
+report() {
+	"$@" junit >"$tmp/junit" 2>/dev/null || true
 	[ ! -s "$tmp/junit" ] || mv "$tmp/junit" "$junit"
+	"$@" text
+}
+
+verdict=0
+if [ "$APL_VALIDATE" = true ] && validates_all; then
+	report validate_all || verdict=$?
 fi
 
 case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
@@ -99,8 +102,24 @@ detached) base=$CI_MERGE_REQUEST_DIFF_BASE_SHA ;;
 esac
 branch=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}
 
+# GitLab takes a million characters.
+export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
+
+# check_change validates the change. A validation of everything has reported it already, but for the comment.
+check_change() {
+	found=0
+	if validates_all; then
+		validate_change "$branch" text >/dev/null 2>&1 || found=$?
+	else
+		report validate_change "$branch" || found=$?
+	fi
+	[ -z "$token" ] || keep_findings "$branch" "$found"
+	! findings_block || verdict=$found
+}
+
 code=2 problem='the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
 if fetch_base "$base" && problem='this partial clone lacks files of the base, and cannot fetch them; clone without --filter' && fetch_files; then
+	! validates_change || check_change
 	code=0 problem="diff could not compare the change; the job's log has the cause"
 	compare "$branch" html >"$tmp/page" || code=$?
 fi
@@ -111,8 +130,7 @@ if has_report "$code" "$tmp/page"; then
 fi
 
 if [ -n "$token" ]; then
-	# As with validate, the second run has the same verdict. GitLab takes a million characters.
-	export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
+	# As with validate, the second run has the same verdict.
 	[ -n "$problem" ] || compare "$branch" markdown >"$tmp/report" 2>/dev/null || true
 	[ -s "$tmp/report" ] || problem=${problem:-'diff wrote the page, but not the comment; run the job again'}
 	# GitLab takes a line that starts with a slash, such as a name in the report, for a quick action.

@@ -1,4 +1,4 @@
-# A GitLab job that validates a values repo, and attaches to a merge request what it does to the cluster.
+# A GitLab job that validates an Argo CD repository, and attaches to a merge request what it does to the cluster.
 # With the CI/CD variable KUBECTL_APL_GITLAB_TOKEN, it also posts that as a comment.
 spec:
   inputs:
@@ -17,7 +17,7 @@ spec:
       type: string
       default: ""
     path:
-      description: The folder of the values repo.
+      description: The folder of the repository.
       type: string
       default: .
     charts:
@@ -32,6 +32,10 @@ spec:
       description: Arguments for validate only, such as --strict-keys.
       type: string
       default: ""
+    validate-fail-on:
+      description: Which findings of validate fail the job. It takes error, warning or never. In a values repo, errors do by default. In any other, none do by default, and only those that the change adds count.
+      type: string
+      default: ""
     diff-args:
       description: Arguments for diff only, such as the names of apps.
       type: string
@@ -41,7 +45,7 @@ spec:
       type: string
       default: ""
     validate:
-      description: Set it to false to get only the preview. An Argo CD repository that is no values repo gets only that anyway.
+      description: Set it to false to get only the preview.
       type: string
       default: "true"
     name:
@@ -75,6 +79,7 @@ spec:
     APL_CHARTS: $[[ inputs.charts ]]
     APL_ARGS: $[[ inputs.args ]]
     APL_VALIDATE_ARGS: $[[ inputs.validate-args ]]
+    APL_VALIDATE_FAIL_ON: $[[ inputs.validate-fail-on ]]
     APL_DIFF_ARGS: $[[ inputs.diff-args ]]
     APL_FAIL_ON: $[[ inputs.fail-on ]]
     APL_VALIDATE: $[[ inputs.validate ]]

@@ -6,6 +6,9 @@ trap 'rm -rf -- "$tmp"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
+# A runner may leave out a variable that is empty.
+: "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_VALIDATE_FAIL_ON:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}"
+
 fail() {
 	printf 'error: %s\n' "$1" >&2
 	exit 2
@@ -73,22 +76,26 @@ forks_at_base() {
 	[ "$(in_clone merge-base "$1" HEAD 2>/dev/null)" = "$base" ]
 }
 
-# compare BRANCH FORMAT prints the preview against $base, a commit of the target branch. It names the branch to diff,
-# which tells by that name the apps that follow another one. A clone made for CI often lacks the branch, or has an old
-# state of it. Then its remote-tracking ref points to $base while diff runs.
-compare() (
+# name_base BRANCH sets $branch to the name of the target branch, by which kubectl-apl tells the apps that follow another
+# one. A clone made for CI often lacks the branch, or has an old state of it. Then its remote-tracking ref points to
+# $base until the calling subshell ends.
+name_base() {
 	branch=origin/$1
+	! forks_at_base "$branch" || return 0
+	ref=refs/remotes/$branch
+	if before=$(in_clone rev-parse --quiet --verify "$ref"); then
+		trap 'in_clone update-ref "$ref" "$before"' EXIT
+	else
+		trap 'in_clone update-ref -d "$ref" 2>/dev/null' EXIT
+	fi
+	in_clone update-ref "$ref" "$base" 2>/dev/null || trap - EXIT
+}
+
+# compare BRANCH FORMAT prints the preview against $base, a commit of the target branch.
+compare() (
+	name_base "$1"
 	set -- -o "$2"
 	[ -z "$APL_FAIL_ON" ] || set -- "--fail-on=$APL_FAIL_ON" "$@"
-	if ! forks_at_base "$branch"; then
-		ref=refs/remotes/$branch
-		if before=$(in_clone rev-parse --quiet --verify "$ref"); then
-			trap 'in_clone update-ref "$ref" "$before"' EXIT
-		else
-			trap 'in_clone update-ref -d "$ref" 2>/dev/null' EXIT
-		fi
-		in_clone update-ref "$ref" "$base" 2>/dev/null || trap - EXIT
-	fi
 	# The input version can name a release that has no --merge-base.
 	if forks_at_base "$branch" && kubectl-apl diff --help | grep -q -e --merge-base; then
 		set -- "--base=$branch" --merge-base "$@"
@@ -106,22 +113,95 @@ has_report() {
 	[ "$1" -le 2 ] && [ -s "$2" ]
 }
 
-# is_clean CODE FILE succeeds if diff found no difference, left nothing out and warns of nothing. The code does not tell
+# is_clean CODE FILE succeeds if diff found no difference and left nothing out, and nothing warns. The code does not tell
 # of a warning, which the heading of the Markdown marks, nor of anything with --fail-on.
 is_clean() {
-	[ "$1" -eq 0 ] && ! grep -q -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2"
+	[ "$1" -eq 0 ] && [ ! -s "$tmp/findings" ] && ! grep -q -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2"
 }
 
-# wants_validation succeeds unless the input path is a folder that is no values repo, and no input is meant for one.
-wants_validation() {
-	if [ ! -d "$APL_PATH" ] || [ -n "$APL_VALIDATE_ARGS" ]; then
+# is_values_repo succeeds if the input path is a values repo of App Platform, by the same signs as kubectl-apl has.
+is_values_repo() {
+	for sign in "$APL_PATH"/env/settings "$APL_PATH"/env/manifests/namespaces "$APL_PATH"/env/manifests/global \
+		"$APL_PATH"/env/values/*/*/values.[mc]*.yaml; do
+		[ ! -e "$sign" ] || return 0
+	done
+	return 1
+}
+
+check_validate_fail_on() {
+	case $APL_VALIDATE_FAIL_ON in '' | error | warning | never) ;; *) fail 'the input validate-fail-on takes error, warning or never' ;; esac
+}
+
+# validates_all succeeds if the job validates the whole repository. Outside a values repo, the input validate-args asks
+# for that, unless validate-fail-on is set too. For a missing folder, validate reports the cause.
+validates_all() {
+	if [ ! -d "$APL_PATH" ] || is_values_repo; then
 		return 0
 	fi
-	for folder in manifests settings values; do
-		[ ! -d "$APL_PATH/env/$folder" ] || return 0
-	done
-	echo 'The input path is no values repo of App Platform, so there is nothing to validate.'
-	return 1
+	[ -n "$APL_VALIDATE_ARGS" ] && [ -z "$APL_VALIDATE_FAIL_ON" ]
+}
+
+# validate_all FORMAT prints the findings of the whole repository.
+validate_all() {
+	apl validate "$APL_VALIDATE_ARGS" ${APL_VALIDATE_FAIL_ON:+"--fail-on=$APL_VALIDATE_FAIL_ON"} -o "$1"
+}
+
+# validates_change succeeds if the job validates a change against its base.
+validates_change() {
+	[ "${APL_VALIDATE:-true}" = true ] && ! is_values_repo
+}
+
+# findings_block succeeds if the findings of a change can fail the job.
+findings_block() {
+	[ "${APL_VALIDATE_FAIL_ON:-never}" != never ]
+}
+
+# validate_change BRANCH FORMAT prints the findings of the change since $base. It exits 1 if the change adds an error,
+# or what validate-fail-on names.
+validate_change() (
+	name_base "$1"
+	forks_at_base "$branch" || branch=$base
+	threshold=error
+	! findings_block || threshold=$APL_VALIDATE_FAIL_ON
+	apl validate "$APL_VALIDATE_ARGS" "--changed-since=$branch" --only-new "--fail-on=$threshold" -o "$2"
+)
+
+# keep_findings BRANCH CODE writes $tmp/findings for the comment, unless the change has no error and no warning. CODE is
+# the exit code of validate_change. The findings get a quarter of the comment at most, and the preview the rest.
+keep_findings() {
+	limit=${KUBECTL_APL_COMMENT_LIMIT:-65536} least=4000
+	case $limit in *[!0-9]*) return 0 ;; esac # diff reports that.
+	if [ "$2" -le 1 ]; then
+		export KUBECTL_APL_COMMENT_LIMIT=$((limit / 4 > least ? limit / 4 : least))
+		validate_change "$1" markdown >"$tmp/findings" 2>/dev/null || true
+		[ "$2" -eq 1 ] || grep -q '^### ⚠' "$tmp/findings" || : >"$tmp/findings"
+		if [ "$2" -eq 1 ] && ! findings_block && ! validates_all; then
+			printf '\n%s\n' 'These findings do not fail the job. To block a merge, set the input validate-fail-on.' >>"$tmp/findings"
+		fi
+	else
+		mark=⚠️
+		! findings_block || mark=❌
+		printf '### %s not run.\n\nvalidate could not check the change; the log has the cause.\n' "$mark" >"$tmp/findings"
+	fi
+	limit=$((limit - $(wc -c <"$tmp/findings")))
+	export KUBECTL_APL_COMMENT_LIMIT=$((limit > least ? limit : least))
+}
+
+# with_findings copies a preview from its input, and puts the findings of the change before it. Both share one heading,
+# which has the worse mark.
+with_findings() {
+	[ -s "$tmp/findings" ] || {
+		cat
+		return
+	}
+	IFS= read -r previewed
+	validated=$(head -n 1 "$tmp/findings" | sed 's/ PASSED  / /; s/ FAILED  / /')
+	mark=⚠️
+	case "$validated$previewed" in *'### ❌'*) mark=❌ ;; esac
+	printf '### %s Validation: %s Preview: %s\n' "$mark" "${validated#'### '* }" "${previewed#'### '* }"
+	tail -n +2 "$tmp/findings"
+	printf '\n---\n'
+	cat
 }
 
 # blocks CODE succeeds if diff's exit code fails the job. Without --fail-on, a difference is only shown.
@@ -143,7 +223,7 @@ comment_text() {
 		cat "$1"
 	else
 		printf '### ❌ No preview of the latest commit\n\nCause: %s.\n' "$2"
-	fi
+	fi | with_findings
 }
 
 # request TOKEN METHOD URL [CURL_FLAG...] prints the HTTP status, and leaves the response in $tmp/response. The token

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,56 +22,114 @@ spec:
   source: {repoURL: '%s', path: shop, helm: {valueFiles: [../env/prod.yaml]}}
 `
 
+const giteaIssues = "/repos/example/values/issues/"
+
+// giteaRepo is a repository on Gitea that has the workflow of the manual, with a clone.
+type giteaRepo struct {
+	*gitea
+	m          *machine
+	clone, url string
+}
+
+// newGiteaRepo starts Gitea, and pushes the files that a function returns for the repository's URL.
+func newGiteaRepo(t *testing.T, content func(url string) files) giteaRepo {
+	m := newMachine(t)
+	g := startGitea(m)
+	r := giteaRepo{gitea: g, m: m, clone: t.TempDir(), url: g.url + "/example/values.git"}
+	g.as("example", "POST", "/user/repos", files{"name": "values", "default_branch": "main"})
+	first := content(r.url)
+	first[".gitea/workflows/preview.yaml"] = strings.NewReplacer("fetch-depth: 2", "fetch-depth: 0", "uses: example/", "uses: "+g.url+"/example/").Replace(snippet(t, "on:"))
+	m.git(r.clone, "init", "--quiet", "--initial-branch=main")
+	r.push("main", first)
+	return r
+}
+
+func (r giteaRepo) push(branch string, change files) (commit string) {
+	commit = r.m.commit(r.clone, change)
+	r.m.git(r.clone, "push", "--quiet", strings.Replace(r.url, "//", "//example:"+giteaPassword+"@", 1), "HEAD:refs/heads/"+branch)
+	return commit
+}
+
+// propose opens a pull request from a new branch of main.
+func (r giteaRepo) propose(branch string, change files) (commit string) {
+	r.m.git(r.clone, "checkout", "--quiet", "-b", branch, "main")
+	commit = r.push(branch, change)
+	await.NoError(r.m.t, "Gitea to know the branches", func() error {
+		_, err := r.send(files{"user": "example"}, "POST", "/api/v1/repos/example/values/pulls", files{"title": "Change", "head": branch, "base": "main"})
+		return err
+	})
+	return commit
+}
+
+// job returns the job that Gitea starts for a commit, with the inputs of the manual.
+func (r giteaRepo) job(commit string) *job {
+	t, context := r.m.t, r.takeJob(commit)
+	pr := context.Event.PullRequest
+	_, inputs := documentedWorkflow(t)
+	j := &job{
+		machine: r.m.with("GITEA_ACTIONS=true"), api: &commentAPI{url: context.APIURL}, source: source(t, realRelease()), inputs: inputs,
+		pr: pullRequest{base: pr.Base.SHA, head: pr.Head.SHA, merge: context.SHA}, workspace: t.TempDir(), ref: version,
+		event: "pull_request", actor: "example", headRepository: "example/values", token: context.Token, number: pr.Number,
+	}
+	r.m.git(j.workspace, "clone", "--quiet", r.url, ".")
+	r.m.git(j.workspace, "checkout", "--quiet", context.SHA)
+	return j
+}
+
+// ownComments returns the comments of the action on a pull request.
+func (r giteaRepo) ownComments(number int) []comment {
+	var all []comment
+	r.decode(r.as("example", "GET", fmt.Sprint(giteaIssues, number, "/comments"), nil), &all)
+	return slices.DeleteFunc(all, func(c comment) bool { return c.User.Login == "example" })
+}
+
+// TestFindingsOnGitea makes three pull requests in a plain Argo CD repository that has an error. The manual's workflow fails for
+// those that add one, and the workflow of 4f911430 for none.
+func TestFindingsOnGitea(t *testing.T) {
+	t.Parallel()
+	r := newGiteaRepo(t, plainRepository)
+	for name, c := range plainChanges() {
+		j := r.job(r.propose(name, c.change))
+		annotations := []string{"::warning file=shop/service.yaml,line=5,"}
+		var blocked []string
+		if c.rule != "" {
+			annotations = slices.Insert(annotations, 0, "::error file="+c.file+",line="+c.line+",")
+			blocked = []string{"::error title=kubectl-apl::Blocked"}
+		}
+		ended := j.ends(c.rule == "")
+		ended.annotates(t, slices.Concat(annotations, blocked)...)
+		lacks(t, ended.log, secret)
+
+		j.inputs = fetch
+		j.ends(true).annotates(t, annotations...)
+		own := r.ownComments(j.number)
+		if len(own) != 1 {
+			t.Fatalf("%s: want one comment, got %+v", name, own)
+		}
+		c.checkComment(t, own[0].Body)
+	}
+}
+
 // TestActionOnGitea follows a pull request in a plain Argo CD repository. Gitea starts the workflow of the manual, and
 // gives each job its token and its event.
 func TestActionOnGitea(t *testing.T) {
 	t.Parallel()
-	const issues = "/repos/example/values/issues/"
-	m, repo := newMachine(t), t.TempDir()
-	g := startGitea(m)
-	g.as("example", "POST", "/user/repos", files{"name": "values", "default_branch": "main"})
+	const issues = giteaIssues
+	r := newGiteaRepo(t, func(url string) files {
+		return files{
+			"shop.yaml": fmt.Sprintf(giteaApplication, url), "env/prod.yaml": "motto: zero\n",
+			"shop/Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}\n", "shop/values.yaml": "motto: none\n",
+			"shop/templates/all.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}, data: {motto: {{ toJson .Values.motto }}}}\n",
+		}
+	})
+	g, m, repo, push := r.gitea, r.m, r.clone, r.push
 	g.as("example", "POST", strings.TrimSuffix(issues, "/"), files{"title": "Another issue"})
-	url := g.url + "/example/values.git"
-	workflow := strings.NewReplacer("fetch-depth: 2", "fetch-depth: 0", "uses: example/", "uses: "+g.url+"/example/").Replace(snippet(t, "on:"))
-	push := func(branch string, change files) string {
-		commit := m.commit(repo, change)
-		m.git(repo, "push", "--quiet", strings.Replace(url, "//", "//example:"+giteaPassword+"@", 1), "HEAD:refs/heads/"+branch)
-		return commit
+	first := r.propose("change", files{"env/prod.yaml": "moto: one\nmotto: zero\n"})
+	run := func(commit string) []comment {
+		r.job(commit).ends(true)
+		return r.ownComments(2)
 	}
-	m.git(repo, "init", "--quiet", "--initial-branch=main")
-	push("main", files{
-		".gitea/workflows/preview.yaml": workflow, "shop.yaml": fmt.Sprintf(giteaApplication, url), "env/prod.yaml": "motto: zero\n",
-		"shop/Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}\n", "shop/values.yaml": "motto: none\n",
-		"shop/templates/all.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}, data: {motto: {{ toJson .Values.motto }}}}\n",
-	})
-	m.git(repo, "checkout", "--quiet", "-b", "change")
-	first := push("change", files{"env/prod.yaml": "moto: one\nmotto: zero\n"})
-	await.NoError(t, "Gitea to know the branches", func() error {
-		_, err := g.send(files{"user": "example"}, "POST", "/api/v1/repos/example/values/pulls", files{"title": "Change", "head": "change", "base": "main"})
-		return err
-	})
 
-	// run runs the job of a commit, and returns all comments of the action.
-	run := func(commit string) (own []comment) {
-		context := g.takeJob(commit)
-		pr := context.Event.PullRequest
-		j := &job{
-			machine: m.with("GITEA_ACTIONS=true"), api: &commentAPI{url: context.APIURL}, source: source(t, realRelease()), inputs: fetch,
-			pr: pullRequest{base: pr.Base.SHA, head: pr.Head.SHA, merge: context.SHA}, workspace: t.TempDir(), ref: version,
-			event: "pull_request", actor: "example", headRepository: "example/values", token: context.Token, number: pr.Number,
-		}
-		m.git(j.workspace, "clone", "--quiet", url, ".")
-		m.git(j.workspace, "checkout", "--quiet", context.SHA)
-		j.ends(true)
-		var all []comment
-		g.decode(g.as("example", "GET", issues+"2/comments", nil), &all)
-		for _, c := range all {
-			if c.User.Login != "example" {
-				own = append(own, c)
-			}
-		}
-		return own
-	}
 	// A person's copy of the marker is not ours. With 100 comments, GitHub would have a second page.
 	marker := "<!-- kubectl-apl " + m.exits(0, repo, "sh", "-c", `printf '\n\n' | git hash-object --stdin`)[:12] + " -->"
 	for range 100 {

@@ -24,9 +24,8 @@ func (a *commentAPI) one(t *testing.T) string {
 	return bodies[0]
 }
 
-// TestActionAsDocumented follows a pull request through its pushes, with the workflow of the manual.
-func TestActionAsDocumented(t *testing.T) {
-	t.Parallel()
+// documentedWorkflow returns the depth of the checkout in the manual's workflow, and the inputs of the action.
+func documentedWorkflow(t *testing.T) (depth int, inputs files) {
 	var workflow struct {
 		Jobs map[string]struct {
 			Steps []struct{ With map[string]any }
@@ -37,13 +36,20 @@ func TestActionAsDocumented(t *testing.T) {
 	for name, value := range steps[1].With {
 		inputs[name] = fmt.Sprint(value)
 	}
+	return int(steps[0].With["fetch-depth"].(float64)), inputs
+}
+
+// TestActionAsDocumented follows a pull request through its pushes, with the workflow of the manual.
+func TestActionAsDocumented(t *testing.T) {
+	t.Parallel()
+	depth, inputs := documentedWorkflow(t)
 	path, notes := spy(t, "curl", "jq", "git")
 	m, api := newMachine(t).with(path), startAPI(t)
 	values, _ := m.platform()
 	push := func(change files, passes bool) result {
 		j := newJob(m, api, m.propose(values, change), inputs)
 		j.workspace = t.TempDir()
-		m.checkout(j.workspace, values, j.pr.merge, int(steps[0].With["fetch-depth"].(float64)))
+		m.checkout(j.workspace, values, j.pr.merge, depth)
 		m.git(j.workspace, "remote", "set-url", "origin", t.TempDir()) // without credentials, a private repo cannot be fetched
 		return j.ends(passes)
 	}
@@ -146,7 +152,7 @@ func TestActionKeepsTextAsText(t *testing.T) {
 	lacks(t, prose, "@planted", "<img", "[planted](", "\n::error", "`touch ran`")
 
 	// An error quotes the pull request too.
-	j = newJob(m, api, m.propose(values, files{".apl.yaml": fmt.Sprintf("inputs:\n  charts: %q\n", text)}), fetch)
+	j = newJob(m, api, m.propose(values, files{".apl.yaml": fmt.Sprintf("inputs:\n  charts: %q\n", ".apl.yaml/"+text)}), fetch)
 	r = j.ends(false)
 	contains(t, r.log, "##[error]planted")
 	r.annotates(t, "::error title=kubectl-apl::validate could not", "::error title=kubectl-apl::diff could not")
@@ -279,7 +285,7 @@ func TestActionChoosesReleaseOrBuild(t *testing.T) {
 	} {
 		j := &job{machine: newMachine(t).withGo(), api: startAPI(t), source: withProgram(source(t, pack("#!/bin/sh\necho released\n"))),
 			inputs: files{"version": c.input}, workspace: t.TempDir(), ref: c.ref, event: "push"}
-		must(0, os.MkdirAll(filepath.Join(j.workspace, "env", "values"), 0o755)) // Only a values repo is validated.
+		must(0, os.MkdirAll(filepath.Join(j.workspace, "env", "settings"), 0o755)) // A push validates only a values repo.
 		r := j.ends(true)
 		if builds := c.want == "source"; builds != strings.Contains(r.log, "built") || builds == strings.Contains(r.log, "released") || builds != (len(r.uses) > 0) {
 			t.Errorf("%+v: used %q:\n%s", c, r.uses, r.log)

@@ -147,3 +147,33 @@ func TestGitLabComment(t *testing.T) {
 
 	contains(t, push(motto("one"), 2, "KUBECTL_APL_GITLAB_TOKEN=wrong"), "answered GET with status 401")
 }
+
+// The manual's include fails only for a change that adds an error, and that of 4f911430 for none.
+func TestGitLabInAPlainRepository(t *testing.T) {
+	t.Parallel()
+	tool := t.TempDir()
+	write(t, tool, source(t, realRelease()))
+	for name, c := range plainChanges() {
+		t.Run(name, func(t *testing.T) {
+			m, api, dir := newMachine(t), startNotesAPI(t), t.TempDir()
+			pr, flag := m.proposePlain(c.change)
+			m.checkout(dir, pr.repo, pr.head, 1)
+			m = m.with("APL_REF="+version, "APL_PATH=.", "APL_ARGS="+flag, "KUBECTL_APL_GITLAB_TOKEN="+commentToken, "CI_API_V4_URL="+api.url,
+				"CI_MERGE_REQUEST_PROJECT_ID=3", "CI_MERGE_REQUEST_IID=7", "CI_MERGE_REQUEST_EVENT_TYPE=detached",
+				"CI_MERGE_REQUEST_DIFF_BASE_SHA="+pr.start, "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main")
+			m.exits(0, dir, "sh", tool+"/ci/gitlab.sh")
+
+			code, junit := 0, `failures="0"`
+			if c.rule != "" {
+				code, junit = 1, `<failure type="`+c.rule+`"`
+			}
+			log := m.with("APL_VALIDATE_FAIL_ON="+include(t, nil).Variables["APL_VALIDATE_FAIL_ON"]).exits(code, dir, "sh", tool+"/ci/gitlab.sh")
+			contains(t, log, c.file)
+			contains(t, read(dir, "kubectl-apl-validate.xml"), junit)
+			if len(api.notes) != 1 {
+				t.Fatalf("want one note, got %v", api.notes)
+			}
+			c.checkComment(t, api.notes[0].Body)
+		})
+	}
+}

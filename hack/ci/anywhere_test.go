@@ -1,0 +1,142 @@
+//go:build e2e
+
+package ci
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const (
+	plainApplication = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop, namespace: argocd}
+spec:
+  project: default
+  destination: {server: https://kubernetes.default.svc, namespace: shop}
+  source: {repoURL: '%s', path: shop}
+`
+	// plainDeployment has its replicas on line 5.
+	plainDeployment = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: %s
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: web}]}
+`
+	oldError = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports: [{port: 0}]\n"
+)
+
+// plainRepository returns the files of an Argo CD repository that is no values repo, and that has an error.
+func plainRepository(url string) files {
+	return files{"shop.yaml": fmt.Sprintf(plainApplication, url), "shop/web.yaml": fmt.Sprintf(plainDeployment, "1"), "shop/service.yaml": oldError}
+}
+
+// plainChange is a change of that repository, with the place and the rule of the error that it adds, if any.
+type plainChange struct {
+	change           files
+	file, line, rule string
+}
+
+func plainChanges() map[string]plainChange {
+	login := "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData:\n  password: " + secret + "\n"
+	return map[string]plainChange{
+		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret"},
+		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused"},
+		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}},
+	}
+}
+
+// checkComment checks that a comment has one heading, which shows the worst, and the findings beside the preview.
+func (c plainChange) checkComment(t *testing.T, body string) {
+	t.Helper()
+	heading := "### ⚠️ Validation: 1 warning"
+	if c.rule != "" {
+		heading = "### ❌ Validation: 1 error"
+		contains(t, body, "`"+c.file+":"+c.line, c.rule)
+	}
+	contains(t, body, heading, "Preview: 1 app: 1 changed.", "shop/service.yaml:5", "it was there before this change")
+	lacks(t, body, secret, "✅")
+	if count := strings.Count(body, "\n### "); count != 1 {
+		t.Errorf("got %d headings:\n%s", count, body)
+	}
+}
+
+// proposePlain returns a pull request in a new such repository. Its clones need the flag.
+func (m *machine) proposePlain(change files) (pr pullRequest, flag string) {
+	const url = "https://git.example.test/team/deploy.git"
+	repo := m.t.TempDir()
+	m.git(repo, "init", "--quiet", "--initial-branch=main")
+	m.commit(repo, plainRepository(url))
+	return m.propose(repo, change), "--repo-map=" + url + "=."
+}
+
+// TestActionInAPlainRepository has the inputs beside those that TestFindingsOnGitea takes from the manual.
+func TestActionInAPlainRepository(t *testing.T) {
+	t.Parallel()
+	const own, old = "title=kubectl-apl::", "::warning file=shop/service.yaml,line=5,"
+	for name, c := range map[string]struct {
+		change, event string
+		inputs        files
+		fails         bool
+		commands      []string
+		heading       string
+	}{
+		"no validation":       {change: "secret", inputs: files{"validate": "false", "validate-fail-on": "error"}, heading: "### ✅ 1 app"},
+		"a push":              {change: "secret", event: "push", inputs: files{"validate-fail-on": "error"}},
+		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ 1 app"},
+		"a misspelt severity": {change: "sound", inputs: files{"validate-fail-on": "errors"}, fails: true, commands: []string{"::error " + own + "the input validate-fail-on"}},
+		"validate-args checks everything": {
+			change: "sound", inputs: files{"validate-args": "--skip-charts"}, fails: true, commands: []string{"::error file=shop/service.yaml"}, heading: "### ⚠️ Validation",
+		},
+		"unless only new findings count": {
+			change: "sound", inputs: files{"validate-args": "--skip-charts", "validate-fail-on": "error"}, commands: []string{old}, heading: "### ⚠️ Validation",
+		},
+		"a flag that only diff has": {
+			change: "sound", inputs: files{"args": "--merge-base"}, commands: []string{"::warning " + own + "validate could not"}, heading: "### ⚠️ Validation: not run",
+		},
+		"the same, if findings block": {
+			change: "sound", inputs: files{"args": "--merge-base", "validate-fail-on": "error"}, fails: true,
+			commands: []string{"::error " + own + "validate could not"}, heading: "### ❌ Validation: not run",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := newMachine(t)
+			pr, flag := m.proposePlain(plainChanges()[c.change].change)
+			c.inputs["args"] += " " + flag
+			j := newJob(m, startAPI(t), pr, c.inputs)
+			if c.event != "" {
+				j.event = c.event
+			}
+			r := j.ends(!c.fails)
+			r.annotates(t, c.commands...)
+			contains(t, r.summary, c.heading)
+		})
+	}
+}
+
+// The scripts and kubectl-apl take the same folders for a values repo.
+func TestKindOfRepository(t *testing.T) {
+	t.Parallel()
+	for file, isValuesRepo := range map[string]bool{
+		"env/settings/a.yaml": true, "env/manifests/namespaces/a/b.yaml": true, "env/manifests/global/a.yaml": true, "env/values/a/b/values.custom.yaml": true,
+		"env/values/prod.yaml": false, "env/manifests/a.yaml": false,
+	} {
+		m, repo := newMachine(t), t.TempDir()
+		m.git(repo, "init", "--quiet")
+		write(t, repo, files{file: "{}\n"})
+		m.commit(repo, plainRepository("https://git.example.test/team/deploy.git"))
+		library := filepath.Join(must(os.Getwd()), root, "ci/lib.sh")
+		_, code := m.with("APL_PATH=.").run(repo, "sh", "-c", `. "$1" && is_values_repo`, "sh", library)
+		out, _ := m.run(repo, "kubectl-apl", "validate", "--changed-since=HEAD", "--only-new")
+		if isRefused := strings.Contains(out, "is not for a values repo"); isRefused != isValuesRepo || (code == 0) != isValuesRepo {
+			t.Errorf("%s: the script exits %d, and kubectl-apl prints %s", file, code, out)
+		}
+	}
+}
