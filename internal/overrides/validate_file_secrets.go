@@ -38,15 +38,27 @@ func (v *validator) secretsIn(file *textFile, scanned map[documentAtLine]bool) (
 			found = append(found, f)
 		}
 	}
-	if _, isEncrypted := valuesinput.Encrypted(file.Name, file.Text); len(file.entries) == 0 || isEncrypted || sopsMAC.Match(file.Text) {
-		return found
+	return append(found, v.generatedSecretsIn(file, scanned)...)
+}
+
+// generatedSecretsIn returns the secrets that generators take from a file, but for those that the scan of its text finds. So each
+// secret has one finding, and one exception accepts it.
+func (v *validator) generatedSecretsIn(file *textFile, scanned map[documentAtLine]bool) (found []finding.Finding) {
+	if len(file.entries) == 0 {
+		return nil
 	}
-	inText := v.scanText(v.unexcepted, file, scanned) // Each secret has one finding, so that one exception accepts it.
-	for _, entry := range file.entries {
-		isSame := func(f finding.Finding) bool {
-			return f.Severity == finding.Error && (entry.IsWholeFile || f.Line == entry.Line)
+	if _, isEncrypted := valuesinput.Encrypted(file.Name, file.Text); isEncrypted || sopsMAC.Match(file.Text) {
+		return nil
+	}
+	foundLines := map[int]bool{}
+	for _, f := range v.scanText(v.unexcepted, file, scanned) {
+		if f.Severity == finding.Error {
+			foundLines[f.Line] = true
 		}
-		if !slices.ContainsFunc(inText, isSame) {
+	}
+	for entry := range file.entries { // The report sorts its findings.
+		isFound := foundLines[entry.Line] || (entry.IsWholeFile && len(foundLines) > 0)
+		if !isFound {
 			found = append(found, v.secretsOfEntry(entry)...)
 		}
 	}

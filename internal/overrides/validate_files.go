@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -31,7 +32,7 @@ type textFile struct {
 	// reported holds the lines at which the render of an app fails, or a layer has a mistake.
 	reported []int
 	// entries holds what generators of Secrets take from the file.
-	entries []render.SecretEntry
+	entries map[render.SecretEntry]bool
 }
 
 // checkFiles returns the findings of those files, with their severities. It repeats none of those about layers.
@@ -59,7 +60,7 @@ func (v *validator) checkFiles(ctx context.Context, entries []preview.Entry, inL
 func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 	files := map[string]*textFile{}
 	get := func(name string) *textFile {
-		files[name] = cmp.Or(files[name], &textFile{File: render.File{Name: name}})
+		files[name] = cmp.Or(files[name], &textFile{File: render.File{Name: name}, entries: map[render.SecretEntry]bool{}})
 		return files[name]
 	}
 	for _, entry := range group.Where(entries, func(e preview.Entry) bool { return e.IsSelected && e.Pair.After != nil }) {
@@ -105,7 +106,8 @@ func addFilesOf(entry preview.Entry, get func(name string) *textFile) {
 	if changeset.IsData(n.File) && changeset.TemplatesOf(n.Side.Tree, n.File) == "" {
 		add(n.File, false)
 	}
-	for _, in := range n.Inputs {
+	isInThisRepo := func(in *graph.Input) bool { return len(in.Reads.Paths) > 0 }
+	for _, in := range group.Where(n.Inputs, isInThisRepo) {
 		own := changeset.Paths{}
 		own.Add(rendered.FilesOf(n, in)...)
 		mayBeInvalid := (hasFailed || !entry.IsChecked) && in.PluginRuns == "" && !in.ReadsAnything
@@ -120,10 +122,7 @@ func addFilesOf(entry preview.Entry, get func(name string) *textFile) {
 			}
 		}
 		for _, secret := range in.SecretData {
-			isInThisRepo := len(in.Reads.Paths) > 0
-			if file := get(secret.File); isInThisRepo && !slices.Contains(file.entries, secret) {
-				file.entries = append(file.entries, secret)
-			}
+			get(secret.File).entries[secret] = true
 		}
 	}
 }

@@ -32,10 +32,17 @@ type secretChange struct {
 type fileVersions struct {
 	// before has single spaces between its words. For a new file, it has all deleted files, since it may be one of them.
 	before, after string
-	old, added    secret.Texts
+	// bareBefore is before, as bare returns it.
+	bareBefore string
+	old, added secret.Texts
 }
 
 func spaced(text string) string { return " " + strings.Join(strings.Fields(text), " ") + " " }
+
+// bare is like spaced, and drops the quotes and the list around a literal, as in ["a=b", c=d].
+func bare(text string) string {
+	return spaced(strings.NewReplacer(`"`, "", "'", "", ",", " ", "[", " ", "]", " ").Replace(text))
+}
 
 // has reports whether the change has a file.
 func (c *secretChange) has(name string) bool {
@@ -51,12 +58,11 @@ func (c *secretChange) addsEntry(entry render.SecretEntry) bool {
 	if !c.has(entry.File) {
 		return false
 	}
-	before := c.versions.Get(entry.File, func() fileVersions { return c.read(entry.File) }).before
+	file := c.versions.Get(entry.File, func() fileVersions { return c.read(entry.File) })
 	if entry.IsWholeFile {
-		return !strings.Contains(before, spaced(entry.Value))
+		return !strings.Contains(file.before, spaced(entry.Value))
 	}
-	unquoted := strings.NewReplacer(`"`, "", "'", "", ",", " ", "[", " ", "]", " ")
-	return !strings.Contains(spaced(unquoted.Replace(before)), spaced(unquoted.Replace(entry.Key+"="+entry.Value)))
+	return !strings.Contains(file.bareBefore, bare(entry.Key+"="+entry.Value))
 }
 
 // adds reports whether a finding is about a secret that the base lacks in that file.
@@ -121,6 +127,7 @@ func (c *secretChange) read(name string) fileVersions {
 		file.before += spaced(text)
 		file.old = append(file.old, secrets...)
 	}
+	file.bareBefore = bare(file.before)
 	file.after, file.added = c.scan(c.sides.Work, name)
 	file.added = slices.DeleteFunc(file.added, func(text string) bool { return slices.Contains(file.old, text) })
 	return file
