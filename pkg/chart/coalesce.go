@@ -30,7 +30,7 @@ func (c *Chart) forTemplates(user map[string]any) (*chart.Chart, map[string]any,
 // coalesce processes dependencies and merges the supplied values with the defaults. It modifies only the given chart,
 // which is a clone of c.chart.
 func (c *Chart) coalesce(own *chart.Chart, supplied map[string]any) (map[string]any, error) {
-	if err := c.library().Process(own, supplied); err != nil {
+	if err := c.process(own, supplied); err != nil {
 		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), redactCoalesceError(c.chart, err, supplied))
 	}
 	effective, err := c.library().Coalesce(own, supplied)

@@ -27,6 +27,8 @@ type pruner struct {
 	reserved map[string]bool
 	// disabled turns pruning off. It is set if the chart uses import-values, or two subcharts share a key.
 	disabled bool
+	// isUmbrella is true if Chart.process may choose the subcharts from the reserved keys alone.
+	isUmbrella bool
 	// hasSchema is true if the chart or a subchart has a schema.
 	hasSchema bool
 	// subchartKeys holds the keys of all subcharts, at any depth.
@@ -37,6 +39,7 @@ func (c *Chart) pruner() *pruner {
 	c.once.Do(func() {
 		s := &pruner{chart: clone(c.chart), reserved: map[string]bool{"global": true, "tags": true}, subchartKeys: map[string]bool{}}
 		s.prepare(s.chart)
+		s.isUmbrella = !s.disabled && isUmbrella(s.chart)
 		c.pruning = s
 	})
 	return c.pruning
@@ -54,10 +57,13 @@ func (s *pruner) prepare(c *chart.Chart) {
 			}
 			s.reserved[d.Name], s.reserved[d.Alias] = true, true
 			s.disabled = s.disabled || len(d.ImportValues) > 0
-			for condition := range strings.SplitSeq(d.Condition, ",") {
-				for key := range strings.SplitSeq(strings.TrimSpace(condition), ".") {
+			for condition := range strings.SplitSeq(strings.TrimSpace(d.Condition), ",") {
+				for key := range strings.SplitSeq(condition, ".") {
 					s.reserved[key] = true
 				}
+			}
+			for _, tag := range d.Tags {
+				s.reserved[tag] = true
 			}
 		}
 	}

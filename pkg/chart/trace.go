@@ -63,7 +63,7 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	if !t.sharesSubchart { // What one alias leaves alone, another can override.
 		c.pruner().pruneClone(pruned, own, marked, c.major)
 	}
-	err = c.library().Process(own, subchartMaps(own)) // applies import-values; user values do not affect them
+	err = c.process(own, subchartMaps(own)) // applies import-values; user values do not affect them
 	var out map[string]any
 	if err == nil {
 		out, err = c.library().Coalesce(own, marked)

@@ -93,7 +93,7 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 	note(own, newDefaults(own))
 	supplied := values.Plain(user)
 	c.pruner().pruneClone(&stash{}, own, supplied, c.major) // Helm only chooses the subcharts here, and marks replace all defaults.
-	if err := c.library().Process(own, supplied); err != nil {
+	if err := c.process(own, supplied); err != nil {
 		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), redactCoalesceError(c.chart, err, user))
 	}
 	done := map[*chart.Chart]bool{}

@@ -19,6 +19,10 @@ func (helm3) Process(c *chart.Chart, user map[string]any) error {
 	return chartutil.ProcessDependenciesWithMerge(c, user)
 }
 
+func (helm3) MergeDefaults(c *chart.Chart) (map[string]any, error) {
+	return chartutil.MergeValues(c, nil)
+}
+
 func (helm3) Coalesce(c *chart.Chart, user map[string]any) (map[string]any, error) {
 	return chartutil.CoalesceValues(c, user)
 }

@@ -32,6 +32,10 @@ func (helm4) Process(c *chart.Chart, user map[string]any) error {
 	return nil
 }
 
+func (helm4) MergeDefaults(c *chart.Chart) (map[string]any, error) {
+	return util.MergeValues(originals{}.convert(c), nil)
+}
+
 func (helm4) Coalesce(c *chart.Chart, user map[string]any) (map[string]any, error) {
 	return util.CoalesceValues(originals{}.convert(c), user)
 }

@@ -17,6 +17,8 @@ type Helm interface {
 	LoadValues(text []byte) (map[string]any, error)
 	// Process changes c: it drops disabled subcharts, applies aliases and imports values.
 	Process(c *chart.Chart, user map[string]any) error
+	// MergeDefaults returns the defaults that Process gives a chart with dependencies, if it imports no values.
+	MergeDefaults(c *chart.Chart) (map[string]any, error)
 	// Coalesce returns the values that templates see.
 	Coalesce(c *chart.Chart, user map[string]any) (map[string]any, error)
 	// Validate checks coalesced values against the schemas. It refuses remote references.
