@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -80,11 +81,29 @@ func usesOf(c *chart.Chart, word, after string) (uses []string) {
 
 // deadKeys returns the suspect keys without which the app renders the same.
 func deadKeys(ctx context.Context, a App, suspect []finding.Finding) []finding.Finding {
+	suspect = withoutPassedOn(ctx, a, suspect)
 	isInDefaults := func(f finding.Finding) bool { return !merge.IsAbsent(tree.At(a.Defaults.Values, keyIn(f))) }
 	if a.Defaults.Document != nil && slices.ContainsFunc(suspect, isInDefaults) {
 		a = a.withAllDefaultsAsLayer(ctx)
 	}
 	return unreadKeys(ctx, a, suspect)
+}
+
+// printsAllValues matches a line that turns all values into text, as a parent does for the Applications that it renders.
+var printsAllValues = regexp.MustCompile(`\bto(Yaml|Json) +(\(omit +)?\$?\.Values[^.\w]|\.Values *\| *to(Yaml|Json)\b`)
+
+// withoutPassedOn drops the suspect keys that the app's objects spell out, if its chart prints all values. Trying those keys
+// would take two renders for each.
+func withoutPassedOn(ctx context.Context, a App, suspect []finding.Finding) []finding.Finding {
+	if len(suspect) == 0 || !slices.ContainsFunc(usesOf(a.Chart, ".Values", `[^.\w].*`), printsAllValues.MatchString) {
+		return suspect
+	}
+	objects, _ := a.Argo.Objects(ctx) // An app that does not render spells out no key.
+	return group.Where(suspect, func(f finding.Finding) bool {
+		key := keyIn(f)
+		spellsKey := func(text manifest.Text) bool { return strings.Contains(text.Content, " "+key[len(key)-1].Key+":") }
+		return !slices.ContainsFunc(objects, spellsKey)
+	})
 }
 
 // anchor matches the definition of a YAML anchor.

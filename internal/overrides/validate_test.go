@@ -90,13 +90,20 @@ data:
 		"a shared key that one chart reads":  {committed: files{sharedFile: "extra: a\n"}},
 		"a shared key that none reads, once": {committed: files{sharedFile: "extras: a\n"}, want: []string{"warning custom-without-effect values/all.yaml:1"}},
 		"but an unknown chart may read it":   {committed: files{ownFile: "extras: a\n", "far.yaml": remote}, want: []string{"warning app-unchecked far.yaml:1"}},
-		"a key that holds an anchor":         {committed: files{ownFile: "common:\n  host: &host a\ndb: {host: *host}\n"}},
-		"a key that waits for its switch":    {committed: files{ownFile: "cache: {size: 1}\n"}},
-		"unless .apl.yaml asks for those":    {committed: files{ownFile: "cache: {size: 1}\n", ".apl.yaml": rule("override-idle", "error")}, want: []string{"error override-idle values/shop.yaml:1"}},
-		"a secret of git is a warning":       {committed: files{ownFile: password}, want: []string{"warning values-secret values/shop.yaml:2"}},
-		"a doubtful one is a note":           {committed: files{ownFile: "db: {secretKey: shop/prod}\n"}, want: []string{"info values-secret values/shop.yaml:1"}},
-		".apl.yaml makes it an error":        {committed: files{ownFile: password, ".apl.yaml": rule("values-secret", "error")}, want: []string{"error values-secret values/shop.yaml:2"}},
-		"the hook refuses a new one":         {changed: files{ownFile: password}, isHook: true, want: []string{"error values-secret values/shop.yaml:2"}},
+		"a key that a chart prints with all others, and one that it omits": {
+			committed: previewtest.Join(
+				previewtest.Chart("all", "known: a\n", previewtest.ConfigMap("all", "1")+"---\n"+
+					"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\ndata: {{ toYaml (omit .Values \"left\") | nindent 2 }}\n"),
+				files{"all.yaml": previewtest.App("all", "path: all, helm: {valueFiles: [/own.yaml]}"), "own.yaml": "passed: a\nleft: b\n"}),
+			want: []string{"warning custom-without-effect own.yaml:2"},
+		},
+		"a key that holds an anchor":      {committed: files{ownFile: "common:\n  host: &host a\ndb: {host: *host}\n"}},
+		"a key that waits for its switch": {committed: files{ownFile: "cache: {size: 1}\n"}},
+		"unless .apl.yaml asks for those": {committed: files{ownFile: "cache: {size: 1}\n", ".apl.yaml": rule("override-idle", "error")}, want: []string{"error override-idle values/shop.yaml:1"}},
+		"a secret of git is a warning":    {committed: files{ownFile: password}, want: []string{"warning values-secret values/shop.yaml:2"}},
+		"a doubtful one is a note":        {committed: files{ownFile: "db: {secretKey: shop/prod}\n"}, want: []string{"info values-secret values/shop.yaml:1"}},
+		".apl.yaml makes it an error":     {committed: files{ownFile: password, ".apl.yaml": rule("values-secret", "error")}, want: []string{"error values-secret values/shop.yaml:2"}},
+		"the hook refuses a new one":      {changed: files{ownFile: password}, isHook: true, want: []string{"error values-secret values/shop.yaml:2"}},
 		"and a changed one": {
 			committed: files{ownFile: "db:\n  password: warm-kettle\n"}, changed: files{ownFile: password}, isHook: true, want: []string{"error values-secret values/shop.yaml:2"},
 		},

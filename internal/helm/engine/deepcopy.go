@@ -3,6 +3,7 @@ package engine
 import (
 	"bytes"
 	"reflect"
+	"slices"
 )
 
 // fasterCopy returns a function with the results of Sprig's mustDeepCopy, which it is given. Sprig copies the bytes of a
@@ -15,6 +16,8 @@ func fasterCopy(sprigCopy func(any) (any, error)) func(any) (any, error) {
 			return value, nil
 		case []byte:
 			return bytes.Clone(value), nil
+		case []any:
+			return copyItems(value, deepCopy)
 		}
 		original := reflect.ValueOf(value)
 		if original.Kind() != reflect.Map || original.IsNil() {
@@ -34,4 +37,19 @@ func fasterCopy(sprigCopy func(any) (any, error)) func(any) (any, error) {
 		return copied.Interface(), nil
 	}
 	return deepCopy
+}
+
+// copyItems returns a list with a copy of each item that is not null.
+func copyItems(list []any, deepCopy func(any) (any, error)) (_ []any, err error) {
+	copied := slices.Clone(list)
+	for i, item := range list {
+		if item == nil {
+			continue
+		}
+		copied[i], err = deepCopy(item)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return copied, nil
 }

@@ -95,12 +95,27 @@ func placeOf(d manifest.Difference) place { return place{d.Object, d.Source, d.P
 
 // Equal reports whether Compare would find no difference. It renders again only if the pinned outputs have none.
 func Equal(ctx context.Context, before, after Side) (bool, error) {
+	if firstChangeShows(before.Texts, after.Texts) {
+		return false, nil
+	}
 	differences, err := manifest.Compare(before.Texts, after.Texts)
 	if err != nil || len(differences) > 0 {
 		return false, err
 	}
 	differences, _, err = Compare(ctx, before, after)
 	return err == nil && len(differences) == 0, err
+}
+
+// firstChangeShows reports whether the first documents that differ are one object with a changed field. The others need not be
+// parsed then.
+func firstChangeShows(before, after []manifest.Text) bool {
+	for i := range min(len(before), len(after)) {
+		if before[i] != after[i] {
+			differences, _ := manifest.Compare(before[i:i+1], after[i:i+1]) // The comparison of all has the error too.
+			return slices.ContainsFunc(differences, func(d manifest.Difference) bool { return d.Change == manifest.Changed })
+		}
+	}
+	return false
 }
 
 // unchanged returns each of the random fields once, unless it is among the differences.
