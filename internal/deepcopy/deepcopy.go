@@ -1,5 +1,5 @@
 // Package deepcopy copies trees of map[string]any and []any. A copy shares no map and no list with its tree, and has no
-// nil map.
+// nil map. Decoded does the same for typed values, but keeps nil maps.
 package deepcopy
 
 // Of returns a copy with the same values.

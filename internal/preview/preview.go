@@ -103,6 +103,8 @@ func runWith(ctx context.Context, repo *source.Repo, request Request, workers *t
 		return nil, err
 	}
 
+	request.Parsed = cmp.Or(request.Parsed, &graph.ParsedFiles{})
+
 	// 1. List the files that differ.
 	changed := changeset.New(repo)
 	if err := changed.CheckBase(repo.Base.Tree); err != nil {

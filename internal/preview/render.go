@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,6 +28,7 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
+	request.Parsed = cmp.Or(request.Parsed, &graph.ParsedFiles{})
 	request.argoCD = request.Cluster.ArgoVersion()
 	found := &Apps{Workers: tools.New(request.Worker)}
 	empty := graph.New(repo, changeset.New(repo), request.loader(repo, found.Workers), request.options())

@@ -27,7 +27,8 @@ import (
 func (r Request) loader(repo *source.Repo, workers *tools.Tools) *render.Loader {
 	return &render.Loader{
 		ArgoCD: r.argoCD, Helm: r.Helm, KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
-		Kustomize: workers, Jsonnet: workers, Assume: true, MayDeclare: r.MayDeclare, CacheDir: repo.CacheDir(),
+		Kustomize: workers, Kustomizations: &r.Parsed.Kustomizations, Jsonnet: workers,
+		Assume: true, MayDeclare: r.MayDeclare, CacheDir: repo.CacheDir(),
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
 		},

@@ -10,6 +10,7 @@ import (
 	"io"
 	"os/exec"
 	"runtime"
+	"sync"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
@@ -33,7 +34,12 @@ type Pool[Job, Answer any] struct {
 	// slots has an item for each job that runs, and idle holds the workers that wait for one.
 	slots chan struct{}
 	idle  chan *process
+	// growing starts the timer that frees all slots but the first.
+	growing sync.Once
 }
+
+// growAfter is how long a pool has only one worker. Starting another costs as much as thirty small jobs.
+const growAfter = 400 * time.Millisecond
 
 // NewPool returns a pool whose workers are started by a command that calls Serve. The caller must call Close.
 func NewPool[Job, Answer any](command []string, limits Limits) *Pool[Job, Answer] {
@@ -46,6 +52,7 @@ func NewPool[Job, Answer any](command []string, limits Limits) *Pool[Job, Answer
 // If no worker starts, it wraps errors.ErrUnsupported.
 func (p *Pool[Job, Answer]) Do(ctx context.Context, job Job) (Answer, error) {
 	var none Answer
+	p.growing.Do(p.growLater)
 	select {
 	case p.slots <- struct{}{}:
 		defer func() { <-p.slots }()
@@ -74,6 +81,14 @@ func (p *Pool[Job, Answer]) Do(ctx context.Context, job Job) (Answer, error) {
 	}
 	// Go reports a failed allocation and a full stack alike, and the kernel's OOM killer leaves no reason at all.
 	return none, limit.Errorf("more than %d MiB of memory, or a recursion without end", p.limits.Memory>>20)
+}
+
+// growLater takes all slots but one, until growAfter has passed.
+func (p *Pool[Job, Answer]) growLater() {
+	for range cap(p.slots) - 1 {
+		p.slots <- struct{}{}
+		time.AfterFunc(growAfter, func() { <-p.slots })
+	}
 }
 
 // ErrTime returns the error of a job that has run out of time.

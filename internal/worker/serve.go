@@ -3,6 +3,7 @@ package worker
 import (
 	"encoding/gob"
 	"io"
+	"runtime"
 	"runtime/debug"
 	"time"
 
@@ -16,6 +17,9 @@ const (
 	exitMemory = 3
 )
 
+// ballast is the least that the garbage collector takes for live, in bytes.
+const ballast = 16 << 20
+
 // Serve answers the jobs of a Pool until the input closes or a job needs too much memory, and returns an exit code. The
 // caller must then exit, since a job can still be running. Serve takes over the memory settings of the process.
 func Serve[Job, Answer any](in io.Reader, out io.Writer, do func(Job) Answer) int {
@@ -24,7 +28,10 @@ func Serve[Job, Answer any](in io.Reader, out io.Writer, do func(Job) Answer) in
 	if decoder.Decode(&memory) != nil {
 		return exitDone
 	}
+	runtime.GOMAXPROCS(1) // The pool has a worker for each core.
 	debug.SetGCPercent(400)
+	// A small heap would be collected several times in each job. This counts as live, but takes no memory, since nothing touches it.
+	defer runtime.KeepAlive(make([]byte, ballast))
 	debug.SetMemoryLimit(memory)
 	debug.SetMaxStack(int(memory / 2))
 	restrictMemory(memory + memory/2) // The watch below cannot prevent one huge allocation.

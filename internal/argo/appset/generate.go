@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/Masterminds/sprig/v3"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -37,7 +36,6 @@ type generation struct {
 	clusters Clusters
 	files    Files
 	repos    map[[2]string]*repo // by URL and revision
-	mergo    func(object, ...object) (any, error)
 	// assumesUnknown is true for GenerateUnknown.
 	assumesUnknown bool
 }
@@ -78,9 +76,7 @@ func GenerateForClusters(ctx context.Context, version argoversion.Version, set m
 // newGeneration returns a generation whose timer runs. The caller must stop it.
 func newGeneration(ctx context.Context, version argoversion.Version, set object, files Files, clusters Clusters) *generation {
 	spec := kube.NestedMap(set, "spec")
-	g := &generation{renderer: newRenderer(ctx, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
-	g.mergo = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // as in the controller
-	return g
+	return &generation{renderer: newRenderer(ctx, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
 }
 
 // templateFor returns the template for an item of spec.generators.

@@ -4,6 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"sync"
+
+	"github.com/Masterminds/sprig/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -87,6 +90,11 @@ func (g *generation) override(layers ...object) (merged object, err error) {
 				"the controller crashes on it", ErrUnsupported)
 		}
 	}()
-	result, err := g.mergo(object{}, layers...)
+	result, err := mergeOverwrite()(object{}, layers...)
 	return kube.NestedMap(result), err
 }
+
+// mergeOverwrite returns the function with which the controller merges parameters.
+var mergeOverwrite = sync.OnceValue(func() func(object, ...object) (any, error) { //nolint:gochecknoglobals // It never changes.
+	return sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error))
+})

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
@@ -23,15 +24,19 @@ type renderer struct {
 	goTemplate bool
 	options    []any
 	patchText  string
-	engine     *engine.Single
-	parsed     map[string]*template.Template // by text
+	// engine is started for the first Go template, since that takes longer than expanding a small set.
+	engine func() *engine.Single
+	parsed map[string]*template.Template // by text
 }
 
 func newRenderer(ctx context.Context, spec object) *renderer {
 	b := newBudget(ctx)
-	funcs, refused := functions()
+	start := func() *engine.Single {
+		funcs, refused := functions()
+		return engine.NewSingle(b.ctx, funcs, refused)
+	}
 	return &renderer{budget: b, goTemplate: spec["goTemplate"] == true, options: kube.Nested[[]any](spec, "goTemplateOptions"),
-		patchText: kube.NestedString(spec, "templatePatch"), engine: engine.NewSingle(b.ctx, funcs, refused),
+		patchText: kube.NestedString(spec, "templatePatch"), engine: sync.OnceValue(start),
 		parsed: map[string]*template.Template{}}
 }
 
@@ -107,7 +112,7 @@ func (r *renderer) execute(text string, params object) (_ string, err error) {
 	if mayChange && text != r.patchText { // the patch comes last; the order of the fields is Argo CD's own
 		before = phrase.JSON(params)
 	}
-	out, err := r.engine.Execute(r.parsed[text], params)
+	out, err := r.engine().Execute(r.parsed[text], params)
 	if err != nil {
 		return "", r.failure(err, "the template fails")
 	}
@@ -129,7 +134,7 @@ func (r *renderer) lacksParameter(text string, params object) bool {
 	if err != nil {
 		return false // Expanding the text reports that.
 	}
-	_, err = r.engine.Execute(t.Option("missingkey=error"), params)
+	_, err = r.engine().Execute(t.Option("missingkey=error"), params)
 	return err != nil && missingKey.MatchString(err.Error())
 }
 
@@ -139,7 +144,7 @@ func (r *renderer) parse(text string) (*template.Template, error) {
 	if err := r.spend(len(text) + functionsSize); err != nil {
 		return nil, err
 	}
-	t, err := r.engine.Parse(text)
+	t, err := r.engine().Parse(text)
 	if err != nil {
 		return nil, r.failure(err, "the template does not parse")
 	}

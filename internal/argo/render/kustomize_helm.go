@@ -226,8 +226,9 @@ func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]b
 	if err != nil {
 		return nil, err
 	}
-	release.Engine = options
-	documents, err := release.Chart.Render(ctx, release.Rendering)
+	rendering := release.Rendering
+	rendering.Engine = options
+	documents, err := release.Chart.Render(ctx, rendering)
 	if err != nil {
 		return nil, err
 	}

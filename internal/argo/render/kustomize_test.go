@@ -343,3 +343,24 @@ func TestKustomizeDeclares(t *testing.T) {
 		}
 	}
 }
+
+func TestKustomizeLacksSecrets(t *testing.T) {
+	const toSecret = `[{target: {kind: ConfigMap}, patch: '[{op: replace, path: /kind, value: Secret}]'}]`
+	for name, tc := range map[string]struct {
+		app  app
+		want bool
+	}{
+		"only names of Secrets":  {kustomized("", "resources: [s.yaml]", files{"web/s.yaml": "kind: SealedSecret\nsecretName: a\n"}), true},
+		"one in a base":          {kustomized("", "resources: [../base]", files{"base/a.yaml": `{"kind":"Secret"}`}), false},
+		"a generator":            {kustomized("", "secretgenerator: [{name: a}]", nil), false},
+		"a built-in plugin":      {kustomized("", "generators: [g.yaml]", files{"web/g.yaml": "{apiVersion: builtin, kind: SecretGenerator, metadata: {name: a}}"}), false},
+		"a patch of the kind":    {kustomized("", "resources: [a.yaml]\npatches: "+toSecret, nil), false},
+		"one in the Application": {kustomized("patches: "+toSecret, "resources: [a.yaml]", nil), false},
+		"a missing file":         {kustomized("", "resources: [gone.yaml]", nil), false},
+	} {
+		source, _, _ := tc.app.load(t)
+		if source.LacksSecrets() != tc.want {
+			t.Errorf("%s: got %t", name, !tc.want)
+		}
+	}
+}

@@ -81,13 +81,18 @@ func (k *kustomizeSource) ownFolders() []*kustomization {
 }
 
 // imageField matches the image of a container, as the library writes it.
-var imageField = regexp.MustCompile(`(?m)^[ -]*image: ["']?([^\s"']+)`)
+var imageField = regexp.MustCompile(`^[ -]*image: ["']?([^\s"']+)`)
 
 // imagesIn returns the images that some documents name, sorted.
 func imagesIn(documents []string) (images []string) {
 	for _, text := range documents {
-		for _, m := range imageField.FindAllStringSubmatch(text, -1) {
-			images = append(images, m[1])
+		for line := range strings.Lines(text) {
+			if !strings.Contains(line, "image: ") { // The pattern alone is slow.
+				continue
+			}
+			if m := imageField.FindStringSubmatch(line); m != nil {
+				images = append(images, m[1])
+			}
 		}
 	}
 	slices.Sort(images)

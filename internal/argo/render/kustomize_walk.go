@@ -151,7 +151,7 @@ func (w *kustomizeWalk) open(from *kustomization, repo *kustomizeRepo, dir strin
 		w.explainFolder(from, repo, dir, len(found))
 		return nil
 	}
-	parsed, err := kustomize.Parse(found[0].Name, found[0].Text)
+	parsed, err := w.loader.Kustomizations.Parse(found[0].Name, found[0].Text)
 	if err != nil {
 		w.refuse(err)
 		return nil
@@ -233,7 +233,7 @@ func (w *kustomizeWalk) noteParsed(from *kustomization, file *includedFile) {
 		return
 	}
 	w.Parts = append(w.Parts, file.File)
-	if topKind.Match(file.Text) {
+	if HasKindField(file.Text) && topKind.Match(file.Text) { // The first pattern is much faster.
 		w.Folders = append(w.Folders, path.Dir(file.Name))
 	}
 }
@@ -267,8 +267,17 @@ func (w *kustomizeWalk) parsedFile(ctx context.Context, from *kustomization, ent
 	return file.reference
 }
 
-// namesSource matches a patch for the source of an Application: as a path, or as a key in YAML or JSON.
-var namesSource = regexp.MustCompile(`spec[./]source|\bsources?"?:`)
+// sourceField matches a patch for the source of an Application: as a path, or as a key in YAML or JSON.
+var sourceField = regexp.MustCompile(`spec[./]source|\bsources?"?:`)
+
+func namesSource(patch parsedText) bool {
+	for line := range bytes.Lines(patch.Text) {
+		if bytes.Contains(line, []byte("source")) && sourceField.Match(line) { // The pattern alone is slow.
+			return true
+		}
+	}
+	return false
+}
 
 func (w *kustomizeWalk) followPatches(ctx context.Context, k *kustomization) {
 	first := len(w.result.parsed)
@@ -293,7 +302,7 @@ func (w *kustomizeWalk) followPatches(ctx context.Context, k *kustomization) {
 		k.Replacements[i].Path = w.parsedFile(ctx, k, replacement.Path)
 	}
 	patches := slices.Concat(w.result.parsed[first:], []parsedText{{File: k.file}})
-	w.patchesSource = w.patchesSource || slices.ContainsFunc(patches, func(f parsedText) bool { return namesSource.Match(f.Text) })
+	w.patchesSource = w.patchesSource || slices.ContainsFunc(patches, namesSource)
 }
 
 // followSettings reads the schemas, and the files of the built-in generators.

@@ -14,6 +14,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
@@ -70,6 +71,8 @@ type Loader struct {
 	// Kustomize and Jsonnet may be nil, and a source that needs one is then not supported.
 	Kustomize KustomizeBuilder
 	Jsonnet   JsonnetEvaluator
+	// Kustomizations may be shared with other loaders. If it is nil, a kustomization is parsed for each source.
+	Kustomizations *kustomize.Parsed
 	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with placeholders.
 	Assume bool
 	// MayDeclare reports whether the chart of an app is to be searched for Applications, which reads all its files. If it is

@@ -24,14 +24,14 @@ import (
 // maxImage limits an entry of images, which can be written to any number of containers. Registries allow half of it.
 const maxImage = 1024
 
-// Build returns the objects of the kustomization in a folder of a snapshot, as YAML.
+// Build returns the objects of the kustomization in a folder of a snapshot, as YAML. It builds equal inputs once.
 func (t *Tools) Build(ctx context.Context, snapshot kustomize.Snapshot, dir string) ([]string, error) {
 	b, err := newBuild(snapshot, dir)
 	if err != nil {
 		return nil, err
 	}
 	b.IsAlone = t.pool != nil
-	a, err := t.run(ctx, job{Build: b})
+	a, err := t.built.get(ctx, b.digest(), func() (answer, error) { return t.run(ctx, job{Build: b}) })
 	switch {
 	case errors.Is(err, worker.ErrGaveUp):
 		return nil, kustomize.ErrCrash
@@ -40,7 +40,7 @@ func (t *Tools) Build(ctx context.Context, snapshot kustomize.Snapshot, dir stri
 	case a.Failure != nil:
 		return nil, errors.New(a.Failure.Message)
 	}
-	return a.Texts, nil
+	return slices.Clone(a.Texts), nil
 }
 
 // build is one run of kustomize build.

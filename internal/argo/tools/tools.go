@@ -27,6 +27,7 @@ const (
 type Tools struct {
 	limits worker.Limits
 	pool   *worker.Pool[job, answer] // It is nil without an executable.
+	built  built
 }
 
 // New returns tools that start the executable when they need a worker. If it is "", they run in this process, with no
@@ -66,6 +67,14 @@ type answer struct {
 	Failure  *failure
 }
 
+// size returns the bytes of the output.
+func (a answer) size() (size int) {
+	for _, text := range a.Texts {
+		size += len(text)
+	}
+	return size
+}
+
 // failure is an error of a tool, without any value of its input.
 type failure struct {
 	File         string
@@ -82,11 +91,7 @@ func do(j job) answer {
 	} else {
 		a.Texts, a.Failure = j.Evaluation.run()
 	}
-	size := 0
-	for _, text := range a.Texts {
-		size += len(text)
-	}
-	if size > maxOutput {
+	if a.size() > maxOutput {
 		return answer{TooLarge: true}
 	}
 	return a

@@ -23,7 +23,8 @@ var (
 	otherTool = regexp.MustCompile(`(?i)(^|/)((action|(docker-)?compose([.-][^/]*)?|mkdocs|_config|taskfile[^/]*|(azure|bitbucket)-pipelines[^/]*|` +
 		`cloudbuild[^/]*|buildspec[^/]*|codecov|lefthook|goreleaser|pnpm-[^/]*|artifacthub-[^/]*)\.ya?ml$|(ansible|group_vars|host_vars)/)|^docs/`)
 	otherFormat = regexp.MustCompile(`(?m)^(openapi|swagger|AWSTemplateFormatVersion):|^- (hosts|import_playbook):`)
-	manifestKey = regexp.MustCompile(`(?m)(^|[{,\s"'])apiVersion["']?\s*:`)
+	// versionKey starts with a literal, which makes the search fast. So IsManifest checks what comes before it.
+	versionKey = regexp.MustCompile(`apiVersion["']?\s*:`)
 	// program matches the names of the files that a tool or plugin turns into manifests.
 	program = regexp.MustCompile(`\.(jsonnet|libsonnet|gotmpl|cue)$`)
 )
@@ -80,11 +81,23 @@ func isDeployableData(name string, text []byte) bool {
 
 // IsManifest reports whether a text has the keys of a Kubernetes object. It need not be valid.
 func IsManifest(text []byte) bool {
-	return manifestKey.Match(text) && bytes.Contains(text, []byte("kind"))
+	for rest := text; ; {
+		at := versionKey.FindIndex(rest)
+		if at == nil {
+			return false
+		}
+		start := len(text) - len(rest) + at[0]
+		if start == 0 || strings.ContainsRune("{,\"' \t\n\f\r", rune(text[start-1])) {
+			return bytes.Contains(text, []byte("kind"))
+		}
+		rest = rest[at[1]:]
+	}
 }
 
 // IsInToolFolder reports whether a file is among the settings of a CI system or an editor.
-func IsInToolFolder(name string) bool { return toolFolder.MatchString(name) }
+func IsInToolFolder(name string) bool {
+	return strings.Contains("/"+name, "/.") && toolFolder.MatchString(name) // The pattern alone is slow.
+}
 
 // HasManifests reports whether a tree has a chart, a kustomization or a manifest, which Applications elsewhere may deploy.
 func HasManifests(tree *source.Tree) bool {

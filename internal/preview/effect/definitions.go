@@ -50,7 +50,7 @@ func definitionsIn(tree *source.Tree, group, kind string) []*dryrun.Definition {
 		if !changeset.IsData(name) {
 			continue
 		}
-		text, _ := tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
+		text := tree.Peek(name)
 		if bytes.Contains(text, []byte(dryrun.DefinitionKind)) {
 			texts = append(texts, manifest.Text{Content: string(text)})
 		}

@@ -9,19 +9,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// twin returns the node of the base that has the same declaration and inputs as this one of the work tree, or nil.
-func (n *Node) twin(ctx context.Context) *Node {
+// inBase returns the loaded node of the base that has the same declaration as this one of the work tree, or nil.
+func (n *Node) inBase(ctx context.Context) *Node {
 	base := n.Side.Graph.Base
 	found, ok := base.nodes.Load(nodeKey{n.Declaration, n.namespace})
 	if n.Side == base || !ok {
 		return nil
 	}
-	twin := found.(*Node)
-	twin.load(ctx)
-	if !sameInputs(twin, n) {
+	other := found.(*Node)
+	other.load(ctx)
+	return other
+}
+
+// twin is like inBase, but also requires the same inputs.
+func (n *Node) twin(ctx context.Context) *Node {
+	twin := n.inBase(ctx)
+	if twin == nil || !sameInputs(twin, n) {
 		return nil
 	}
 	return twin
+}
+
+// adopt gives a node the children of its twin, on its own side.
+func (n *Node) adopt(children []*Node) {
+	for _, child := range children {
+		n.Children = append(n.Children, n.Side.Node(child.Declaration, n))
+	}
 }
 
 // findChildren finds the Applications and sets among the objects of an app. Of two with one name, the last wins.

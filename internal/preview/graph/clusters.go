@@ -41,8 +41,7 @@ func (g *Graph) findClusters() clusters {
 			}
 			digest := s.Tree.Digest(name)
 			if _, known := byDigest[digest]; !known {
-				text, _ := s.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
-				byDigest[digest] = clustersecret.Read(render.AsUTF8(text))
+				byDigest[digest] = clustersecret.Read(render.AsUTF8(s.Tree.Peek(name)))
 			}
 			found[s] = append(found[s], byDigest[digest]...)
 		}

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -44,6 +45,8 @@ type Declaration struct {
 	// Locate returns the line of a field of the Application. It is nil if the Application is generated.
 	Locate func(values.Path) int
 
+	// specs caches the results of spec.
+	specs concurrent.Cache[string, string]
 	// These two belong to the method details.
 	findingDetails sync.Once
 	foundDetails   *appDetails
@@ -54,7 +57,7 @@ func (d *Declaration) isSet() bool { return d.Tree["kind"] == KindSet }
 
 // spec returns a field of the spec as JSON.
 func (d *Declaration) spec(field ...string) string {
-	return phrase.JSON(kube.NestedMap(d.Tree["spec"], field...))
+	return d.specs.Get(strings.Join(field, "."), func() string { return phrase.JSON(kube.NestedMap(d.Tree["spec"], field...)) })
 }
 
 // LineOf returns the line of a field of the Application, or else the line on which its declaration starts.

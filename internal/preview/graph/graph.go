@@ -40,8 +40,10 @@ type Options struct {
 // ParsedFiles holds the declarations and the references of files, by their name and content. Both sides share them, so a declaration that has
 // not changed is parsed once, and is the same pointer.
 type ParsedFiles struct {
-	files          concurrent.Cache[string, *parsedFile]
-	kustomizations concurrent.Cache[string, kustomize.References]
+	files      concurrent.Cache[string, *parsedFile]
+	references concurrent.Cache[string, kustomize.References]
+	// Kustomizations is for the render.Loader of the graph.
+	Kustomizations kustomize.Parsed
 }
 
 // OperatorActions is what apl-operator does to the apps of a values repo.

@@ -4,13 +4,17 @@ import (
 	"context"
 	"iter"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/assess"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -33,6 +37,7 @@ type Input struct {
 // firstRender is the output of a source, which is computed when it is first asked for.
 type firstRender struct {
 	once   sync.Once
+	isDone atomic.Bool
 	output random.Side
 	failed error
 	asked  engine.Asked
@@ -54,8 +59,26 @@ func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, pars
 			texts, _ := helmtemplate.Applied(documents, in.namespace)
 			return texts, err
 		})
+		first.isDone.Store(true)
 	})
 	return first.output.Texts, first.failed
+}
+
+// ObjectsWithoutChartCRDs builds a kustomization without the CRDs of its charts, which can take ten times as long as the rest. It
+// reports false for another source, for one that has been rendered whole, and if the build fails.
+func (in *Input) ObjectsWithoutChartCRDs(ctx context.Context) ([]manifest.Text, bool) {
+	if in.Tool != render.ToolKustomize || len(in.Charts) == 0 || in.first.isDone.Load() {
+		return nil, false
+	}
+	withoutCRDs := func(output []byte) []byte {
+		return []byte(strings.Join(slices.DeleteFunc(dryrun.Split(string(output)), assess.OnlyCRDs), "\n---\n"))
+	}
+	side, err := random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
+		documents, err := in.Render(ctx, render.Options{Engine: engine.Options{Functions: functions}, Rewrite: withoutCRDs})
+		texts, _ := helmtemplate.Applied(documents, in.namespace)
+		return texts, err
+	})
+	return side.Texts, err == nil
 }
 
 // AsksFor reports whether the chart of the source asked the cluster for one of the APIs, when Objects rendered it.

@@ -43,7 +43,7 @@ func (s *Side) Kustomizations() Kustomizations {
 }
 
 func (s *Side) readKustomization(file string) Kustomization {
-	references := s.Graph.Parsed.kustomizations.Get(s.Tree.Digest(file), func() kustomize.References {
+	references := s.Graph.Parsed.references.Get(s.Tree.Digest(file), func() kustomize.References {
 		text, _ := s.Tree.ReadFile(file) // Its app reports a kustomization that cannot be read.
 		return kustomize.ReadReferences(render.AsUTF8(text))
 	})

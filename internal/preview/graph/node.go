@@ -167,9 +167,7 @@ func (n *Node) loadApp(ctx context.Context) {
 		for i, in := range twin.Inputs {
 			n.Inputs[i].Hidden = in.Hidden
 		}
-		for _, child := range twin.Children {
-			n.Children = append(n.Children, n.Side.Node(child.Declaration, n))
-		}
+		n.adopt(twin.Children)
 		return
 	}
 	n.findChildren(ctx)

@@ -84,8 +84,7 @@ func (s *Side) findDeclarations(ctx context.Context, operated []*argocd.Applicat
 // ParseFile returns the declarations in a file of the side, which need not exist.
 func (s *Side) ParseFile(name string) *parsedFile {
 	return s.Graph.Parsed.files.Get(name+"\x00"+s.Tree.Digest(name), func() *parsedFile {
-		text, _ := s.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
-		return s.Graph.parse(render.File{Name: name, Text: render.AsUTF8(text)})
+		return s.Graph.parse(render.File{Name: name, Text: render.AsUTF8(s.Tree.Peek(name))})
 	})
 }
 

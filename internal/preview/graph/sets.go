@@ -21,6 +21,12 @@ import (
 func (n *Node) loadSet(ctx context.Context) {
 	g := n.Side.Graph
 	n.reads = n.Side.Reader()
+	if twin := n.setTwin(ctx); twin != nil {
+		n.Clusters = twin.Clusters
+		n.Assumptions = slices.Clone(twin.Assumptions)
+		n.adopt(twin.Children)
+		return
+	}
 	set := values.Merge(n.Tree, object{"metadata": object{"namespace": n.namespace}})
 	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, n.generatorFiles(n.reads), n.readClusters)
 	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
@@ -37,6 +43,19 @@ func (n *Node) loadSet(ctx context.Context) {
 	for _, a := range apps {
 		n.Children = append(n.Children, n.Side.Node(g.Generate(a.Object(), n.Declaration), n))
 	}
+}
+
+// setTwin returns the set of the base that generates the same as this one of the work tree, or nil. It has the same declaration
+// and clusters, and reads no repo.
+func (n *Node) setTwin(ctx context.Context) *Node {
+	twin := n.inBase(ctx)
+	if twin == nil || twin.Broken != nil || strings.Contains(n.spec(), `"git":`) {
+		return nil
+	}
+	if !slices.EqualFunc(twin.Clusters[twin.Side], twin.Clusters[n.Side], EqualClusters) {
+		return nil
+	}
+	return twin
 }
 
 // generatorFiles returns the repos of a set's git generators, through a reader.

@@ -31,6 +31,8 @@ type index struct {
 	offers    concurrent.Cache[*graph.Node, []references.Offer]
 	mentioned concurrent.Cache[mention, bool]
 	inFiles   concurrent.Cache[sideWord, []string]
+	// addedCustom caches the results of addedResources.
+	addedCustom concurrent.Cache[*graph.Pair, []addedResource]
 
 	imageUpdaters      func() []imageupdater.Resource
 	losses             func() []loss
@@ -153,7 +155,7 @@ func (x *index) filesWith(s *graph.Side, word string) []string {
 			if !changeset.IsData(name) || x.Apps.Ignores(name) {
 				continue
 			}
-			if text, _ := s.Tree.ReadFile(name); bytes.Contains(text, []byte(word)) { // An unreadable file has no words.
+			if bytes.Contains(s.Tree.Peek(name), []byte(word)) {
 				names = append(names, name)
 			}
 		}

@@ -106,16 +106,29 @@ func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
 	for _, value := range r.Selector {
 		words = append(words, fmt.Sprint(value))
 	}
-	makes := func(e assess.Edit) bool {
-		isCustom := strings.Contains(e.ID.Group, ".") && !strings.HasSuffix(e.ID.Group, ".k8s.io") && e.ID.Kind != argocd.Kind
-		if e.Change != manifest.Added || !isCustom || references.IsKnown(e.ID) {
-			return false
-		}
-		text := phrase.JSON(e.After.Tree)
-		isNamedAfterIt := e.ID.Namespace == r.Namespace && strings.HasPrefix(r.Name, e.ID.Name+"-")
-		return isNamedAfterIt || !slices.ContainsFunc(words, func(word string) bool { return word != "" && !strings.Contains(text, `"`+word+`"`) })
+	makes := func(added addedResource) bool {
+		isNamedAfterIt := added.id.Namespace == r.Namespace && strings.HasPrefix(r.Name, added.id.Name+"-")
+		return isNamedAfterIt || !slices.ContainsFunc(words, func(word string) bool { return word != "" && !strings.Contains(added.json, `"`+word+`"`) })
 	}
-	return slices.ContainsFunc(append(x.neighbours(p), p), func(other *graph.Pair) bool { return slices.ContainsFunc(x.edits(other), makes) })
+	return slices.ContainsFunc(append(x.neighbours(p), p), func(other *graph.Pair) bool { return slices.ContainsFunc(x.addedResources(other), makes) })
+}
+
+// addedResource is a new custom resource of a kind whose controller is not known.
+type addedResource struct {
+	id   manifest.ID
+	json string
+}
+
+func (x *index) addedResources(p *graph.Pair) []addedResource {
+	return x.addedCustom.Get(p, func() (added []addedResource) {
+		for _, e := range x.edits(p) {
+			isCustom := strings.Contains(e.ID.Group, ".") && !strings.HasSuffix(e.ID.Group, ".k8s.io") && e.ID.Kind != argocd.Kind
+			if e.Change == manifest.Added && isCustom && !references.IsKnown(e.ID) {
+				added = append(added, addedResource{e.ID, phrase.JSON(e.After.Tree)})
+			}
+		}
+		return added
+	})
 }
 
 // hasUnknownProvider reports whether an app has an object of an unknown kind such as AcmeSecret, with the name of the

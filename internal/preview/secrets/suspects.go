@@ -51,7 +51,8 @@ func findSuspects(pairs []*graph.Pair, shown *marker.Shown) (data []string, prob
 		}
 		for _, candidate := range all {
 			getsValuesFromOwner := unselected && p.Owner != nil && shown.HasPart(candidate.in.Options)
-			if s.chooses(candidate) || getsValuesFromOwner {
+			isChosen := s.chooses(candidate) || getsValuesFromOwner
+			if isChosen && !candidate.in.LacksSecrets() {
 				probes = append(probes, candidate)
 			}
 		}

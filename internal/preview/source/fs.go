@@ -54,6 +54,18 @@ func (t *Tree) find(op, name string) (*file, error) {
 
 // ReadFile returns the content of a file.
 func (t *Tree) ReadFile(name string) ([]byte, error) {
+	data, err := t.content(name)
+	return bytes.Clone(data), err
+}
+
+// Peek returns the content of a file without copying it, for a search of many files. The caller must not modify it. Peek returns
+// nil for a file that is missing, huge or behind a link out of the repo, which Argo CD does not read either.
+func (t *Tree) Peek(name string) []byte {
+	data, _ := t.content(name)
+	return data
+}
+
+func (t *Tree) content(name string) ([]byte, error) {
 	f, err := t.find("read", name)
 	if err != nil {
 		return nil, err
@@ -65,7 +77,7 @@ func (t *Tree) ReadFile(name string) ([]byte, error) {
 	if err != nil {
 		return nil, &fs.PathError{Op: "read", Path: name, Err: err}
 	}
-	return bytes.Clone(data), nil
+	return data, nil
 }
 
 // ReadDir returns the entries of a folder, sorted by name. A submodule is a folder that cannot be read.

@@ -30,8 +30,7 @@ func (r *Reader) BuildOptions() kustomize.Flags {
 		}
 		for _, name := range side.Tree.paths {
 			if ext := path.Ext(name); ext == ".yaml" || ext == ".yml" {
-				text, _ := side.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
-				flags.Find(name, text)
+				flags.Find(name, side.Tree.Peek(name))
 			}
 		}
 		return flags

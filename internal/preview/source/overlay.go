@@ -14,16 +14,23 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 	}
 	entries := maps.Clone(t.files)
 	contents := make(map[string][]byte, len(files))
+	hasSamePaths := true
 	for name, data := range files {
+		old, exists := entries[name]
+		hasSamePaths = hasSamePaths && exists && old.kind != submodule
 		entries[name] = entry{id: blobID(data)}
 		contents[name] = bytes.Clone(data)
 	}
-	overlaid := newTree(entries, func(name string, e entry) ([]byte, error) {
+	read := func(name string, e entry) ([]byte, error) {
 		if data, ok := contents[name]; ok {
 			return data, nil
 		}
 		return t.read(name, e)
-	})
+	}
+	if hasSamePaths {
+		return &Tree{files: entries, paths: t.paths, folders: t.folders, read: read, note: t.note}
+	}
+	overlaid := newTree(entries, read)
 	overlaid.note = t.note
 	return overlaid
 }
