@@ -18,7 +18,7 @@ const (
 )
 
 // ballast is the least that the garbage collector takes for live, in bytes.
-const ballast = 16 << 20
+const ballast = 40 << 20
 
 // Serve answers the jobs of a Pool until the input closes or a job needs too much memory, and returns an exit code. The
 // caller must then exit, since a job can still be running. Serve takes over the memory settings of the process.
@@ -29,7 +29,7 @@ func Serve[Job, Answer any](in io.Reader, out io.Writer, do func(Job) Answer) in
 		return exitDone
 	}
 	runtime.GOMAXPROCS(1) // The pool has a worker for each core.
-	debug.SetGCPercent(400)
+	debug.SetGCPercent(200)
 	// A small heap would be collected several times in each job. This counts as live, but takes no memory, since nothing touches it.
 	defer runtime.KeepAlive(make([]byte, ballast))
 	debug.SetMemoryLimit(memory)

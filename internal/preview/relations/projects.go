@@ -36,7 +36,7 @@ func (x *index) findChangedProjects() map[string]bool {
 	}
 	for _, file := range x.Apps.Changes.Paths {
 		for _, s := range []*graph.Side{x.Apps.Base, x.Apps.Work} {
-			if text, _ := s.Tree.ReadFile(file); !changeset.IsData(file) || !bytes.Contains(text, []byte(project.Kind)) {
+			if !changeset.IsData(file) || !bytes.Contains(s.Tree.Peek(file), []byte(project.Kind)) {
 				continue
 			}
 			for _, o := range objectsInFile(s, file) {

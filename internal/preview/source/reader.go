@@ -136,9 +136,11 @@ type watched struct {
 	url    string
 }
 
+// ReadFile returns a text that must not be modified. Hundreds of sources can keep the files of one base, so they share them.
 func (w watched) ReadFile(name string) ([]byte, error) {
 	w.record(name)
-	return w.Tree.ReadFile(name)
+	text, err := w.content(name)
+	return slices.Clip(text), err
 }
 
 func (w watched) Open(name string) (fs.File, error) {
