@@ -71,7 +71,6 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	p.request.FetchFor = p.request.Apps
 	p.request.Manifests = o.view().ShowsWholeChanges()
-	p.request.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	result, err := o.runPreview(ctx, p.repo, p.request)
 	if err != nil {
 		return err
@@ -122,7 +121,7 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	}
 	return &openedPreview{repo: repo, request: preview.Request{
 		Cluster: known, Helm: o.helm, Schemas: schemas, Detector: secret.New(), Server: &apicheck.Server{},
-		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable, IsHelmAssumed: o.isHelmAssumed,
+		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable, IsHelmAssumed: o.isHelmAssumed, Progress: o.streams.step,
 		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(repo.Root) }),
 	}}, nil
 }

@@ -27,6 +27,8 @@ type progressWriter struct {
 	last  time.Time
 	// stopBusy ends the line of showBusy. It is nil if there is none.
 	stopBusy context.CancelFunc
+	// step is the unfinished step that the line of showBusy adds, or "".
+	step string
 }
 
 // newProgressWriter wraps out. It enables the progress line only on a terminal, and only if mayDraw allows it.
@@ -147,7 +149,7 @@ func (s *progressWriter) showBusy(ctx context.Context, stage string) {
 			<-tick.C
 			s.mu.Lock()
 			if ctx.Err() == nil && s.now().Sub(s.last) > time.Second-maxRedraw {
-				s.drawLocked(fmt.Sprintf("%s: %d s", stage, int(s.now().Sub(began).Seconds())))
+				s.drawLocked(fmt.Sprintf("%s: %d s%s", stage, int(s.now().Sub(began).Seconds()), s.step))
 			}
 			s.mu.Unlock()
 		}
@@ -158,6 +160,20 @@ func (s *progressWriter) showBusy(ctx context.Context, stage string) {
 func (s Streams) busy(ctx context.Context, stage string) {
 	if line, ok := s.ErrOut.(*progressWriter); ok {
 		line.showBusy(ctx, stage)
+	}
+}
+
+// step adds a count to the line of busy, until all items are done. So a quick command still shows nothing.
+func (s Streams) step(name string, done, total int) {
+	line, isWrapped := s.ErrOut.(*progressWriter)
+	if !isWrapped {
+		return
+	}
+	line.mu.Lock()
+	defer line.mu.Unlock()
+	line.step = ""
+	if done < total {
+		line.step = fmt.Sprintf(" (%s: %d/%d)", name, done, total)
 	}
 }
 

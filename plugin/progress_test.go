@@ -116,6 +116,24 @@ func TestBusyShowsOnlyAfterASecondAndUntilQuiet(t *testing.T) {
 	})
 }
 
+func TestBusyCountsAStepUntilItIsDone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		streams := Streams{ErrOut: screen(&out, 80, time.Second)}
+		streams.busy(t.Context(), "working")
+		for done, want := range []string{" s (rendering apps: 0/2)", " s (rendering apps: 1/2)", " s"} {
+			streams.step("rendering apps", done, 2)
+			time.Sleep(time.Second) // The clock is that of synctest.
+			synctest.Wait()
+			if !strings.HasSuffix(strings.TrimSpace(out.String()), want) {
+				t.Errorf("got %q, want the end %q", out.String(), want)
+			}
+		}
+		streams.Quiet()
+		time.Sleep(time.Second)
+	})
+}
+
 func TestNoTerminalDrawsNothing(t *testing.T) {
 	file, err := os.CreateTemp(t.TempDir(), "")
 	if err != nil {

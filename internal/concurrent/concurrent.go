@@ -14,6 +14,26 @@ func Each[T any](ctx context.Context, items []T, do func(i int, item T)) error {
 	return EachUpTo(ctx, runtime.GOMAXPROCS(0), items, do)
 }
 
+// Progress is told how many items of a stage are done. It must be safe for concurrent use, and may be nil.
+type Progress func(stage string, done, total int)
+
+// EachReporting is like Each, and reports its start and each finished item as a stage.
+func EachReporting[T any](ctx context.Context, progress Progress, stage string, items []T, do func(i int, item T)) error {
+	if progress == nil || len(items) == 0 {
+		return Each(ctx, items, do)
+	}
+	var lock sync.Mutex // It keeps the numbers in order.
+	done := 0
+	progress(stage, done, len(items))
+	return Each(ctx, items, func(i int, item T) {
+		do(i, item)
+		lock.Lock()
+		defer lock.Unlock()
+		done++
+		progress(stage, done, len(items))
+	})
+}
+
 // EachUpTo is like Each with that many calls at once. It is for calls that mostly wait.
 func EachUpTo[T any](ctx context.Context, most int, items []T, do func(i int, item T)) error {
 	var group Group

@@ -112,7 +112,9 @@ func validateWorkTree(ctx context.Context, sides *source.Repo, request ValidateR
 	v := newValidator(sides, previewed, request)
 	found := make([][]finding.Finding, len(previewed.Entries))
 	inLayers := make([][]finding.Finding, len(previewed.Entries))
-	err = concurrent.Each(ctx, previewed.Entries, func(i int, entry preview.Entry) { found[i], inLayers[i] = v.checkEntry(ctx, entry) })
+	err = concurrent.EachReporting(ctx, request.Progress, "checking values", previewed.Entries, func(i int, entry preview.Entry) {
+		found[i], inLayers[i] = v.checkEntry(ctx, entry)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -47,7 +47,7 @@ type Request struct {
 	Helm     helm.Major
 	Schemas  *schema.Cache
 	Detector *secret.Detector
-	Progress func(done, total int) // may be nil; calls never overlap
+	Progress concurrent.Progress
 	// IsHelmAssumed is true if nothing says which Helm the Argo CD runs.
 	IsHelmAssumed bool
 	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
@@ -178,7 +178,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 		unjudged: relations.Unjudged(problems),
 	}
 	descriptions := make([]*description, len(comparisons))
-	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
+	err = concurrent.EachReporting(ctx, request.Progress, "checking apps", comparisons, func(i int, c *rendered.Comparison) {
 		descriptions[i] = d.start(c, maskers[i])
 		descriptions[i].tryKeys(ctx)
 	})

@@ -73,6 +73,7 @@ func Render(ctx context.Context, repo *source.Repo, request Request, options exp
 		return nil, err
 	}
 	options.Detector = request.Detector
+	options.Progress = request.Progress
 	rendered, err := export.Apps(ctx, found.Pairs, options)
 	slices.SortStableFunc(rendered, func(a, b export.App) int { return strings.Compare(a.Name, b.Name) })
 	return rendered, err

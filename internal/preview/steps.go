@@ -38,7 +38,7 @@ func (r Request) loader(repo *source.Repo, workers *tools.Tools) *render.Loader 
 func (r Request) options() graph.Options {
 	return graph.Options{
 		Outside: r.Cluster.Applications, OutsideSets: r.Cluster.Sets, Clusters: r.Cluster.Clusters,
-		Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace, Parsed: r.Parsed,
+		Ignored: r.Ignored, ArgoNamespace: r.Cluster.Namespace, Parsed: r.Parsed, Progress: r.Progress,
 	}
 }
 
@@ -171,22 +171,14 @@ func (r Request) judge(work *source.Tree, definitions dryrun.Definitions, compar
 }
 
 // renderAll renders each pair with its assumed APIs, and returns the assumptions that its result rests on.
-func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, progress func(done, total int)) ([]*rendered.Comparison, [][]result.Assumption) {
+func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, progress concurrent.Progress) ([]*rendered.Comparison, [][]result.Assumption) {
 	comparisons := make([]*rendered.Comparison, len(pairs))
 	assumptions := make([][]result.Assumption, len(pairs))
-	var lock sync.Mutex
-	done := 0
-	_ = concurrent.Each(ctx, pairs, func(i int, p *graph.Pair) {
+	_ = concurrent.EachReporting(ctx, progress, "rendering apps", pairs, func(i int, p *graph.Pair) {
 		c := rendered.Compare(ctx, p)
 		comparisons[i] = c
 		assumptions[i] = assumed[i].Decisive(ctx, c)
 		c.Parsed.Clear()
-		lock.Lock()
-		defer lock.Unlock()
-		done++
-		if progress != nil {
-			progress(done, len(pairs))
-		}
 	})
 	return comparisons, assumptions
 }

@@ -345,7 +345,7 @@ func TestKustomizeDeclares(t *testing.T) {
 }
 
 func TestKustomizeLacksSecrets(t *testing.T) {
-	const toSecret = `[{target: {kind: ConfigMap}, patch: '[{op: replace, path: /kind, value: Secret}]'}]`
+	const toSecret = `[{target: {kind: ConfigMap}, patch: '- {op: replace, path: /kind, value: Secret}'}]`
 	for name, tc := range map[string]struct {
 		app  app
 		want bool

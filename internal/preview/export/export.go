@@ -30,6 +30,7 @@ const (
 type Options struct {
 	Form     Form
 	Detector *secret.Detector
+	Progress concurrent.Progress
 	// Namespace selects the apps with that destination, unless it is empty.
 	Namespace string
 	// Objects limits MaskedObjects to some objects, unless it is nil. Fewer other apps then have to be searched for their secrets.
@@ -62,7 +63,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		}
 	}
 	compared := make([]*rendered.Comparison, len(selected))
-	err := concurrent.Each(ctx, selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p, o.Objects != nil) })
+	err := concurrent.EachReporting(ctx, o.Progress, "rendering apps", selected, func(i int, p *graph.Pair) { compared[i] = rendered.AsNew(ctx, p, o.Objects != nil) })
 	if err != nil {
 		return nil, err
 	}

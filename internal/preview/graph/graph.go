@@ -35,6 +35,8 @@ type Options struct {
 	Parsed *ParsedFiles
 	// FetchScope may be nil.
 	FetchScope *FetchScope
+	// Progress counts the nodes of each level that is loaded.
+	Progress concurrent.Progress
 }
 
 // ParsedFiles holds the declarations and the references of files, by their name and content. Both sides share them, so a declaration that has

@@ -164,7 +164,7 @@ func Expand(ctx context.Context, level []*Node) {
 			}
 		}
 		prefetch(ctx, fresh)
-		_ = concurrent.Each(ctx, fresh, func(_ int, n *Node) { n.load(ctx) })
+		_ = concurrent.EachReporting(ctx, level[0].Side.Graph.Progress, "finding apps", fresh, func(_ int, n *Node) { n.load(ctx) })
 		level = nil
 		for _, n := range fresh {
 			level = append(level, n.Children...)

@@ -146,6 +146,6 @@ func previewFiles(ctx context.Context, d workflow.Deps, options source.Options, 
 		Apps: names, Helm: major, Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}, Worker: d.Worker,
 		IsRollback: true,
 		Cluster:    d.ClusterFacts(ctx, facts.Flags{}),
-		Progress:   func(done, total int) { d.Progress("comparing", done, total) },
+		Progress:   d.Progress,
 	})
 }
