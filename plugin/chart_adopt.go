@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/environments/appsets"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -59,7 +59,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	if given.timeout <= 0 {
 		return errors.New("--timeout must be greater than 0")
 	}
-	in := appset.Input{Namespace: o.connection.namespace(), Old: args[0], New: args[1], AcceptUnreadValues: given.acceptUnread, Worker: o.env.Executable}
+	in := appsets.Input{Namespace: o.connection.namespace(), Old: args[0], New: args[1], AcceptUnreadValues: given.acceptUnread, Worker: o.env.Executable}
 	if in.Manifest, err = o.readManifest(ctx, in.New); err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	}
 	in.Renderer = o.renderer(ctx, &objectFlags{}, store, schemas)
 	stop := o.streams.During(ctx, "rendering")
-	plan, err := appset.New(ctx, in)
+	plan, err := appsets.New(ctx, in)
 	stop()
 	if err != nil {
 		return err

@@ -1,3 +1,4 @@
+// Package appset generates the Applications of an ApplicationSet, as the controller of Argo CD does.
 package appset
 
 import (
@@ -125,7 +126,7 @@ func (g *generation) application(template, params object, namespace string) (*ar
 	if len(validation.IsDNS1123Subdomain(kube.NestedString(app, "metadata", "name"))) > 0 {
 		return nil, errors.New("spec.template.metadata.name: the result is not a valid name; check its parameters")
 	}
-	fixed := object{"apiVersion": apiVersion, "kind": argocd.Kind, "metadata": object{"namespace": namespace}}
+	fixed := object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"namespace": namespace}}
 	return argocd.New(values.Merge(app, fixed))
 }
 

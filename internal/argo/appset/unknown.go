@@ -96,5 +96,5 @@ func withoutActions(template object) object {
 		}
 		return value, true
 	})
-	return values.Merge(kube.NestedMap(replaced), object{"apiVersion": apiVersion, "kind": argocd.Kind})
+	return values.Merge(kube.NestedMap(replaced), object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind})
 }

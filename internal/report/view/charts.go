@@ -7,8 +7,8 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/environments/appsets"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -122,7 +122,7 @@ func changedObjects(title string, differences []proof.Difference, random []strin
 }
 
 // Adopt reports the move of Applications between two ApplicationSets, and the objects that it changes.
-func (v View) Adopt(p *appset.Plan) *report.Report {
+func (v View) Adopt(p *appsets.Plan) *report.Report {
 	steps := report.Table(v.list(p.Applications))
 	for i, s := range p.Steps {
 		steps.Line("%d. %s%s", i+1, s.Text, done(s.Done, cluster.DryRunNone))
@@ -131,8 +131,8 @@ func (v View) Adopt(p *appset.Plan) *report.Report {
 	for _, c := range p.Compared {
 		changes = append(changes, changedObjects(c.Application, c.Differences, c.Random))
 	}
-	words := map[string]string{appset.SameSources: "with the same sources", appset.Differs: "with changes", appset.Unproven: "not compared"}
-	results := counts(p.Compared, func(c appset.Compared) string { return cmp.Or(words[c.Result], c.Result) })
+	words := map[string]string{appsets.SameSources: "with the same sources", appsets.Differs: "with changes", appsets.Unproven: "not compared"}
+	results := counts(p.Compared, func(c appsets.Compared) string { return cmp.Or(words[c.Result], c.Result) })
 	verdict := fmt.Sprintf("%s to move from %s to %s", finding.Count(len(p.Applications), "Application"), p.Old, p.New)
 	return newReport(phrase.Join(": ", verdict, results)+".", p.Findings, append(v.mergeAlike(changes), steps)...)
 }

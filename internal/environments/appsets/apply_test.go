@@ -1,13 +1,13 @@
 //go:build apiserver
 
-package appset_test
+package appsets_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/environments/appsets"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -29,7 +29,7 @@ spec: {goTemplate: true, generators: [], template: {metadata: {}, spec: {project
 	server.Install(t, set("old"))
 	server.Install(t, set("new"))
 	for _, tc := range []struct{ name, want string }{{"old", "recreated"}, {"new", "recreated"}, {"new", "not found"}} {
-		plan, err := appset.New(t.Context(), appset.Input{Client: client, Namespace: "argocd", Old: "old", New: "new"})
+		plan, err := appsets.New(t.Context(), appsets.Input{Client: client, Namespace: "argocd", Old: "old", New: "new"})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,7 +1,6 @@
-// Package appset generates the Applications of an ApplicationSet, and moves Applications from one set to another
-// without deleting any. Only one order is safe: delete the old set with --cascade=orphan, then reconcile the new one.
-// Each run reads its progress from the cluster.
-package appset
+// Package appsets moves Applications from one ApplicationSet to another without deleting any. Only one order is safe: delete
+// the old set with --cascade=orphan, then reconcile the new one. Each run reads its progress from the cluster.
+package appsets
 
 import (
 	"cmp"
@@ -16,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
@@ -27,6 +27,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+type object = map[string]any
 
 const (
 	apiVersion = argocd.APIVersion
@@ -131,7 +133,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 // generate returns the Applications of the new set, by name. The ApplicationSet controller cannot provide this list:
 // while another set owns the Applications, it reports only the first.
 func (p *Plan) generate(ctx context.Context) (map[string]*argocd.Application, error) {
-	list, err := Generate(ctx, p.new, func(ctx context.Context, url, revision string) (fs.FS, error) {
+	list, err := appset.Generate(ctx, p.new, func(ctx context.Context, url, revision string) (fs.FS, error) {
 		checkout, err := p.repos.Repo(ctx, url, revision)
 		return checkout.Files, err
 	})
