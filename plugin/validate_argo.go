@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides/validate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -84,7 +84,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	if err != nil {
 		return nil, err
 	}
-	found, err := overrides.Validate(ctx, p.repo, overrides.ValidateRequest{
+	found, err := validate.Run(ctx, p.repo, validate.Input{
 		Request: p.request, Selection: selection, Config: settings, OnlyNew: o.staged || o.onlyNew, FailOn: o.failOn,
 	})
 	if err != nil {

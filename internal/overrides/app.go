@@ -1,4 +1,4 @@
-// Package overrides has the work of the commands values, edit, undo and get --overrides, and of validate outside a values repo.
+// Package overrides has the work of the commands values, edit, undo and get --overrides.
 // It reads an App from the Source of a Repo, lists and checks its values, and places, previews and writes an edit of them. It is
 // apart from package workflow, so that apl-controller does not link the preview.
 package overrides
@@ -100,7 +100,7 @@ func (a App) Release() blame.App {
 
 // Supplied returns the values of all layers, merged as by helm -f first -f next.
 func (a App) Supplied() map[string]any {
-	return values.Overlay(a.Name, documentsOf(a.Layers)...).Values
+	return values.Overlay(a.Name, DocumentsOf(a.Layers)...).Values
 }
 
 // Effective returns the values that the app's templates see.
@@ -110,6 +110,9 @@ func (a App) Effective() (map[string]any, error) {
 	}
 	return a.Chart.Effective(a.Supplied())
 }
+
+// Stack returns the layers as the repository has them. It is nil unless Argo is a chart.
+func (a App) Stack() *argoapps.Stack { return a.stack }
 
 // TypedForHelm gives user-supplied values the types that Helm parses them to: a number that a parameter sets is an integer.
 func (a App) TypedForHelm(supplied map[string]any) map[string]any {
@@ -134,5 +137,5 @@ func (a App) applicationFile() string {
 	return a.Application.File
 }
 
-// hasWholeChart reports whether the chart is loaded with all its subcharts. Only then does a render show all objects.
-func (a App) hasWholeChart() bool { return a.Chart != nil && a.Chart.Incomplete() == nil }
+// HasWholeChart reports whether the chart is loaded with all its subcharts. Only then does a render show all objects.
+func (a App) HasWholeChart() bool { return a.Chart != nil && a.Chart.Incomplete() == nil }

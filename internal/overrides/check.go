@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -21,7 +22,7 @@ func Check(ctx context.Context, a App) []finding.Finding {
 // The returned app has the values that unparsed has freed, unless Helm cannot parse them.
 func checkValues(ctx context.Context, a App, isChecked func(Layer) bool) (App, []finding.Finding) {
 	var found []finding.Finding
-	for _, layer := range a.withDefaults()[a.Managed:] {
+	for _, layer := range a.LayersWithDefaults()[a.Managed:] {
 		if layer.IsOpaque || !isChecked(layer) {
 			continue
 		}
@@ -31,13 +32,13 @@ func checkValues(ctx context.Context, a App, isChecked func(Layer) bool) (App, [
 			a = a.withValues(parsed)
 		}
 	}
-	if a.Chart == nil || a.custom() == nil {
+	if a.Chart == nil || a.Custom() == nil {
 		return a, found
 	}
 	violations := checkSchema(ctx, a)
 	blamesDefaults := func(f finding.Finding) bool { return f.Rule == check.RuleSchema && f.File == a.Defaults.File }
 	if slices.ContainsFunc(violations, blamesDefaults) { // The advice for a chart's default would be to override it.
-		if reworded := checkSchema(ctx, a.withAllDefaultsAsLayer(ctx)); len(reworded) == len(violations) {
+		if reworded := checkSchema(ctx, a.WithAllDefaultsAsLayer(ctx)); len(reworded) == len(violations) {
 			violations = reworded
 		}
 	}
@@ -56,7 +57,7 @@ func checkText(a App, layer Layer) (*values.Document, []finding.Finding) {
 		f := &found[i]
 		f.App = a.Name
 		if !hasOwnLines && f.File == layer.File {
-			f.Line, f.Column = layer.Position(keyIn(*f))
+			f.Line, f.Column = layer.Position(KeyIn(*f))
 		}
 	}
 	return parsed, found
@@ -65,5 +66,38 @@ func checkText(a App, layer Layer) (*values.Document, []finding.Finding) {
 // checkSchema validates the values of an app against the schemas of its chart.
 func checkSchema(ctx context.Context, a App) []finding.Finding {
 	pair := a.split()
-	return a.locate(a.Checks.Chart(ctx, a.Application, a.Source, a.Chart, a.ID, pair.Managed, cmp.Or(pair.Custom, &values.Document{})))
+	return a.Locate(a.Checks.Chart(ctx, a.Application, a.Source, a.Chart, a.ID, pair.Managed, cmp.Or(pair.Custom, &values.Document{})))
+}
+
+// UndefinedKeys returns a finding for each key of the user's values that neither the chart nor a lower layer defines.
+func UndefinedKeys(a App) []finding.Finding {
+	if a.Chart == nil || a.Custom() == nil {
+		return nil
+	}
+	return a.Checks.Unknown(a.Chart, a.ID, a.split().Managed, a.Custom())
+}
+
+// UnreadKeys narrows the result of UndefinedKeys to the keys that no template reads. It renders the app to find out.
+func UnreadKeys(ctx context.Context, a App, undefined []finding.Finding) []finding.Finding {
+	if len(undefined) == 0 {
+		return nil
+	}
+	return a.Release().Dead(ctx, undefined)
+}
+
+// KeysOf converts findings about unknown keys to the keys of a report.
+func KeysOf(unknown []finding.Finding) (keys []origin.Key) {
+	for _, f := range unknown {
+		at, err := values.ParsePath(f.Path)
+		if err != nil {
+			at = nil // The finding's path was too long and is truncated.
+		}
+		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
+	}
+	return keys
+}
+
+// IsBelowAny reports whether a key is one of the keys of a report, or lies below one.
+func IsBelowAny(key values.Path, reported []origin.Key) bool {
+	return slices.ContainsFunc(reported, func(other origin.Key) bool { return key.HasPrefix(other.At) })
 }

@@ -214,7 +214,7 @@ func (e *EditResult) check(ctx context.Context, request customedit.Request, appl
 	var notes []finding.Finding
 	if len(keys) > 0 {
 		after := e.After.forTrials()
-		notes = after.locate(after.Checks.Notes(after.Source, after.Chart, after.ID, after.custom(), keys))
+		notes = after.Locate(after.Checks.Notes(after.Source, after.Chart, after.ID, after.Custom(), keys))
 	}
 	notes = append(notes, leftInConsole(e.After, slices.Concat(request.Unset, applied.Unset))...)
 	shownKeys := slices.Concat(shown, request.Unset, applied.Unset)
@@ -255,13 +255,13 @@ func (e *EditResult) listLines() {
 // neither defines nor reads it. Finding out what the chart reads takes a render, which is not needed if the chart defines
 // all the keys.
 func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*origin.Report, error) {
-	undefined := undefinedKeys(prunedTo(e.After.forTrials(), keys))
+	undefined := UndefinedKeys(prunedTo(e.After.forTrials(), keys))
 	report, err := traceAt(e.After, e.Hidden, keys, undefined)
 	if err != nil {
 		return nil, err
 	}
 	e.After = e.After.withoutPositions() // Free memory first, because a render copies the values twice.
-	unread := keysOf(unreadKeys(ctx, e.After.forTrials(), undefined))
+	unread := KeysOf(UnreadKeys(ctx, e.After.forTrials(), undefined))
 	isRead := func(key origin.Key) bool {
 		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
 		return !slices.ContainsFunc(unread, hasSamePath)

@@ -39,7 +39,7 @@ func (e *EditResult) validate(ctx context.Context, applied *customedit.Edit) {
 		}
 		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
 	})
-	isParsed := after.custom() != nil
+	isParsed := after.Custom() != nil
 	if isParsed {
 		found = slices.Concat(found, newlyReverted(e.before, after), checkIntent(ctx, e.before, after.forTrials(), applied))
 	}
@@ -59,15 +59,15 @@ func isKnownSecret(f finding.Finding, before, after App) bool {
 		return false
 	}
 	old, now := before.valuesInFile(f.File), after.valuesInFile(f.File)
-	value, _ := values.Lookup(now, keyIn(f))
+	value, _ := values.Lookup(now, KeyIn(f))
 	known, added := mask.AddedTexts(after.Detector, old, now)
 	return known.In(value) && !added.In(value)
 }
 
 // valuesInFile returns the merged values of the app's layers in one file.
 func (a App) valuesInFile(file string) map[string]any {
-	layers := group.Where(a.withDefaults(), func(layer Layer) bool { return layer.File == file })
-	return values.Overlay(file, documentsOf(layers)...).Values
+	layers := group.Where(a.LayersWithDefaults(), func(layer Layer) bool { return layer.File == file })
+	return values.Overlay(file, DocumentsOf(layers)...).Values
 }
 
 // countsAgain reports whether a finding that the file already had before the edit must be reported again.

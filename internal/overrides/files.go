@@ -112,7 +112,7 @@ func (a App) UserFiles() []string {
 	if a.hasOnlyFiles() {
 		return a.Argo.Inputs()
 	}
-	a.Layers = a.withDefaults()
+	a.Layers = a.LayersWithDefaults()
 	return pathsOf(filesOf(a, a).owned)
 }
 

@@ -54,7 +54,7 @@ func checkIntent(ctx context.Context, before, after App, applied *customedit.Edi
 
 // leavesAt returns the leaves that the user's values have at or below some keys.
 func leavesAt(a App, keys []values.Path) (leaves []values.Leaf) {
-	custom := a.custom()
+	custom := a.Custom()
 	for _, key := range keys {
 		if value, isSet := values.Lookup(custom.Values, key); isSet {
 			leaves = append(leaves, values.Leaves(value, key)...)
@@ -63,13 +63,13 @@ func leavesAt(a App, keys []values.Path) (leaves []values.Leaf) {
 	return leaves
 }
 
-// findingAt returns a finding about a key of the user's values.
-func findingAt(a App, key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
+// FindingAt returns a finding about a key of the user's values.
+func FindingAt(a App, key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
 	f := finding.Finding{
 		Rule: rule, Severity: severity, App: a.Name, File: a.EditFile, Path: state.ShownKey(a.Detector, key).String(),
 		Message: message, Next: next,
 	}
-	return a.locate([]finding.Finding{f})[0]
+	return a.Locate([]finding.Finding{f})[0]
 }
 
 // changedObjects renders before and after, and returns the old and the new version of the objects that differ. It returns
@@ -101,7 +101,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 		if _, changed := changedObjects(ctx, without, i.after); len(changed) > 0 {
 			ids := slices.Collect(maps.Keys(changed))
 			kind := slices.MinFunc(ids, assess.CompareIDs).Kind
-			found = append(found, findingAt(i.app, leaf.Path, ruleNull, finding.Warning,
+			found = append(found, FindingAt(i.app, leaf.Path, ruleNull, finding.Warning,
 				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
 				"remove the key with --remove "+phrase.ShellQuote(state.ShownKey(i.app.Detector, leaf.Path).String())))
 		}
@@ -119,7 +119,7 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 		return nil
 	}
 	message := "the chart needs the key: without it, a " + kind + " has an empty value at " + state.ShownKey(i.app.Detector, field).String()
-	refusal := findingAt(i.app, removed[0], ruleNull, finding.Error, message, "give it another value with --set")
+	refusal := FindingAt(i.app, removed[0], ruleNull, finding.Error, message, "give it another value with --set")
 	if len(removed) > 1 {
 		refusal.Path = ""
 		refusal.Next = "remove one key at a time, to find it; " + refusal.Next

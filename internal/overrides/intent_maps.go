@@ -44,7 +44,7 @@ func (i *intent) splitKeys(effective map[string]any, leaves []values.Leaf) (foun
 			continue
 		}
 		shown := state.ShownKey(i.app.Detector, meant)
-		found = append(found, findingAt(i.app, leaf.Path, ruleDotted, finding.Error,
+		found = append(found, FindingAt(i.app, leaf.Path, ruleDotted, finding.Error,
 			"this makes a new map, although the app has a key with dots: "+shown.String(), "write the path as "+phrase.ShellQuote(shown.Name())))
 	}
 	return found
@@ -56,7 +56,7 @@ func (i *intent) printedMaps(ctx context.Context, key values.Path) []finding.Fin
 	if printed == 0 || printed <= countGoMaps(ctx, i.before) {
 		return nil
 	}
-	return []finding.Finding{findingAt(i.app, key, ruleGoMap, finding.Warning,
+	return []finding.Finding{FindingAt(i.app, key, ruleGoMap, finding.Warning,
 		"a template expects a plain value here, and prints the new map as map[...]", `if the key has dots, write each as \. in the path; otherwise set a plain value`)}
 }
 

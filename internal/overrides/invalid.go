@@ -25,7 +25,7 @@ func invalidKeys(ctx context.Context, a App) (keys []state.InvalidKey) {
 
 // syncErrors returns a finding for each of the user's values with which Argo CD cannot sync the app.
 func syncErrors(ctx context.Context, a App) []finding.Finding {
-	if a.custom() == nil {
+	if a.Custom() == nil {
 		return nil
 	}
 	_, found := checkValues(ctx, a, func(Layer) bool { return false })
@@ -53,16 +53,16 @@ func renderErrors(ctx context.Context, a App) []finding.Finding {
 		}
 		// As for validate, Helm may have installed an object that is too long for a client-side apply.
 		problems := slices.DeleteFunc(result.Problems, func(p blame.Problem) bool { return p.Message == dryrun.TooLongToApply })
-		return a.locate(errorsOfUser(a, result.Findings(problems, a.Detector)))
+		return a.Locate(errorsOfUser(a, result.Findings(problems, a.Detector)))
 	}
 	failure, key := result.App.Failure(ctx, err, func(key values.Path) string { return a.Detector.MaskPath(key).String() })
 	if key == nil {
 		return nil
 	}
 	failure.Message = "the chart does not render with this value" // The chart's own message can quote a secret.
-	failure.Rule = ruleRender
+	failure.Rule = RuleRender
 	failure.Severity = finding.Error
-	return a.locate([]finding.Finding{failure})
+	return a.Locate([]finding.Finding{failure})
 }
 
 // newChecker returns a checker for the app's cluster. It checks only the objects that differ between two states, because the

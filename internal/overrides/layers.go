@@ -33,8 +33,8 @@ func (a App) withLayer(index int, text []byte, parsed *values.Document) App {
 	return a
 }
 
-// documentsOf returns the values of each layer that exists.
-func documentsOf(layers []Layer) (documents []*values.Document) {
+// DocumentsOf returns the values of each layer that exists.
+func DocumentsOf(layers []Layer) (documents []*values.Document) {
 	for _, layer := range layers {
 		if layer.Document != nil {
 			documents = append(documents, layer.Document)
@@ -55,18 +55,18 @@ func (a App) last() Layer {
 	return a.Layers[len(a.Layers)-1]
 }
 
-// custom returns the values of the user's layers, or nil if the only one is missing. Those of several layers have no
-// positions, so a finding about them has to go through locate.
-func (a App) custom() *values.Document {
+// Custom returns the values of the user's layers, or nil if the only one is missing. Those of several layers have no
+// positions, so a finding about them has to go through Locate.
+func (a App) Custom() *values.Document {
 	if len(a.own()) == 1 {
 		return a.last().Document
 	}
-	return &values.Document{Name: a.EditFile, Values: values.Overlay(a.EditFile, documentsOf(a.own())...).Values}
+	return &values.Document{Name: a.EditFile, Values: values.Overlay(a.EditFile, DocumentsOf(a.own())...).Values}
 }
 
 // split returns the app as the two documents that the released checks take.
 func (a App) split() inventory.App {
-	pair := inventory.App{ID: a.ID, Application: a.Application, Custom: a.custom()}
+	pair := inventory.App{ID: a.ID, Application: a.Application, Custom: a.Custom()}
 	if a.Managed > 0 {
 		pair.Managed = a.Layers[managedLayer].Document
 	}
@@ -127,21 +127,21 @@ func (a App) withDefaultsAsLayer(without *chart.Chart, defaults map[string]any) 
 	return a
 }
 
-// withDefaults returns the layers of the app, after Defaults if it has those.
-func (a App) withDefaults() []Layer {
+// LayersWithDefaults returns the layers of the app, after Defaults if it has those.
+func (a App) LayersWithDefaults() []Layer {
 	if a.Defaults.Document == nil {
 		return a.Layers
 	}
 	return slices.Concat([]Layer{a.Defaults}, a.Layers)
 }
 
-// locate gives findings about the app's values the app's name, and the file and line of the layer that decides their key. It
+// Locate gives findings about the app's values the app's name, and the file and line of the layer that decides their key. It
 // modifies the findings, and returns them.
-func (a App) locate(found []finding.Finding) []finding.Finding {
+func (a App) Locate(found []finding.Finding) []finding.Finding {
 	for i := range found {
 		f := &found[i]
 		f.App = a.Name
-		if layer, key := a.layerOf(keyIn(*f)); key != nil {
+		if layer, key := a.LayerOf(KeyIn(*f)); key != nil {
 			f.File = layer.File
 			f.Line, f.Column = layer.Position(key)
 		}
@@ -149,8 +149,8 @@ func (a App) locate(found []finding.Finding) []finding.Finding {
 	return found
 }
 
-// keyIn returns the key of a finding, without a place inside its value. It returns nil for a path that is cut.
-func keyIn(f finding.Finding) values.Path {
+// KeyIn returns the key of a finding, without a place inside its value. It returns nil for a path that is cut.
+func KeyIn(f finding.Finding) values.Path {
 	key, err := values.ParsePath(f.Path)
 	if err != nil {
 		outer, _, _ := strings.Cut(f.Path, "#")
@@ -159,9 +159,9 @@ func keyIn(f finding.Finding) values.Path {
 	return key
 }
 
-// layerOf returns the last layer that has a key, or else the nearest of its parents, and the path that it has. That path is nil
+// LayerOf returns the last layer that has a key, or else the nearest of its parents, and the path that it has. That path is nil
 // if no layer with a Position has one.
-func (a App) layerOf(key values.Path) (Layer, values.Path) {
+func (a App) LayerOf(key values.Path) (Layer, values.Path) {
 	var candidates []values.Path
 	if i := slices.Index(key, values.Step{Key: "global"}); i > 0 { // Helm copies the globals into each subchart.
 		candidates = append(candidates, key[i:])
@@ -169,7 +169,7 @@ func (a App) layerOf(key values.Path) (Layer, values.Path) {
 	for depth := len(key); depth > 0; depth-- {
 		candidates = append(candidates, key[:depth])
 	}
-	layers := group.Where(a.withDefaults(), func(l Layer) bool { return l.Position != nil })
+	layers := group.Where(a.LayersWithDefaults(), func(l Layer) bool { return l.Position != nil })
 	for _, candidate := range candidates {
 		for _, layer := range slices.Backward(layers) {
 			if _, isSet := values.Lookup(layer.Values, candidate); isSet {

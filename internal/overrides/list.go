@@ -150,7 +150,7 @@ func chartState(ctx context.Context, a App, loaded state.App) *state.Chart {
 	if err != nil {
 		return nil
 	}
-	return &state.Chart{Without: func() map[string]any { return withoutOverrides }, Unread: unreadKeys(ctx, a, undefinedKeys(a))}
+	return &state.Chart{Without: func() map[string]any { return withoutOverrides }, Unread: UnreadKeys(ctx, a, UndefinedKeys(a))}
 }
 
 // listStates returns an item with only the state for each override.

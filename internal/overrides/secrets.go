@@ -96,7 +96,7 @@ func hiderForAll(ctx context.Context, a App) Hider {
 func hiderBeforeEdit(ctx context.Context, a App, request customedit.Request) Hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
 	hidden := Hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
-	if parsed := a.custom(); parsed != nil {
+	if parsed := a.Custom(); parsed != nil {
 		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
 		return hidden.with(a.Detector.Texts(parsed.Values))
 	}
@@ -114,7 +114,7 @@ func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []value
 	if len(generated) == 0 || !isKnown {
 		return hidden, nil
 	}
-	scanned := after.Detector.Texts(after.custom().Values)
+	scanned := after.Detector.Texts(after.Custom().Values)
 	for _, value := range generated {
 		if !inGit[value.Text()] && !scanned.In(value.Text()) {
 			newSecrets = append(newSecrets, hidden.Name(after.Detector.MaskPath(value.Path).String()))
@@ -126,7 +126,7 @@ func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []value
 // suspectedSecretTexts returns the set of the values in an app's layers that look generated, such as random passwords.
 func suspectedSecretTexts(a App) map[string]bool {
 	texts := map[string]bool{}
-	for _, parsed := range documentsOf(a.withDefaults()) {
+	for _, parsed := range DocumentsOf(a.LayersWithDefaults()) {
 		for _, value := range secretvalues.Generated(parsed.Values) {
 			texts[value.Text()] = true
 		}

@@ -34,7 +34,7 @@ func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, 
 	if err != nil {
 		return nil, err
 	}
-	start := a.withStack(stack)
+	start := a.WithStack(stack)
 	request.Request = r.withoutMade(ctx, a, start, request.Request)
 	edited, err := edit(ctx, start, request, r.placeInStack)
 	if err != nil || edited.NoPlace == nil || r.File != "" {
@@ -83,7 +83,7 @@ func (r Repo) wantedValues(ctx context.Context, a App, request customedit.Reques
 	}
 	var gone []values.Path
 	if before := a.stack; trimmed.Stack != before {
-		a = a.withStack(trimmed.Stack)
+		a = a.WithStack(trimmed.Stack)
 		effective, _ := a.Effective() // The checks of the edit report this error.
 		isGone := func(key values.Path) bool {
 			return changesKey(before, a.stack, key) && merge.IsAbsent(tree.At(effective, key))
@@ -126,7 +126,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request customedit.R
 	start := before
 	unset, errPlace := before.stack.Unset(ctx, request.Unset, r.File)
 	if errPlace == nil {
-		start = before.withStack(unset.Stack)
+		start = before.WithStack(unset.Stack)
 	}
 	wanted, applied, err := r.wantedValues(ctx, start, request)
 	if err != nil {
@@ -150,7 +150,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request customedit.R
 	if err != nil {
 		return placedEdit{}, err
 	}
-	after := before.withStack(edited.Stack)
+	after := before.WithStack(edited.Stack)
 	after.EditFile = cmp.Or(files.editable().path, after.EditFile)
 	after.editedDefaults = defaultsSetBy(wanted, after)
 	for _, key := range request.Unset {
@@ -159,7 +159,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request customedit.R
 		}
 	}
 	isAboutCopy := func(f finding.Finding) bool { return f.Rule == customedit.RuleCopied } // The notes name the real layers.
-	applied.Findings = after.locate(slices.DeleteFunc(applied.Findings, isAboutCopy))
+	applied.Findings = after.Locate(slices.DeleteFunc(applied.Findings, isAboutCopy))
 	return placedEdit{after: after, applied: applied, files: files, notes: edited.Notes}, nil
 }
 

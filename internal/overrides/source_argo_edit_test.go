@@ -38,7 +38,7 @@ import (
 
 const (
 	ownFile    = "values/shop.yaml"
-	sharedFile = "values/all.yaml"
+	sharedFile = previewtest.SharedFile
 	appsFile   = "apps.yaml"
 )
 
@@ -63,26 +63,6 @@ func openArgoFolder(t fixture.T, dir, file string, files previewtest.Files) Repo
 func allValuesChart(dir, defaults string) previewtest.Files {
 	const template = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: {{ .Release.Name }} }\ndata: {all: {{ toJson .Values | quote }} }\n"
 	return previewtest.Chart(dir, defaults, template)
-}
-
-// shopAndBlog returns a file with two Applications. The first, blog, has the chart web and reads the shared file. The second,
-// shop, has the given chart, and the given lines below helm:.
-func shopAndBlog(chart, helm string) string {
-	const shop = `---
-# The shop.
-apiVersion: argoproj.io/v1alpha1
-kind: Application
-metadata: {name: shop}
-spec:
-  project: default
-  destination: {name: in-cluster, namespace: shop}
-  source:
-    repoURL: ` + previewtest.URL + "\n    path: %s\n"
-	text := previewtest.App("blog", "path: web, helm: {valueFiles: [/"+sharedFile+"]}") + fmt.Sprintf(shop, chart)
-	if helm == "" {
-		return text
-	}
-	return text + "    helm:\n      " + strings.ReplaceAll(strings.TrimSuffix(helm, "\n"), "\n", "\n      ") + "\n"
 }
 
 // diffOf returns the lines that an edit removes and adds, each after its file.
@@ -203,7 +183,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: own, files: files{"root.yaml": previewtest.App("root", "path: values")}, want: []string{ownFile + " +size: new"},
 		},
 		"a file without a final newline": {
-			files: files{appsFile: strings.TrimSuffix(shopAndBlog("web", "valuesObject:\n  size: a\n"), "\n")},
+			files: files{appsFile: strings.TrimSuffix(previewtest.ShopAndBlog("web", "valuesObject:\n  size: a\n"), "\n")},
 			want:  []string{appsFile + " -size: a", appsFile + " +size: new"},
 		},
 		"an Application that Kustomize labels": {
@@ -262,7 +242,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			t.Parallel()
 			repo := openArgoFolder(t, t.TempDir(), tc.file, previewtest.Join(
 				allValuesChart("web", "size: small\n"), allValuesChart("own", "size: small\n"),
-				files{appsFile: shopAndBlog(cmp.Or(tc.chart, "web"), tc.helm), sharedFile: "", ownFile: "", "values/last.yaml": ""}, tc.files))
+				files{appsFile: previewtest.ShopAndBlog(cmp.Or(tc.chart, "web"), tc.helm), sharedFile: "", ownFile: "", "values/last.yaml": ""}, tc.files))
 			defer repo.Close()
 			edits, err := EditApps(t.Context(), repo, []string{"shop"}, EditRequest{Request: *cmp.Or(tc.request, new(setting("size=new")))})
 			if fixture.FailsAs(t, err, tc.wantError) {
@@ -309,7 +289,7 @@ func TestEditOfAFileThatSeveralChartsRead(t *testing.T) {
 
 func TestInlineValuesKeepTheirOtherBytes(t *testing.T) {
 	t.Parallel()
-	apps := shopAndBlog("web", "values: |\n  # Saved on Windows.\r\n  \n  size: a\n  other: 1\n")
+	apps := previewtest.ShopAndBlog("web", "values: |\n  # Saved on Windows.\r\n  \n  size: a\n  other: 1\n")
 	repo := openArgoFolder(t, t.TempDir(), "", previewtest.Join(allValuesChart("web", ""), previewtest.Files{appsFile: apps, sharedFile: ""}))
 	defer repo.Close()
 	edits, err := EditApps(t.Context(), repo, []string{"shop"}, EditRequest{Request: setting("size=new")})
@@ -353,7 +333,7 @@ func drawStack(t *rapid.T) previewtest.Files {
 	if key := rapid.SampledFrom([]string{"", "size", "limits.memory"}).Draw(t, "parameter"); key != "" {
 		helm += "parameters:\n- name: " + key + "\n  value: parameter\n"
 	}
-	files[appsFile] = shopAndBlog(rapid.SampledFrom([]string{"web", "own"}).Draw(t, "chart"), helm)
+	files[appsFile] = previewtest.ShopAndBlog(rapid.SampledFrom([]string{"web", "own"}).Draw(t, "chart"), helm)
 	save := rapid.SampledFrom([]func(string) string{
 		strings.Clone,
 		func(text string) string { return strings.ReplaceAll(text, "\n", "\r\n") },

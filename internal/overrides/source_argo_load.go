@@ -25,15 +25,15 @@ func (r Repo) loadArgoApp(source *argoapps.App) (App, error) {
 	settings.Helm = r.Helm
 	// The preview of an edit finds the CRDs and projects of such a repository.
 	rules := NewRules(settings, r.Schemas, &blame.Repo{Cluster: r.Cluster})
-	a, err := App{Cluster: r.Cluster, Rules: rules}.loadedFrom(source)
+	a, err := App{Cluster: r.Cluster, Rules: rules}.LoadedFrom(source)
 	if err != nil {
 		return App{Name: source.Name, Argo: source}, fmt.Errorf("%s: %w", source.Name, err)
 	}
 	return a, nil
 }
 
-// loadedFrom returns the app of a source, with the rules and the cluster of this one.
-func (a App) loadedFrom(source *argoapps.App) (App, error) {
+// LoadedFrom returns the app of a source, with the rules and the cluster of this one.
+func (a App) LoadedFrom(source *argoapps.App) (App, error) {
 	a = App{Name: source.Name, Cluster: a.Cluster, Rules: a.Rules, Argo: source}
 	if err := source.Err(); err != nil || !source.IsChart() {
 		return a, err
@@ -47,21 +47,21 @@ func (a App) loadedFrom(source *argoapps.App) (App, error) {
 		return a, err
 	}
 	a.Source, err = a.Application.ChartSource()
-	return a.withStack(stack), err
+	return a.WithStack(stack), err
 }
 
 // KustomizedCharts returns the entries of helmCharts that load, for an app without a chart of its own.
 func (a App) KustomizedCharts() (charts []App) {
 	for _, entry := range a.Argo.Kustomized {
-		if loaded, err := a.loadedFrom(entry); err == nil {
+		if loaded, err := a.LoadedFrom(entry); err == nil {
 			charts = append(charts, loaded)
 		}
 	}
 	return charts
 }
 
-// withStack returns the app with the chart and the layers of a stack.
-func (a App) withStack(stack *argoapps.Stack) App {
+// WithStack returns the app with the chart and the layers of a stack.
+func (a App) WithStack(stack *argoapps.Stack) App {
 	a.stack = stack
 	a.ID = stack.App.ID()
 	if stack.Release != nil {
@@ -83,9 +83,9 @@ func (a App) withStack(stack *argoapps.Stack) App {
 	return a
 }
 
-// withAllDefaultsAsLayer is withDefaultsAsLayer for all Defaults. It loads the chart again, and Helm treats a null or an import
+// WithAllDefaultsAsLayer is withDefaultsAsLayer for all Defaults. It loads the chart again, and Helm treats a null or an import
 // otherwise then. So it only serves to find the key behind a known problem.
-func (a App) withAllDefaultsAsLayer(ctx context.Context) App {
+func (a App) WithAllDefaultsAsLayer(ctx context.Context) App {
 	if a.Defaults.Document == nil || len(a.Defaults.Values) == 0 {
 		return a
 	}

@@ -14,7 +14,7 @@ import (
 // withSecretTrace gives the loaded app a Trace function, which tells which values end up in a Secret.
 // Without that function, messages quote no value that looks generated.
 func withSecretTrace(ctx context.Context, loaded state.App, a App) state.App {
-	if a.hasWholeChart() { // A missing subchart could have a Secret.
+	if a.HasWholeChart() { // A missing subchart could have a Secret.
 		loaded.Trace = secretvalues.NewTracer(ctx, a.Release().Input)
 	}
 	return loaded
@@ -24,12 +24,12 @@ func withSecretTrace(ctx context.Context, loaded state.App, a App) state.App {
 // for idle overrides skips the keys in unread, which the chart does not read. If the chart is incomplete, loaded is returned
 // unchanged.
 func withRenderedStates(ctx context.Context, loaded state.App, a App, unread []origin.Key) state.App {
-	if !a.hasWholeChart() {
+	if !a.HasWholeChart() {
 		return loaded
 	}
 	loaded.FindInvalid = func() []state.InvalidKey { return invalidKeys(ctx, a) }
 	loaded.FindIdle = func(keys []values.Path) []state.IdleKey {
-		read := slices.DeleteFunc(keys, func(key values.Path) bool { return isBelowAny(key, unread) })
+		read := slices.DeleteFunc(keys, func(key values.Path) bool { return IsBelowAny(key, unread) })
 		return a.Release().Idle(ctx, read)
 	}
 	return loaded

@@ -18,14 +18,14 @@ const maxTraced = 128 << 10
 // Origins reports all values of an app with their files and lines, and returns the hider that has masked them.
 func (a App) Origins(ctx context.Context) (*origin.Report, Hider, error) {
 	hidden := hiderForAll(ctx, a)
-	report, err := trace(a, hidden, unreadKeys(ctx, a, undefinedKeys(a)))
+	report, err := trace(a, hidden, UnreadKeys(ctx, a, UndefinedKeys(a)))
 	return report, hidden, err
 }
 
 // trace returns a report of an app's values, each with its file and line. unknown holds the findings about keys that the
 // chart does not know, which the report lists too.
 func trace(a App, hidden Hider, unknown []finding.Finding) (*origin.Report, error) {
-	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: keysOf(a.locate(unknown)), Stack: a.originLayers()}
+	in := origin.Input{App: a.split(), Chart: a.Chart, Detector: a.Detector, Hidden: hidden.texts, Unknown: KeysOf(a.Locate(unknown)), Stack: a.originLayers()}
 	if a.Chart != nil {
 		in.Folder = cmp.Or(a.Source.Path, a.Chart.Name())
 	}
@@ -84,11 +84,11 @@ func traceAt(a App, hidden Hider, keys []values.Path, unknown []finding.Finding)
 func traceLarge(a App, hidden Hider, keys []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	prunedApp := prunedTo(a, withSubchartSwitches(a, keys))
 	// The report keeps the pruned document alive. Emptying the document frees its large table of line numbers.
-	defer func() { *prunedApp.custom() = values.Document{} }()
+	defer func() { *prunedApp.Custom() = values.Document{} }()
 
 	// Look for secrets in the whole app, because a dropped key can mark its sibling as secret.
 	secrets := mask.Find(a.Detector, a.Supplied())
-	secretTexts := a.Detector.Texts(a.custom().Values)
+	secretTexts := a.Detector.Texts(a.Custom().Values)
 
 	report, err := trace(prunedApp, hidden.with(secretTexts), unknown)
 	if err != nil {
@@ -120,7 +120,7 @@ func maskSecretValues(report *origin.Report, secrets mask.Secrets) {
 
 // prunedTo returns the app with a copy of the user's values that has only those at or below some keys.
 func prunedTo(a App, keys []values.Path) App {
-	part := *a.custom()
+	part := *a.Custom()
 	part.Values = pruned(part.Values, keys)
 	return a.withValues(&part)
 }

@@ -19,7 +19,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const ruleRender = "values-render"
+// RuleRender is the rule for values with which a chart does not render.
+const RuleRender = "values-render"
 
 // judge refuses the edit if it is certain to fail a sync. Otherwise it warns of edited keys that affect no object.
 func (e *Edits) judge(ctx context.Context, hasEarlierCommits, allowImmutable bool) {
@@ -83,7 +84,7 @@ func (e *Edits) judgeObjects(ctx context.Context, edited *EditResult, allowImmut
 func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	var keys []values.Path
 	after := e.After.forTrials()
-	knownKeys := slices.DeleteFunc(slices.Clone(e.writtenKeys), func(key values.Path) bool { return isBelowAny(key, e.Unknown) })
+	knownKeys := slices.DeleteFunc(slices.Clone(e.writtenKeys), func(key values.Path) bool { return IsBelowAny(key, e.Unknown) })
 	for _, leaf := range leavesAt(after, knownKeys) {
 		keys = append(keys, leaf.Path)
 	}
@@ -93,7 +94,7 @@ func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	}
 	for _, idle := range after.Release().Idle(ctx, keys) {
 		why, next := idle.Explain(e.After.Detector)
-		e.add([]finding.Finding{findingAt(e.After, idle.Key, state.RuleIdle, finding.Warning, why, next)})
+		e.add([]finding.Finding{FindingAt(e.After, idle.Key, state.RuleIdle, finding.Warning, why, next)})
 	}
 }
 
@@ -130,10 +131,10 @@ func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmut
 	if after.hasOnlyFiles() {
 		found, objects = problemsInFiles(ctx, checker, after, e.texts)
 	} else {
-		found, objects = after.Checks.Edit(ctx, gate.Gate(checker), after.Chart, after.split(), edited.before.custom())
+		found, objects = after.Checks.Edit(ctx, gate.Gate(checker), after.Chart, after.split(), edited.before.Custom())
 	}
 	edited.Change.Objects = objects.Report()
-	edited.add(after.locate(withoutNotes(found)))
+	edited.add(after.Locate(withoutNotes(found)))
 }
 
 // add records findings about the app's objects. An error among them refuses the edit.
@@ -180,12 +181,12 @@ func failedRender(a App, entry result.App) (found []finding.Finding) {
 	// If the cluster's APIs are unknown, the render may fail for lack of an API that the cluster does have.
 	mayLackAPI := len(a.Cluster.APIVersions) == 0 && a.Chart != nil && len(a.Chart.APIVersions()) > 0
 	isNew := entry.Result == result.Failed && !entry.FailsInBase
-	if !isNew || mayLackAPI || isLowered(a.Config, ruleRender) {
+	if !isNew || mayLackAPI || isLowered(a.Config, RuleRender) {
 		return nil
 	}
 	for _, f := range entry.Findings {
 		if f.Severity == finding.Error {
-			f.Rule = ruleRender
+			f.Rule = RuleRender
 			f.Next = cmp.Or(f.Next, "correct the edit: Argo CD cannot sync the app")
 			found = append(found, f)
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -112,4 +113,27 @@ func Pair(t *testing.T, pairs []*graph.Pair, name string) *graph.Pair {
 	}
 	t.Fatalf("none of the %d pairs is named %s", len(pairs), name)
 	return nil
+}
+
+// SharedFile is a value file of ShopAndBlog.
+const SharedFile = "values/all.yaml"
+
+// ShopAndBlog returns a file with two Applications. The first, blog, has the chart web and reads SharedFile. The second,
+// shop, has the given chart, and the given lines below helm:.
+func ShopAndBlog(chart, helm string) string {
+	const shop = `---
+# The shop.
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop}
+spec:
+  project: default
+  destination: {name: in-cluster, namespace: shop}
+  source:
+    repoURL: ` + URL + "\n    path: %s\n"
+	text := App("blog", "path: web, helm: {valueFiles: [/"+SharedFile+"]}") + fmt.Sprintf(shop, chart)
+	if helm == "" {
+		return text
+	}
+	return text + "    helm:\n      " + strings.ReplaceAll(strings.TrimSuffix(helm, "\n"), "\n", "\n      ") + "\n"
 }

@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"fmt"
@@ -15,6 +15,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+const (
+	ownFile    = "values/shop.yaml"
+	sharedFile = previewtest.SharedFile
+	appsFile   = "apps.yaml"
 )
 
 // validateChange commits some files, writes others over them, and returns "SEVERITY RULE FILE:LINE" for each finding. A file
@@ -35,7 +41,7 @@ func validateChange(t *testing.T, committed, changed previewtest.Files, isHook b
 	defer files.Close()
 	sides := fixture.Must(source.OpenWorkTree(t.Context(), source.Options{Dir: repo.Dir, Cache: t.TempDir()}))
 	defer sides.Close()
-	validated, err := Validate(t.Context(), sides, ValidateRequest{
+	validated, err := Run(t.Context(), sides, Input{
 		Request:   preview.Request{Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}},
 		Selection: preview.Selection{OnlyChanged: isHook, MayLackCharts: true}, Config: fixture.Must(files.Config()), OnlyNew: isHook,
 	})
@@ -112,7 +118,7 @@ data:
 			want: []string{"warning values-secret values/shop.yaml:1"},
 		},
 		"nor one in a renamed file": {
-			committed: files{ownFile: password}, changed: files{ownFile: "", "new.yaml": password, appsFile: shopAndBlog("own", "valueFiles: [/new.yaml]\n")}, isHook: true,
+			committed: files{ownFile: password}, changed: files{ownFile: "", "new.yaml": password, appsFile: previewtest.ShopAndBlog("own", "valueFiles: [/new.yaml]\n")}, isHook: true,
 			want: []string{"warning values-secret new.yaml:2"},
 		},
 		"nor one that .apl.yaml accepts for one of its apps": {
@@ -128,13 +134,13 @@ data:
 			want: []string{"error values-secret values/edge.yaml:2", "warning app-unchecked values/edge.yaml:0"},
 		},
 		"it reads a parameter": {
-			changed: files{appsFile: shopAndBlog("own", "parameters:\n- name: db.password\n  value: warm-kettle-19\n")}, isHook: true, want: []string{"error values-secret apps.yaml:22"},
+			changed: files{appsFile: previewtest.ShopAndBlog("own", "parameters:\n- name: db.password\n  value: warm-kettle-19\n")}, isHook: true, want: []string{"error values-secret apps.yaml:22"},
 		},
 		"and a manifest": {
 			committed: plain, changed: files{"plain/a.yaml": service + "---\napiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {login: warm-kettle-19}\n"},
 			isHook: true, want: []string{"error values-secret plain/a.yaml:12"},
 		},
-		"a syntax error in inline values":          {committed: files{appsFile: shopAndBlog("own", "values: |\n  frozen: true\n  db: a: b\n")}, want: []string{"error preview-failed apps.yaml:22"}},
+		"a syntax error in inline values":          {committed: files{appsFile: previewtest.ShopAndBlog("own", "values: |\n  frozen: true\n  db: a: b\n")}, want: []string{"error preview-failed apps.yaml:22"}},
 		"an entry for its cause covers a failure":  {committed: files{ownFile: "db: a: b\n", ".apl.yaml": rule("values-parse", "warning")}, want: []string{"warning preview-failed values/shop.yaml:1"}},
 		"and one for the values covers the object": {committed: files{ownFile: "frozen: 1\n", ".apl.yaml": rule("values-refused", "off")}, want: []string{"info values-type values/shop.yaml:1"}},
 		"a wrong default of a chart in git":        {committed: files{"own/values.yaml": "db: {}\ncache: {}\nfrozen: never\n"}, want: []string{"error object-refused own/values.yaml:3"}},
@@ -176,7 +182,7 @@ data:
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			start := previewtest.Join(previewtest.Chart("own", defaults, template), previewtest.Chart("web", defaults, template+"  extra: x{{ .Values.extra }}\n"),
-				files{appsFile: shopAndBlog("own", both), sharedFile: "{}\n", ownFile: "{}\n"}, tc.committed)
+				files{appsFile: previewtest.ShopAndBlog("own", both), sharedFile: "{}\n", ownFile: "{}\n"}, tc.committed)
 			fixture.Same(t, "the findings", validateChange(t, start, tc.changed, tc.isHook), tc.want)
 		})
 	}

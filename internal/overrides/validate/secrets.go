@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -144,17 +145,17 @@ func (c *secretChange) scan(side *source.Side, name string) (text string, secret
 }
 
 // isAcceptedForReader reports whether .apl.yaml accepts a secret of a shared file for one of the file's apps.
-func (v *validator) isAcceptedForReader(a App, f finding.Finding) bool {
+func (v *validator) isAcceptedForReader(a overrides.App, f finding.Finding) bool {
 	if f.Rule != check.RuleSecret {
 		return false
 	}
 	for _, e := range v.Config.Secrets {
 		isSameSecret := e.Path == cmp.Or(f.Path, ".") && strings.HasPrefix(f.Message, e.Rule+":")
-		for _, layer := range a.stack.Layers {
+		for _, layer := range a.Stack().Layers {
 			if !isSameSecret || layer.File != f.File {
 				continue
 			}
-			readers, _ := a.stack.Readers(layer)
+			readers, _ := a.Stack().Readers(layer)
 			if slices.ContainsFunc(readers, func(reader *argoapps.App) bool { return reader.ID() == e.App }) {
 				return true
 			}

@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -24,15 +25,17 @@ import (
 // This file finds the keys of an app's layers that no chart reads.
 
 // suspectKeys returns a finding for each key that the chart neither defines nor names in a template. It renders nothing.
-func suspectKeys(a App) []finding.Finding {
-	if !a.hasWholeChart() || !a.Chart.HasTemplates() {
+func suspectKeys(a overrides.App) []finding.Finding {
+	if !a.HasWholeChart() || !a.Chart.HasTemplates() {
 		return nil
 	}
-	found := undefinedKeys(a)
+	found := overrides.UndefinedKeys(a)
 	if a.Defaults.Document != nil {
-		found = append(found, upgrade.UndefinedInWrapper(a.Chart, a.Defaults.Values, a.stack.HasOwnTemplates())...)
+		found = append(found, upgrade.UndefinedInWrapper(a.Chart, a.Defaults.Values, a.Stack().HasOwnTemplates())...)
 	}
-	return group.Where(found, func(f finding.Finding) bool { return len(keyIn(f)) > 0 && !isNamedInTemplates(a.Chart, keyIn(f)) })
+	return group.Where(found, func(f finding.Finding) bool {
+		return len(overrides.KeyIn(f)) > 0 && !isNamedInTemplates(a.Chart, overrides.KeyIn(f))
+	})
 }
 
 // isNamedInTemplates reports whether a template spells out a key, or passes on a map around it. It then reads the key, if only
@@ -80,13 +83,13 @@ func usesOf(c *chart.Chart, word, after string) (uses []string) {
 }
 
 // deadKeys returns the suspect keys without which the app renders the same.
-func deadKeys(ctx context.Context, a App, suspect []finding.Finding) []finding.Finding {
+func deadKeys(ctx context.Context, a overrides.App, suspect []finding.Finding) []finding.Finding {
 	suspect = withoutPassedOn(ctx, a, suspect)
-	isInDefaults := func(f finding.Finding) bool { return !merge.IsAbsent(tree.At(a.Defaults.Values, keyIn(f))) }
+	isInDefaults := func(f finding.Finding) bool { return !merge.IsAbsent(tree.At(a.Defaults.Values, overrides.KeyIn(f))) }
 	if a.Defaults.Document != nil && slices.ContainsFunc(suspect, isInDefaults) {
-		a = a.withAllDefaultsAsLayer(ctx)
+		a = a.WithAllDefaultsAsLayer(ctx)
 	}
-	return unreadKeys(ctx, a, suspect)
+	return overrides.UnreadKeys(ctx, a, suspect)
 }
 
 // printsAllValues matches a line that turns all values into text, as a parent does for the Applications that it renders.
@@ -94,13 +97,13 @@ var printsAllValues = regexp.MustCompile(`\bto(Yaml|Json) +(\(omit +)?\$?\.Value
 
 // withoutPassedOn drops the suspect keys that the app's objects spell out, if its chart prints all values. Trying those keys
 // would take two renders for each.
-func withoutPassedOn(ctx context.Context, a App, suspect []finding.Finding) []finding.Finding {
+func withoutPassedOn(ctx context.Context, a overrides.App, suspect []finding.Finding) []finding.Finding {
 	if len(suspect) == 0 || !slices.ContainsFunc(usesOf(a.Chart, ".Values", `[^.\w].*`), printsAllValues.MatchString) {
 		return suspect
 	}
 	objects, _ := a.Argo.Objects(ctx) // An app that does not render spells out no key.
 	return group.Where(suspect, func(f finding.Finding) bool {
-		key := keyIn(f)
+		key := overrides.KeyIn(f)
 		spellsKey := func(text manifest.Text) bool { return strings.Contains(text.Content, " "+key[len(key)-1].Key+":") }
 		return !slices.ContainsFunc(objects, spellsKey)
 	})
@@ -112,8 +115,8 @@ var anchor = regexp.MustCompile(`[-:] +&\S`)
 // keysWithoutEffect returns a warning for each key of an app's layers that none of the layer's apps reads.
 func (v *validator) keysWithoutEffect(ctx context.Context, a *checkedApp) (found []finding.Finding) {
 	for _, suspect := range a.undefined() {
-		key := keyIn(suspect)
-		for _, layer := range a.stack.Layers {
+		key := overrides.KeyIn(suspect)
+		for _, layer := range a.Stack().Layers {
 			value, isSet := values.Lookup(layer.Values, key)
 			if !isSet || !layer.Place.IsPlainText() || upgrade.MayGoUnread(key, value) {
 				continue
@@ -136,17 +139,17 @@ func (v *validator) keysWithoutEffect(ctx context.Context, a *checkedApp) (found
 
 // isDeadInAll reports whether each app that gets a key from a layer is known not to read it.
 func (v *validator) isDeadInAll(ctx context.Context, a *checkedApp, layer argoapps.Layer, key values.Path) bool {
-	charts, areAll := a.stack.Readers(layer)
+	charts, areAll := a.Stack().Readers(layer)
 	if !areAll {
 		return false
 	}
-	covers := func(f finding.Finding) bool { return key.HasPrefix(keyIn(f)) }
-	hasKey := func(l Layer) bool { return l.File == layer.File && !merge.IsAbsent(tree.At(l.Values, key)) }
+	covers := func(f finding.Finding) bool { return key.HasPrefix(overrides.KeyIn(f)) }
+	hasKey := func(l overrides.Layer) bool { return l.File == layer.File && !merge.IsAbsent(tree.At(l.Values, key)) }
 	var readers []*checkedApp
 	for _, from := range charts {
 		other := v.load(ctx, from)
 		switch {
-		case other.Layers != nil && !slices.ContainsFunc(other.withDefaults(), hasKey):
+		case other.Layers != nil && !slices.ContainsFunc(other.LayersWithDefaults(), hasKey):
 		case slices.ContainsFunc(other.undefined(), covers):
 			readers = append(readers, other)
 		default:
@@ -163,15 +166,15 @@ func (v *validator) idleKeys(ctx context.Context, a *checkedApp) (found []findin
 	if cmp.Or(v.severities[state.RuleIdle], config.Off) == config.Off {
 		return nil
 	}
-	dead := keysOf(a.dead())
+	dead := overrides.KeysOf(a.dead())
 	isOwn := func(key values.Path) bool {
-		decides, _ := a.layerOf(key)
+		decides, _ := a.LayerOf(key)
 		isShared := func(l argoapps.Layer) bool { return l.File == decides.File && len(l.Place.Apps) > 1 }
-		return !isBelowAny(key, dead) && !slices.ContainsFunc(a.stack.Layers, isShared)
+		return !overrides.IsBelowAny(key, dead) && !slices.ContainsFunc(a.Stack().Layers, isShared)
 	}
 	for _, idle := range a.Release().Idle(ctx, group.Where(leafKeys(a.App), isOwn)) {
 		why, next := idle.Explain(a.Detector)
-		found = append(found, findingAt(a.App, idle.Key, state.RuleIdle, finding.Info, why, next))
+		found = append(found, overrides.FindingAt(a.App, idle.Key, state.RuleIdle, finding.Info, why, next))
 	}
 	return found
 }

@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"bytes"

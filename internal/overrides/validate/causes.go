@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
@@ -29,7 +30,7 @@ import (
 
 // causesOfFailure returns why the values of a chart keep its Application from rendering, under the rule ids of a values repo.
 // It returns nil if this chart is not the cause.
-func causesOfFailure(ctx context.Context, a App, failure finding.Finding, violations []finding.Finding) []finding.Finding {
+func causesOfFailure(ctx context.Context, a overrides.App, failure finding.Finding, violations []finding.Finding) []finding.Finding {
 	switch {
 	case a.Layers == nil, a.Chart == nil && failure.File == a.Defaults.File:
 		failure.Rule = check.RuleParse
@@ -48,15 +49,15 @@ func causesOfFailure(ctx context.Context, a App, failure finding.Finding, violat
 	if !errors.Is(err, chart.ErrRender) {
 		return nil
 	}
-	failure.Rule = ruleRender
-	if place := templatePlace.FindStringSubmatch(err.Error()); place != nil && a.templateFile(place[1]) != "" {
-		failure.File = a.templateFile(place[1])
+	failure.Rule = overrides.RuleRender
+	if place := templatePlace.FindStringSubmatch(err.Error()); place != nil && templateFile(a, place[1]) != "" {
+		failure.File = templateFile(a, place[1])
 		failure.Line, _ = strconv.Atoi(place[2]) // The pattern has matched digits.
 	}
-	for tried := range a.withEachLayering(ctx) {
+	for tried := range withEachLayering(ctx, a) {
 		if cause, key := tried.Release().Failure(ctx, err, values.Path.String); key != nil {
 			failure.Next = cause.Next
-			return []finding.Finding{a.atKey(failure, key)}
+			return []finding.Finding{atKey(a, failure, key)}
 		}
 	}
 	return []finding.Finding{failure}
@@ -66,7 +67,7 @@ func causesOfFailure(ctx context.Context, a App, failure finding.Finding, violat
 var templatePlace = regexp.MustCompile(`([^\s(]+/templates/[^\s:]+):(\d+)`)
 
 // templateFile returns the file of a template such as web/templates/service.yaml, or "" if this repo lacks it.
-func (a App) templateFile(template string) string {
+func templateFile(a overrides.App, template string) string {
 	_, inChart, _ := strings.Cut(template, "/")
 	file := path.Join(a.Source.Path, inChart)
 	if a.Defaults.File == "" || !changeset.Has(a.Argo.Pair.After.Side.Tree, file) {
@@ -76,20 +77,20 @@ func (a App) templateFile(template string) string {
 }
 
 // withEachLayering yields the app, and then the same with its Defaults as a layer if it has any.
-func (a App) withEachLayering(ctx context.Context) iter.Seq[App] {
-	return func(yield func(App) bool) {
+func withEachLayering(ctx context.Context, a overrides.App) iter.Seq[overrides.App] {
+	return func(yield func(overrides.App) bool) {
 		if !yield(a) {
 			return
 		}
-		if lifted := a.withAllDefaultsAsLayer(ctx); lifted.Chart != a.Chart {
+		if lifted := a.WithAllDefaultsAsLayer(ctx); lifted.Chart != a.Chart {
 			yield(lifted)
 		}
 	}
 }
 
 // atKey returns a finding at the line of a key. If the finding's path was the field of an object, its message keeps that.
-func (a App) atKey(f finding.Finding, key values.Path) finding.Finding {
-	layer, at := a.layerOf(key)
+func atKey(a overrides.App, f finding.Finding, key values.Path) finding.Finding {
+	layer, at := a.LayerOf(key)
 	if at == nil || layer.IsOpaque {
 		return f
 	}
@@ -103,7 +104,7 @@ func (a App) atKey(f finding.Finding, key values.Path) finding.Finding {
 }
 
 // placeAtKeys moves the findings about a chart's objects to the keys that cause them, or else to their templates.
-func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry) {
+func (v *validator) placeAtKeys(ctx context.Context, a overrides.App, entry preview.Entry) {
 	isOwn := v.ownerTest(ctx, a, entry)
 	var open []*preview.Finding
 	for i, f := range entry.Findings {
@@ -116,11 +117,11 @@ func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry)
 		return
 	}
 	moveTo := func(f *preview.Finding, key values.Path) {
-		f.Finding = v.inParent(ctx, a, a.atKey(f.Finding, key))
+		f.Finding = v.inParent(ctx, a, atKey(a, f.Finding, key))
 		f.Path = entry.Hide(f.Path)
 		f.IsWritten = true
 	}
-	for tried := range a.withEachLayering(ctx) {
+	for tried := range withEachLayering(ctx, a) {
 		checked, _ := v.checker.Check(ctx, tried.Release()) // After an error, it has no problems.
 		var left []*preview.Finding
 		for _, f := range open {
@@ -135,7 +136,7 @@ func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry)
 			case problem.Custom: // No single key is at fault.
 				f.File, f.Line, f.Column = a.EditFile, 0, 0
 			default:
-				if file := a.templateFile(problem.Source); file != "" {
+				if file := templateFile(a, problem.Source); file != "" {
 					f.File, f.Line, f.Column = file, 0, 0
 				}
 				left = append(left, f)
@@ -150,7 +151,7 @@ func (v *validator) placeAtKeys(ctx context.Context, a App, entry preview.Entry)
 
 // ownerTest returns a function that reports whether an object comes from the given one of an Application's charts: no other has
 // an object whose name fits better.
-func (v *validator) ownerTest(ctx context.Context, a App, entry preview.Entry) func(preview.Subject) bool {
+func (v *validator) ownerTest(ctx context.Context, a overrides.App, entry preview.Entry) func(preview.Subject) bool {
 	charts := v.index.ChartsOf(entry.Pair)
 	return func(subject preview.Subject) bool {
 		fit := func(from *argoapps.App) (longest int) {
@@ -167,7 +168,7 @@ func (v *validator) ownerTest(ctx context.Context, a App, entry preview.Entry) f
 }
 
 // objectsOf returns the objects of a chart by itself, or none if it does not render.
-func objectsOf(ctx context.Context, a App) []manifest.Object {
+func objectsOf(ctx context.Context, a overrides.App) []manifest.Object {
 	if a.Chart == nil {
 		return nil
 	}
@@ -186,9 +187,9 @@ func problemOf(subject preview.Subject, problems []blame.Problem) (blame.Problem
 }
 
 // onlyKeyWith returns the key that has a string, such as the name of a Secret, or nil unless exactly one has.
-func onlyKeyWith(a App, value any) values.Path {
+func onlyKeyWith(a overrides.App, value any) values.Path {
 	text, _ := value.(string)
-	all := values.Overlay(a.Name, documentsOf(a.withDefaults())...).Values
+	all := values.Overlay(a.Name, overrides.DocumentsOf(a.LayersWithDefaults())...).Values
 	same := group.Where(itempath.Leaves(all, nil), func(leaf itempath.Leaf) bool { return leaf.Value == text })
 	if text == "" || len(same) != 1 {
 		return nil

@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
@@ -17,9 +18,9 @@ import (
 
 // inParent moves a finding about a value that a parent chart generates to the line that has the same key and value: in the
 // parent's values, or else in the template of the Application. It leaves the finding alone unless exactly one line fits.
-func (v *validator) inParent(ctx context.Context, a App, f finding.Finding) finding.Finding {
-	key := keyIn(f)
-	layer, at := a.layerOf(key)
+func (v *validator) inParent(ctx context.Context, a overrides.App, f finding.Finding) finding.Finding {
+	key := overrides.KeyIn(f)
+	layer, at := a.LayerOf(key)
 	isGenerated := at != nil && f.Line == 0 && layer.Field != ""
 	if !isGenerated {
 		return f
@@ -30,9 +31,9 @@ func (v *validator) inParent(ctx context.Context, a App, f finding.Finding) find
 		if err != nil {
 			continue
 		}
-		parent := App{Argo: from}.withStack(stack)
+		parent := overrides.App{Argo: from}.WithStack(stack)
 		if passed := keyThatPasses(parent, at, value, a.Argo.Pair.After.Name); passed != nil {
-			source, _ := parent.layerOf(passed)
+			source, _ := parent.LayerOf(passed)
 			f.File = source.File
 			f.Line, f.Column = source.Position(passed)
 			return f
@@ -47,8 +48,8 @@ func (v *validator) inParent(ctx context.Context, a App, f finding.Finding) find
 
 // keyThatPasses returns the one key of a parent that has a child's value and ends like the child's key, or nil. Of several, it
 // takes the one below the child's name.
-func keyThatPasses(parent App, key values.Path, value any, child string) values.Path {
-	all := values.Overlay("", documentsOf(parent.withDefaults())...).Values
+func keyThatPasses(parent overrides.App, key values.Path, value any, child string) values.Path {
+	all := values.Overlay("", overrides.DocumentsOf(parent.LayersWithDefaults())...).Values
 	var same []values.Path
 	tree.Rewrite(all, func(at values.Path, other any) (any, bool) {
 		if len(at) > 0 && at[len(at)-1] == key[len(key)-1] && values.Equal(other, value) {
@@ -74,10 +75,10 @@ func keyThatPasses(parent App, key values.Path, value any, child string) values.
 }
 
 // lineInTemplate returns the one line of the template of a child's Application that spells out a key with its value, or 0.
-func lineInTemplate(ctx context.Context, parent App, child string, key values.Path, value any) (file string, line int) {
+func lineInTemplate(ctx context.Context, parent overrides.App, child string, key values.Path, value any) (file string, line int) {
 	texts, _ := parent.Argo.Objects(ctx) // The preview has rendered the parent, to find the child.
 	for _, text := range texts {
-		file = parent.templateFile(text.Source)
+		file = templateFile(parent, text.Source)
 		if file == "" || !graph.Declares([]byte(text.Content)) || !mask.HasWord(text.Content, child) {
 			continue
 		}

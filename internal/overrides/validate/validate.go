@@ -1,4 +1,5 @@
-package overrides
+// Package validate checks an Argo CD repository that is no values repo: the objects of its apps, and the files that they read.
+package validate
 
 import (
 	"cmp"
@@ -11,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -23,8 +25,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// ValidateRequest is the input of Validate.
-type ValidateRequest struct {
+// Input says what Run checks, and how.
+type Input struct {
 	preview.Request
 	preview.Selection
 	// Config is .apl.yaml.
@@ -35,8 +37,8 @@ type ValidateRequest struct {
 	FailOn finding.FailOn
 }
 
-// Validation is the result of Validate.
-type Validation struct {
+// Result holds the findings of Run, and what it has checked.
+type Result struct {
 	check.Result
 	// Unchecked counts the apps that could not be rendered here, and Others those that a check of the whole repo has not looked at.
 	Unchecked, Others int
@@ -44,10 +46,10 @@ type Validation struct {
 
 // validator checks the layers of the apps whose objects the preview has checked. It is safe for concurrent use.
 type validator struct {
-	ValidateRequest
+	Input
 	index *argoapps.Index
 	// rules has no severities of .apl.yaml, because a finding can still get another rule id.
-	rules Rules
+	rules overrides.Rules
 	// unexcepted finds the secrets that .apl.yaml accepts too.
 	unexcepted *check.Custom
 	severities severity.ByRule
@@ -59,15 +61,15 @@ type validator struct {
 // checkedApp is an app with what the check of another app can ask about it. It has no chart if that does not load, and no
 // layers if its values do not parse.
 type checkedApp struct {
-	App
+	overrides.App
 	// undefined returns the keys that the chart does not define, and dead those of them that no render needs.
 	undefined, dead func() []finding.Finding
 	objects         func() []manifest.Object
 }
 
-// Validate checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
+// Run checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
 // their layers as an edit does. The findings have the severities of .apl.yaml.
-func Validate(ctx context.Context, sides *source.Repo, request ValidateRequest) (*Validation, error) {
+func Run(ctx context.Context, sides *source.Repo, request Input) (*Result, error) {
 	validation, err := validateWorkTree(ctx, sides, request)
 	if err != nil || !request.OnlyNew || sides.Commit == "" {
 		return validation, err
@@ -88,7 +90,7 @@ func Validate(ctx context.Context, sides *source.Repo, request ValidateRequest) 
 }
 
 // findingsOfBase checks some apps in the base. If that fails, as in a base without apps, no finding is known to be old.
-func findingsOfBase(ctx context.Context, sides *source.Repo, request ValidateRequest, apps []string) []finding.Finding {
+func findingsOfBase(ctx context.Context, sides *source.Repo, request Input, apps []string) []finding.Finding {
 	base, err := sides.OpenBase(ctx)
 	if err != nil {
 		return nil
@@ -103,7 +105,7 @@ func findingsOfBase(ctx context.Context, sides *source.Repo, request ValidateReq
 	return validation.Findings
 }
 
-func validateWorkTree(ctx context.Context, sides *source.Repo, request ValidateRequest) (*Validation, error) {
+func validateWorkTree(ctx context.Context, sides *source.Repo, request Input) (*Result, error) {
 	previewed, err := preview.Validate(ctx, sides, request.Request, request.Selection)
 	if err != nil {
 		return nil, err
@@ -126,18 +128,18 @@ func validateWorkTree(ctx context.Context, sides *source.Repo, request ValidateR
 	isOn := func(f finding.Finding) bool { return f.Severity != config.Off }
 	findings := group.Where(slices.Concat(slices.Concat(found...), added), isOn)
 	checked := check.Result{Findings: findings, Checked: previewed.Checked, Rendered: len(previewed.Checked), Objects: previewed.Objects}
-	return &Validation{Result: checked, Unchecked: previewed.Unchecked, Others: previewed.Others}, ctx.Err()
+	return &Result{Result: checked, Unchecked: previewed.Unchecked, Others: previewed.Others}, ctx.Err()
 }
 
-func newValidator(sides *source.Repo, previewed *preview.Validation, request ValidateRequest) *validator {
+func newValidator(sides *source.Repo, previewed *preview.Validation, request Input) *validator {
 	settings := *request.Config
 	settings.Helm = request.Helm
 	settings.Rules = nil
 	known := request.Cluster
 	return &validator{
-		ValidateRequest: request, index: argoapps.Of(previewed.Apps, request.Request),
-		rules: NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
-		unexcepted: NewRules(&config.Config{Helm: request.Helm}, request.Schemas, nil).Checks,
+		Input: request, index: argoapps.Of(previewed.Apps, request.Request),
+		rules: overrides.NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
+		unexcepted: overrides.NewRules(&config.Config{Helm: request.Helm}, request.Schemas, nil).Checks,
 		checker:    blame.Checker{Server: known.Server(request.Server, true), Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
 		change:     &secretChange{sides: sides, paths: sides.Changed(), detector: request.Detector},
 	}
@@ -146,10 +148,10 @@ func newValidator(sides *source.Repo, previewed *preview.Validation, request Val
 // load returns as much of an app as loads. The preview has reported why the rest does not.
 func (v *validator) load(ctx context.Context, from *argoapps.App) *checkedApp {
 	return v.apps.Get(from, func() *checkedApp {
-		a, err := App{Cluster: v.Cluster, Rules: v.rules}.loadedFrom(from)
+		a, err := overrides.App{Cluster: v.Cluster, Rules: v.rules}.LoadedFrom(from)
 		if err != nil {
 			if stack, err := from.LoadValues(); err == nil {
-				a = a.withStack(stack)
+				a = a.WithStack(stack)
 			}
 		}
 		checked := &checkedApp{App: a}
@@ -200,21 +202,21 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 }
 
 // checkLayers returns the findings of Check that are about the user's values, and the notes about their types.
-func checkLayers(ctx context.Context, a App, entry preview.Entry) []finding.Finding {
+func checkLayers(ctx context.Context, a overrides.App, entry preview.Entry) []finding.Finding {
 	if !entry.IsChecked { // The chart may load, but with other values than the real ones.
 		a.Chart = nil
 	}
-	found := Check(ctx, a)
+	found := overrides.Check(ctx, a)
 	if a.Chart != nil {
-		found = append(found, a.locate(a.Checks.Notes(a.Source, a.Chart, a.ID, a.custom(), leafKeys(a)))...)
+		found = append(found, a.Locate(a.Checks.Notes(a.Source, a.Chart, a.ID, a.Custom(), leafKeys(a)))...)
 	}
 	isAboutChart := func(f finding.Finding) bool { return strings.HasPrefix(f.Rule, "schema-") } // The preview reports an unusable schema.
 	return slices.DeleteFunc(found, isAboutChart)
 }
 
 // leafKeys returns the keys of all the user's values.
-func leafKeys(a App) (keys []values.Path) {
-	for _, leaf := range values.Leaves(a.custom().Values, nil) {
+func leafKeys(a overrides.App) (keys []values.Path) {
+	for _, leaf := range values.Leaves(a.Custom().Values, nil) {
 		if len(leaf.Path) > 0 {
 			keys = append(keys, leaf.Path)
 		}

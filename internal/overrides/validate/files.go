@@ -1,4 +1,4 @@
-package overrides
+package validate
 
 import (
 	"cmp"
@@ -169,7 +169,7 @@ func (v *validator) scannedDocuments(ctx context.Context, entries []preview.Entr
 	scanned := map[documentAtLine]bool{}
 	for _, entry := range group.Where(entries, func(e preview.Entry) bool { return e.IsSelected }) {
 		for _, from := range v.index.ChartsOf(entry.Pair) {
-			for _, layer := range v.load(ctx, from).withDefaults() {
+			for _, layer := range v.load(ctx, from).LayersWithDefaults() {
 				document := documentAtLine{file: layer.File}
 				if n := entry.Pair.After; layer.Field != "" && layer.File == n.File {
 					document.line = n.Line
