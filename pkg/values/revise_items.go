@@ -7,7 +7,7 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/flow"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 )
 
 // arrangement inserts, deletes and moves the items of a list. It changes no item.
@@ -209,7 +209,7 @@ func (r *reviser) rearrangeFlow(list *yamlv3.Node) {
 func flowEntries(text string, count int) (entries []string, length int) {
 	start := 0
 	for range count {
-		size := flow.EntryLength(text[start:])
+		size := yamlblock.EntryLength(text[start:])
 		if size < 0 {
 			return nil, 0
 		}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/guard"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/tree"
@@ -195,7 +194,7 @@ func enablesMapAround(switchKey, key values.Path) bool {
 // template text around that key.
 func isNear(suspect state.IdleKey, excerpts string) bool {
 	// The name is what to look for in the templates. The scope is the map of values that the setting belongs to.
-	scope, name := guard.Split(suspect.Cause)
+	scope, name := splitSwitch(suspect.Cause)
 	isMentioned := strings.Contains(excerpts, name)
 	if !suspect.IsGlobal { // A switch guards only the keys in its scope.
 		return isMentioned && suspect.Key.HasPrefix(scope)
@@ -221,10 +220,10 @@ func sharedSteps(a, b values.Path) (count int) {
 // textsAround returns the text around each mention of key in the chart's templates. For server.image.tag, it searches for
 // ".image.tag" and, if that finds nothing, for ".tag".
 func (a App) textsAround(key values.Path) string {
-	window := guard.Window{Before: nearby, After: nearby, Total: 100 * nearby}
+	window := window{Before: nearby, After: nearby, Total: 100 * nearby}
 	for count := min(len(key), 2); count > 0; count-- {
 		word := "." + key[len(key)-count:].String()
-		if excerpts := window.Excerpts(a.Chart.FilesWith(word), word); excerpts != "" {
+		if excerpts := window.excerpts(a.Chart.FilesWith(word), word); excerpts != "" {
 			return excerpts
 		}
 	}

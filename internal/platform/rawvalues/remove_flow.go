@@ -5,7 +5,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/flow"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
 )
 
 const blanks = " \t\r\n"
@@ -14,7 +14,7 @@ const blanks = " \t\r\n"
 // returns the text as it is if it finds no such entry. The caller verifies the result with a parser.
 func withoutFlowEntry(text []byte, line, column int) []byte {
 	start := offsetOf(text, line, column)
-	length := flow.EntryLength(string(text[start:]))
+	length := yamlblock.EntryLength(string(text[start:]))
 	if length < 0 {
 		return text
 	}

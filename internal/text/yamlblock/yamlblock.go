@@ -1,4 +1,4 @@
-// Package yamlblock finds the lines of a key in a YAML text, without parsing it.
+// Package yamlblock finds the lines of a key and the end of an entry in a YAML text, without parsing it.
 package yamlblock
 
 import (

@@ -1,8 +1,9 @@
-// Package flow finds the end of an entry in YAML's flow style, as in {a: 1, b: 2}. The YAML libraries only report where
-// a node starts. It is no parser, so callers verify the edits that they base on it.
-package flow
+package yamlblock
 
 import "strings"
+
+// This file finds the end of an entry in YAML's flow style, as in {a: 1, b: 2}. The YAML libraries only report where
+// a node starts. It is no parser, so callers verify the edits that they base on it.
 
 const blanks = " \t\r\n"
 

@@ -1,6 +1,4 @@
-// Package guard helps to guess which switch guards a part of a template, as metrics.enabled does in
-// {{ if .Values.metrics.enabled }}. It only searches text, so a render has to confirm each guess.
-package guard
+package blame
 
 import (
 	"strings"
@@ -8,15 +6,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Window says how many bytes before and after a word are searched for a switch.
-type Window struct {
+// This file helps to guess which switch guards a part of a template, as metrics.enabled does in
+// {{ if .Values.metrics.enabled }}. It only searches text, so a render has to confirm each guess.
+
+// window says how many bytes before and after a word are searched for a switch.
+type window struct {
 	Before, After int
 	// Total ends the search once the excerpts have that many bytes. Zero sets no limit.
 	Total int
 }
 
-// Excerpts returns the text around each mention of a word in some templates, joined into one text.
-func (w Window) Excerpts(templates []string, word string) string {
+// excerpts returns the text around each mention of a word in some templates, joined into one text.
+func (w window) excerpts(templates []string, word string) string {
 	var excerpts strings.Builder
 	for _, text := range templates {
 		for w.Total == 0 || excerpts.Len() < w.Total {
@@ -33,9 +34,9 @@ func (w Window) Excerpts(templates []string, word string) string {
 	return excerpts.String()
 }
 
-// Split divides the path of a boolean switch into scope, the map whose keys the switch may guard, and name, the text to
+// splitSwitch divides the path of a boolean switch into scope, the map whose keys the switch may guard, and name, the text to
 // search for in templates. For server.metrics.enabled, the scope is server and the name is metrics.enabled.
-func Split(switchKey values.Path) (scope values.Path, name string) {
+func splitSwitch(switchKey values.Path) (scope values.Path, name string) {
 	const stepsInName = 2
 	start := max(len(switchKey)-stepsInName, 0)
 	return switchKey[:start], switchKey[start:].String()
