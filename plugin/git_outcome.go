@@ -22,9 +22,9 @@ func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan)
 
 // filesOutcome is like gitOutcome, for a command that writes its files without a workflow. In a dry run, err is the
 // reason why a real run would be refused.
-func (c *command) filesOutcome(files int, commit string, err error) outcome {
+func (c *command) filesOutcome(files int, id string, err error) outcome {
 	write := workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}
-	return c.gitOutcome(write.Classify(files, git.Result{Commit: commit}, err))
+	return c.gitOutcome(write.Classify(files, git.Result{Commit: id}, err))
 }
 
 // gitOutcome returns the outcome of a workflow that writes to git, given the workflow's result and error.

@@ -129,12 +129,12 @@ func (c *controller) isSuspendedInSync(ctx context.Context, t target, live *live
 
 // doubt returns the lag of an app that looks synced, or the zero Lag if it really is.
 func (c *controller) doubt(ctx context.Context, live *liveApp) state.Lag {
-	synced := state.SyncedOf(live.Application)
+	last := state.SyncedOf(live.Application)
 	switch verdict := c.progress.judge.Of(ctx, live.Application); verdict.State {
 	case arrival.Refused:
-		return state.Lag{Reason: state.Refused, Message: verdict.Refusal.String(), Synced: synced}
+		return state.Lag{Reason: state.Refused, Message: verdict.Refusal.String(), Synced: last}
 	case arrival.Unconfirmed, arrival.Unreadable:
-		return state.Lag{Reason: state.Unconfirmed, Message: "it shows Synced, but no sync or refresh confirms that yet", Synced: synced}
+		return state.Lag{Reason: state.Unconfirmed, Message: "it shows Synced, but no sync or refresh confirms that yet", Synced: last}
 	default:
 		return state.Lag{}
 	}

@@ -171,8 +171,8 @@ func gaps(c change, result blame.Result, old *chart.Chart) (notes []finding.Find
 
 // renderFailure returns the finding for an app that does not render. The finding is an error if the change is to blame,
 // and a warning otherwise. before is nil if the earlier state is unknown.
-func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after blame.App, cause error) finding.Finding {
-	f, failingKey := after.Failure(ctx, cause, func(key values.Path) string { return secret.New().MaskPath(key).String() })
+func (r *reviewer) renderFailure(ctx context.Context, before *blame.App, after blame.App, failure error) finding.Finding {
+	f, failingKey := after.Failure(ctx, failure, func(key values.Path) string { return secret.New().MaskPath(key).String() })
 	f.Rule = ruleRender
 	f.Severity = finding.Warning
 	renders := func(a blame.App) bool {

@@ -220,10 +220,10 @@ func sharedSteps(a, b values.Path) (count int) {
 // textsAround returns the text around each mention of key in the chart's templates. For server.image.tag, it searches for
 // ".image.tag" and, if that finds nothing, for ".tag".
 func (a App) textsAround(key values.Path) string {
-	window := window{Before: nearby, After: nearby, Total: 100 * nearby}
+	around := window{Before: nearby, After: nearby, Total: 100 * nearby}
 	for count := min(len(key), 2); count > 0; count-- {
 		word := "." + key[len(key)-count:].String()
-		if excerpts := window.excerpts(a.Chart.FilesWith(word), word); excerpts != "" {
+		if excerpts := around.excerpts(a.Chart.FilesWith(word), word); excerpts != "" {
 			return excerpts
 		}
 	}
