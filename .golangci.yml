@@ -40,7 +40,7 @@ linters:
     depguard:
       rules:
         helm:
-          files: [&all "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!$test", "!**/{internal/helm/sdk,pkg/chart,pkg/values}/*.go"]
+          files: [&all "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!$test", "!**/{internal/render/helmsdk,pkg/chart,pkg/values}/*.go"]
           deny: [{pkg: helm.sh/helm, desc: &confined ".golangci.yml confines this library to other packages"}]
         helm-in-values: # It takes Helm's merge and coalescing. Loading and rendering belong to pkg/chart.
           list-mode: lax
@@ -51,9 +51,9 @@ linters:
           files:
             - *all
             - "!$test"
-            - "!**/{internal/platform/valuesrepo,internal/text/plainyaml,pkg/config,pkg/secret,pkg/values}/*.go"
-            - "!**/internal/{argo/appset/functions,argo/kustomize/parse,argo/render/directory}.go"
-            - "!**/internal/{helm/engine/functions,limit/yaml,overrides/anchors/anchors,overrides/merge/structure}.go"
+            - "!**/{internal/valuesrepo/helmfileinput,internal/lib/plainyaml,pkg/config,pkg/secret,pkg/values}/*.go"
+            - "!**/internal/{render/appset/functions,render/kustomize/parse,render/directory}.go"
+            - "!**/internal/{render/helmengine/functions,lib/limit/yaml,model/anchors/anchors,lib/treediff/structure}.go"
             - "!**/pkg/manifest/split.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}
@@ -63,10 +63,10 @@ linters:
           files: [*all, "!**/pkg/schema/*.go"]
           deny: [{pkg: github.com/santhosh-tekuri/jsonschema, desc: *confined}]
         errgroup:
-          files: [*all, "!$test", "!**/internal/concurrent/*.go"]
+          files: [*all, "!$test", "!**/internal/lib/concurrent/*.go"]
           deny: [{pkg: golang.org/x/sync/errgroup, desc: "concurrent.Group passes a panic on to the caller"}]
         jsonnet:
-          files: [*all, "!**/internal/argo/tools/*.go"]
+          files: [*all, "!**/internal/render/runner/*.go"]
           deny: [{pkg: github.com/google/go-jsonnet, desc: *confined}]
         gitleaks:
           files: [*all, "!**/pkg/secret/*.go"]
@@ -81,13 +81,14 @@ linters:
           files: [*all, "!**/pkg/chart/*.go"]
           deny: [{pkg: oras.land/oras-go, desc: *confined}, {pkg: github.com/opencontainers/image-spec, desc: *confined}]
         go-git:
-          files: [*all, "!**/{internal/git/clone,internal/git/filelog,pkg/gitrepo}/**"]
+          files: [*all, "!**/{internal/controller/clone,internal/git/filelog,pkg/gitrepo}/**"]
           deny: [{pkg: github.com/go-git, desc: *confined}]
         client-go:
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
-            - "!**/{internal/controller,internal/instances/controller,internal/instances/run,pkg/cluster}/**"
-            - "!**/internal/kube/{apicheck,apitypes,notranslations}/*.go"
+            - "!**/{internal/instances/run,pkg/cluster}/**"
+            - "!**/internal/{controller,controller/instances}/*.go"
+            - "!**/internal/{kube/apicheck,model/apitypes,lib/notranslations}/*.go"
           deny: [{pkg: k8s.io/cli-runtime, desc: *confined}, {pkg: k8s.io/client-go, desc: *confined}, {pkg: k8s.io/kubectl, desc: *confined}]
         apiserver:
           files: [*all, "!$test", "!**/internal/kube/apicheck/*.go"]
@@ -96,7 +97,7 @@ linters:
             - {pkg: k8s.io/apiserver, desc: *confined}
             - {pkg: k8s.io/kubernetes, desc: *confined}
         controller-runtime:
-          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!$test", "!**/internal/{controller,instances/controller}/**"]
+          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!$test", "!**/internal/{controller,controller/instances}/*.go"]
           deny: [{pkg: sigs.k8s.io/controller-runtime, desc: *confined}]
         unsafe: # go:linkname needs this import too.
           files: [$all, "!**/*_windows.go"]
@@ -209,11 +210,11 @@ linters:
     rules:
       - path: ^internal/test/ # harnesses are no part of the product
         linters: [depguard]
-      - path: ^(internal/argo/syncrules|pkg/preflight)/
+      - path: ^(internal/model/syncrules|pkg/preflight)/
         linters: [forbidigo]
         text: HasSyncOption
       # Besides package assess: the manifests of Applications, plain manifests, and the live diff.
-      - path: ^(internal/kube/dryrun/answer|internal/assess/dryrun|internal/preview/effect/declarations|pkg/check/manifest_judge|pkg/compare/refusals)\.go$
+      - path: ^(internal/kube/dryrun/answer|internal/check/syncrisk/dryrun|internal/preview/effect/declarations|pkg/check/manifest_judge|pkg/compare/refusals)\.go$
         linters: [forbidigo]
         text: package assess
       - path: ^(cmd|hack)/

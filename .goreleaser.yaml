@@ -28,7 +28,7 @@ builds:
     flags: &flags [-trimpath, -buildvcs=true]
     ldflags: &ldflags
       - -s -w -X main.version=v{{ .Version }}
-      - -X github.com/kubectl-apl/kubectl-apl/internal/report/rules.Repository={{ .Env.HOMEPAGE }}
+      - -X github.com/kubectl-apl/kubectl-apl/internal/model/rules.Repository={{ .Env.HOMEPAGE }}
     mod_timestamp: '{{ .CommitTimestamp }}'
   - &server
     id: apl-webhook

@@ -61,14 +61,16 @@ ARGOCD := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
 CONTROLLER_GEN_VERSION := v0.21.0
 CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 
-# The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/instances/controller install.
+# The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/controller/instances install.
 ENGINES := .cache/engines/.built-$(CONTROLLER_GEN_VERSION)-$(shell git hash-object hack/engines/crds.sh | cut -c 1-12)
 
 # The commits that programs, scripts and stored data may rely on.
 RELEASES := ce9828f 3f7f62c 6490506a d6bc1794 ab18f23a 41e089cb a7f91939 4f911430
 APIDIFF_VERSION := v0.0.0-20261121134650-e1094eeca1b5
 APIDIFF := .cache/bin/apidiff-$(APIDIFF_VERSION)
-RELEASED_APIS := $(addprefix .cache/api/$(CONTROLPLANE_HOST)-$(firstword $(shell $(GO) env GOVERSION))-$(APIDIFF_VERSION)/,$(RELEASES))
+MOVED_PACKAGES := testdata/compat/ab18f23a/moved-packages.txt
+RELEASED_API_DIR := .cache/api/$(CONTROLPLANE_HOST)-$(firstword $(shell $(GO) env GOVERSION))-$(APIDIFF_VERSION)-$(firstword $(shell cksum <$(MOVED_PACKAGES)))
+RELEASED_APIS := $(addprefix $(RELEASED_API_DIR)/,$(RELEASES))
 
 # The race detector needs a C compiler; without one the tests run without it.
 RACE ?= $(shell command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
@@ -82,7 +84,7 @@ help: ## List the targets
 
 ## Product
 
-LDFLAGS = -X main.version=$(VERSION) -X $(MODULE)/internal/report/rules.Repository=$(REPOSITORY)
+LDFLAGS = -X main.version=$(VERSION) -X $(MODULE)/internal/model/rules.Repository=$(REPOSITORY)
 BUILD = $(GO) build -trimpath -ldflags '-s -w $(LDFLAGS)' -o $(dir $(BIN))
 
 .PHONY: build
@@ -209,7 +211,7 @@ QUICK_TESTS := 1
 # The packages that take longest start first, so that no core waits for them at the end.
 .PHONY: test
 test: ## Run the tests that need only Go and git, with few random draws, and without most scripts and the dearest tests
-	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./plugin ./pkg/gitrepo ./internal/workflow ./...
+	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./plugin ./pkg/gitrepo ./internal/move ./...
 	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server, the race detector and Argo CD.'
 
 .PHONY: test-all
@@ -428,7 +430,8 @@ ci-full-jobs:
 $(RELEASED_APIS): | $(APIDIFF)
 	@git cat-file -e $(@F) 2>/dev/null || git fetch --quiet --unshallow
 	@mkdir -p '$(@D)' && dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(@F) | tar -x -C "$$dir" && \
-		cd "$$dir" && rm -r hack && export REAL_GO="$$(command -v $(GO))" && \
+		cd "$$dir" && rm -r hack && '$(CURDIR)/hack/api/move-packages.sh' '$(CURDIR)/$(MOVED_PACKAGES)' && \
+		export REAL_GO="$$(command -v $(GO))" && \
 		PATH='$(CURDIR)/hack/api/from-source':"$$PATH" '$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/$@.tmp' $(MODULE)
 	@mv '$@.tmp' '$@'
 

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 )
 
 //go:embed base cert-manager default instances mode policy
@@ -108,10 +108,10 @@ func (o Options) kustomization() ([]byte, error) {
 	default:
 		return nil, fmt.Errorf("%w: mode %q must be one of %v", ErrOptions, o.Mode, Modes())
 	}
-	switch major, err := helm.ParseMajor(o.Helm); {
+	switch major, err := helmversion.ParseMajor(o.Helm); {
 	case err != nil:
 		return nil, fmt.Errorf("%w: Helm version %q: %w", ErrOptions, o.Helm, err)
-	case major != helm.Auto:
+	case major != helmversion.Auto:
 		patch := "- {op: add, path: /spec/template/spec/containers/0/args/-, value: --helm=" + o.Helm + "}"
 		file.Patches = []any{map[string]any{"target": map[string]string{"kind": "Deployment"}, "patch": patch}}
 	}

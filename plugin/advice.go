@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
 // withTarget adds the flags of this run, such as --context and --repo, to the commands that the advice suggests.
 // A copied command then acts on the same cluster and repo as this run.
 func (a advisor) withTarget(advice string) string {
-	// assess.PulledCommit is a shell snippet, "$(git pull ...)". Point its git commands at this run's repo.
-	pullInRepo := strings.ReplaceAll(assess.PulledCommit, "git ", a.repo.git(""))
-	advice = strings.ReplaceAll(advice, assess.PulledCommit, pullInRepo)
+	// syncrisk.PulledCommit is a shell snippet, "$(git pull ...)". Point its git commands at this run's repo.
+	pullInRepo := strings.ReplaceAll(syncrisk.PulledCommit, "git ", a.repo.git(""))
+	advice = strings.ReplaceAll(advice, syncrisk.PulledCommit, pullInRepo)
 	// Go from right to left, so that an insertion does not move the remaining commands.
 	for _, found := range slices.Backward(findSuggestions(a.root, advice)) {
 		if missing := a.missingFlags(found); len(missing) > 0 {

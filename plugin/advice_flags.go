@@ -7,9 +7,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 const (
@@ -65,8 +65,8 @@ func spell(flag *pflag.Flag) (words []string) {
 		return []string{"--" + flag.Name}
 	}
 	if flag.Name == "server" {
-		masked := redact.URL(value)
-		value = strings.Replace(masked, redact.Mask+"@", "", 1) // Drop the mask too, so that the URL still works.
+		masked := urlmask.URL(value)
+		value = strings.Replace(masked, urlmask.Mask+"@", "", 1) // Drop the mask too, so that the URL still works.
 	}
 	values := []string{value}
 	if dirs, isList := flag.Value.(*dirList); isList && len(*dirs) > 0 {
@@ -77,7 +77,7 @@ func spell(flag *pflag.Flag) (words []string) {
 	}
 	for _, one := range values {
 		if flag.Name == "repo-map" {
-			one = strings.Replace(redact.URL(one), redact.Mask+"@", "", 1)
+			one = strings.Replace(urlmask.URL(one), urlmask.Mask+"@", "", 1)
 		}
 		words = append(words, "--"+flag.Name+"="+phrase.ShellQuote(one))
 	}

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -76,17 +76,17 @@ func (c *command) warnDuplicates(apps []*argocd.Application) {
 // readLiveFiles reads the live Applications from files. As with a cluster, -n names Argo CD's namespace.
 func (c *command) readLiveFiles(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
 	apps, err := c.readApplications(ctx, filenames)
-	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !workflow.AnyIn(namespace, apps) {
+	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !move.AnyIn(namespace, apps) {
 		err = fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
 			"To select apps, name them as namespace/releaseName", namespace)
 	}
-	return apps, cmp.Or(err, workflow.CheckNamespace(c.connection.namespace(), apps))
+	return apps, cmp.Or(err, move.CheckNamespace(c.connection.namespace(), apps))
 }
 
 // clientOrFiles returns a cluster client. If no cluster is configured, the error suggests -f.
 func (c *command) clientOrFiles() (*cluster.Client, error) {
 	client, err := c.connection.client()
-	if errors.Is(err, workflow.ErrNoCluster) {
+	if errors.Is(err, move.ErrNoCluster) {
 		err = fmt.Errorf("%w, or pass the Applications with -f", err)
 	}
 	return client, err

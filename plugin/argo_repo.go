@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 )
 
 // argoFlags are the flags for an Argo CD repository that is no values repo.
@@ -34,7 +34,7 @@ func (a *argoFlags) addPreview(f flags) {
 		f.StringSliceVarP(&a.filenames, "filename", "f", nil, "outside App Platform, a recording, or Applications that are not in git")
 		a.target.addTarget(f)
 		a.target.addArgoVersion(f)
-		f.Lookup("kube-version").Usage = "outside App Platform, the Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
+		f.Lookup("kube-version").Usage = "outside App Platform, the Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
 		f.Lookup("api-versions").Usage = "outside App Platform, API versions to render for, besides Helm's own"
 		f.mark(rare, "filename")
 	}

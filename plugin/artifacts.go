@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -90,7 +90,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	}
 	tuneGCForTexts(o.env)
 	o.objects.Checkout = cmp.Or(o.objects.Checkout, o.platform.helmfile)
-	request := workflow.ArtifactsRequest{
+	request := move.ArtifactsRequest{
 		Write: o.write(), Objects: o.objects.Objects, Helm: o.helm, Releases: releases, Offline: o.offline,
 	}
 	if len(o.filenames) > 0 {
@@ -98,7 +98,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	}
 	deps := o.deps()
 	deps.Helmfile, deps.Namespace = o.platform.source(), argocd.Namespace // in this command, -n is not Argo CD's namespace
-	result, err := workflow.Artifacts(ctx, deps, request)
+	result, err := move.Artifacts(ctx, deps, request)
 	if result.Plan == nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	if result.Commit != "" && result.Plan.Summary.Add > 0 {
 		did.next = o.holdStep()
 	}
-	return o.finish(o.view().Artifacts(result.Plan), result.Plan, result.Status == workflow.Refused, did)
+	return o.finish(o.view().Artifacts(result.Plan), result.Plan, result.Status == move.Refused, did)
 }
 
 // readStreams reads the objects in the files of -f. An input without objects is an error, except with --prune. An input

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -95,7 +95,7 @@ func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 	if err == nil {
 		err = read(client)
 	}
-	if err != nil && !errors.Is(err, workflow.ErrNoCluster) {
+	if err != nil && !errors.Is(err, move.ErrNoCluster) {
 		o.warn("continuing without the cluster (--offline skips it): %v", err)
 	}
 	return err == nil
@@ -125,9 +125,9 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 		return o.resolveHelm(ctx, client)
 	})
 	return environments.Renderer{
-		Charts: &workflow.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
+		Charts: &move.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
 		KubeVersion: served.RenderVersion(), APIVersions: served.APIVersions, Schemas: schemas,
-		Checker: blame.Checker{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
+		Checker: cause.Checker{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
 	}
 }
 

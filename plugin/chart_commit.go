@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -49,8 +49,8 @@ func (o *chartOptions) splitByRepo(ctx context.Context, plan *environments.Plan)
 		part.files, part.changes = append(part.files, c.File), append(part.changes, gitrepo.Change{Path: name, Data: c.After})
 	}
 	for _, part := range parts {
-		check := git.Plan{Changes: part.changes, DryRun: true, NoCommit: o.repo.noCommit, Edit: true}
-		if _, err := git.Apply(ctx, part.repo, check); err != nil {
+		check := commit.Plan{Changes: part.changes, DryRun: true, NoCommit: o.repo.noCommit, Edit: true}
+		if _, err := commit.Apply(ctx, part.repo, check); err != nil {
 			return nil, fmt.Errorf("%s: %w", part.dir, err)
 		}
 	}
@@ -105,17 +105,17 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 }
 
 func (o *chartOptions) commitPart(ctx context.Context, part *repoChanges, message string) (string, error) {
-	plan := git.Plan{Changes: part.changes, Message: message, NoCommit: o.repo.noCommit, Edit: true}
+	plan := commit.Plan{Changes: part.changes, Message: message, NoCommit: o.repo.noCommit, Edit: true}
 	if o.repo.noCommit || o.branch == "" {
-		result, err := git.Apply(ctx, part.repo, plan)
+		result, err := commit.Apply(ctx, part.repo, plan)
 		return result.Commit, err
 	}
-	return git.CommitOnBranch(ctx, part.repo, o.branch, part.changes, func(dir string) (string, error) {
+	return commit.CommitOnBranch(ctx, part.repo, o.branch, part.changes, func(dir string) (string, error) {
 		repo, err := gitrepo.Open(dir, o.env.Now, gitrepo.WithEnv(o.env.Lookup), gitrepo.WithDetached())
 		if err != nil {
 			return "", err
 		}
-		result, err := git.Apply(ctx, repo, plan)
+		result, err := commit.Apply(ctx, repo, plan)
 		return result.Commit, err
 	})
 }

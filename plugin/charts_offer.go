@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -14,7 +14,7 @@ import (
 // implements check.Charts, and is not safe for concurrent use.
 type offeredCharts struct {
 	flags   *chartFlags
-	cache   *workflow.ChartCache
+	cache   *move.ChartCache
 	offered bool
 }
 
@@ -28,7 +28,7 @@ func (o *offeredCharts) open() error {
 	if err != nil {
 		return err
 	}
-	o.cache = &workflow.ChartCache{Store: store, Helm: o.flags.command.helm}
+	o.cache = &move.ChartCache{Store: store, Helm: o.flags.command.helm}
 	return nil
 }
 

@@ -5,8 +5,8 @@ import (
 	"context"
 	"os"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/helmfileinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -38,8 +38,8 @@ func (c *command) checkoutAt(dir string) func(ctx context.Context, revision stri
 
 // platformVersion returns --revision, or the version in the settings, or "".
 func (c *command) platformVersion() string {
-	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // errors are reported elsewhere
-	return cmp.Or(c.flagValue("revision"), kube.NestedString(settings, "spec", "version"))
+	settings, _ := helmfileinput.Read(os.DirFS(c.configDir()), layout.SettingsFile) // errors are reported elsewhere
+	return cmp.Or(c.flagValue("revision"), kubefields.NestedString(settings, "spec", "version"))
 }
 
 // platformCheckout returns a folder with apl-core at the platform's version. If the version is unknown, it returns dir.

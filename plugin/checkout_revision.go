@@ -12,9 +12,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -87,7 +87,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
 	}
 	if problem != "" {
-		c.warn("%s; using its files as they are, so results may not hold for %s", problem, argo.ShortRevision(revision))
+		c.warn("%s; using its files as they are, so results may not hold for %s", problem, appspec.ShortRevision(revision))
 	}
 	return c.dir
 }
@@ -95,7 +95,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 // compare describes how the checkout differs from a revision, or returns "". If the revision is in the clone but is not
 // checked out, compare also returns its commit.
 func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, commit string) {
-	name := argo.ShortRevision(revision)
+	name := appspec.ShortRevision(revision)
 	subject := "the checkout " + c.dir
 	if c.root == "" { // The folder is not a git clone.
 		return c.comparePackage(name), ""
@@ -121,7 +121,7 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, 
 // resolve returns the commit of a revision, or "". HEAD counts as a branch.
 // It prefers a remote branch to a local one, to match Argo CD.
 func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
-	name := argo.ShortRevision(revision)
+	name := appspec.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
 	switch {
 	case strings.HasPrefix(revision, "refs/heads/"):

@@ -8,9 +8,9 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -58,7 +58,7 @@ func cloneLine(repo argocd.ValuesRepo, apps []*argocd.Application) string {
 		address = u.String()
 	}
 	branch := ""
-	if name := argo.ShortRevision(repo.Revision); name != "HEAD" {
+	if name := appspec.ShortRevision(repo.Revision); name != "HEAD" {
 		branch = "--branch " + phrase.ShellQuote(name) + " "
 	}
 	return "git clone " + branch + phrase.ShellQuote(address) + " values" + note
@@ -71,9 +71,9 @@ func gitServerHost(apps []*argocd.Application) string {
 		return ""
 	}
 	// Values that cannot be decoded count as having no route.
-	tree, _ := values.DecodeObject("", []byte(kube.NestedString(server.Object(), "spec", "source", "helm", "values")))
-	for _, host := range kube.Nested[[]any](tree, "httproute", "hostnames") {
-		return kube.NestedString(host)
+	tree, _ := values.DecodeObject("", []byte(kubefields.NestedString(server.Object(), "spec", "source", "helm", "values")))
+	for _, host := range kubefields.Nested[[]any](tree, "httproute", "hostnames") {
+		return kubefields.NestedString(host)
 	}
 	return ""
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -51,20 +51,20 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 	if err = cmp.Or(err, o.excludes("push", "no-commit", "allow-detached")); err != nil {
 		return err
 	}
-	request := workflow.CollectRequest{Write: o.write(), Accept: accept, CatalogNamespace: o.catalog, Helm: o.helm}
+	request := move.CollectRequest{Write: o.write(), Accept: accept, CatalogNamespace: o.catalog, Helm: o.helm}
 	store, err := o.charts.store()
 	if err != nil {
 		return err
 	}
 	deps := o.deps()
 	deps.Charts = func() (*chart.Store, error) { return store, nil }
-	result, err := workflow.Collect(ctx, deps, request)
+	result, err := move.Collect(ctx, deps, request)
 	if result.Plan == nil {
 		return err
 	}
 	plan, did := result.Plan, o.commitOutcome(result.Written)
 	switch {
-	case result.Status == workflow.Unchanged && len(plan.Submissions) > 0:
+	case result.Status == move.Unchanged && len(plan.Submissions) > 0:
 		did = outcome{text: "Nothing to write."}
 	case o.repo.noCommit && result.Files > 0:
 		did.text += " The submissions stay pending until they are committed."

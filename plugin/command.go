@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -29,7 +29,7 @@ type command struct {
 	format printer.Format
 	dryRun cluster.DryRun
 	repo   repoFlags
-	helm   helm.Major
+	helm   helmversion.Major
 	// isHelmAssumed is true if helm is only the default.
 	isHelmAssumed bool
 	push          bool
@@ -67,7 +67,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 		}
 		// Check -n here for commands that get Applications by name or watch them. Other commands check it when they list.
 		if cmd.Name() == "rollback" || cmd.Name() == "collect" || c.has("watch") {
-			if err := workflow.CheckNamespace(c.connection.namespace(), nil); err != nil {
+			if err := move.CheckNamespace(c.connection.namespace(), nil); err != nil {
 				return err
 			}
 		}

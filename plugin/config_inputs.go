@@ -12,8 +12,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -25,12 +25,12 @@ const fromInputs = "kubectl-apl/input"
 // applyInputs fills in unset flags from .apl.yaml.
 func (c *command) applyInputs() error {
 	read := sync.OnceValues(c.readInputs)
-	if c.helm == workflow.AutoHelm && !c.cmd.Flags().Changed("helm") {
+	if c.helm == move.AutoHelm && !c.cmd.Flags().Changed("helm") {
 		file, err := read()
 		if err != nil {
 			return err
 		}
-		c.helm = cmp.Or(file.Helm, workflow.AutoHelm)
+		c.helm = cmp.Or(file.Helm, move.AutoHelm)
 	}
 	// An input is skipped if it would conflict with a flag.
 	artifacts := c.cmd.Name() == "artifacts"

@@ -17,9 +17,9 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -42,12 +42,12 @@ func newConnection(root *cobra.Command) *connection {
 	return c
 }
 
-// config returns the REST config, or workflow.ErrNoCluster if no cluster is configured.
+// config returns the REST config, or move.ErrNoCluster if no cluster is configured.
 func (c *connection) config() (*rest.Config, error) {
 	config, err := c.flags.ToRESTConfig()
 	switch {
 	case clientcmd.IsEmptyConfig(err), err == nil && c.isFallback(config):
-		return nil, workflow.ErrNoCluster
+		return nil, move.ErrNoCluster
 	case errors.Is(err, io.EOF): // clientcmd prompted for a user name, and standard input was empty
 		return nil, errors.New("no credentials for the cluster; pass --token, a client certificate, or a kubeconfig")
 	case err != nil && strings.Contains(err.Error(), "proxy-url"):
@@ -68,7 +68,7 @@ func (c *connection) contexts(names []string, all bool) (api.Config, []string, e
 	case err != nil:
 		return config, nil, fmt.Errorf("read the kubeconfig: %w", err)
 	case len(known) == 0:
-		return config, nil, workflow.ErrNoCluster
+		return config, nil, move.ErrNoCluster
 	case all:
 		return config, known, nil
 	case len(names) == 0:

@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -46,12 +46,12 @@ func (c *connection) nonInteractiveClient() (*cluster.Client, error) {
 // clientWithoutLogin returns a client unless that takes a credential plugin, which can open a browser.
 func (c *connection) clientWithoutLogin() (*cluster.Client, error) {
 	if c == nil {
-		return nil, workflow.ErrNoCluster
+		return nil, move.ErrNoCluster
 	}
 	c.flags.Password = nil // disables the prompt of clientcmd
 	config, err := c.config()
 	if err != nil || config.ExecProvider != nil {
-		return nil, workflow.ErrNoCluster
+		return nil, move.ErrNoCluster
 	}
 	return cluster.New(config)
 }

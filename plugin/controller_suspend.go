@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -22,7 +22,7 @@ func newCmdControllerSuspend(streams Streams, env Env, connection *connection) *
 		if timeout < 0 {
 			return errors.New("--timeout must not be negative")
 		}
-		result, err := workflow.SuspendController(ctx, c.deps(), timeout)
+		result, err := move.SuspendController(ctx, c.deps(), timeout)
 		if err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ it. Waits for its current round, and leaves no app paused.`,
 func newCmdControllerResume(streams Streams, env Env, connection *connection) *cobra.Command {
 	c := newCommand(streams, env, connection)
 	run := func(ctx context.Context, _ []string) error {
-		namespace, err := workflow.ResumeController(ctx, c.deps())
+		namespace, err := move.ResumeController(ctx, c.deps())
 		if err != nil {
 			return err
 		}

@@ -3,22 +3,22 @@ package plugin
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // deps returns the dependencies of a workflow that needs neither charts nor helmfile.
-func (c *command) deps() workflow.Deps {
-	return workflow.Deps{
+func (c *command) deps() move.Deps {
+	return move.Deps{
 		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(), Worker: c.env.Executable,
 		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0), QuietCluster: c.connection.clientWithoutLogin,
 	}
 }
 
 // platformDeps is like deps, for a command that takes -f and the helmfile flags.
-func (c *command) platformDeps(ctx context.Context, filenames []string, platform *platformFlags) workflow.Deps {
+func (c *command) platformDeps(ctx context.Context, filenames []string, platform *platformFlags) move.Deps {
 	deps := c.deps()
 	deps.Cluster = c.clientOrFiles
 	deps.Snapshot = snapshot(filenames, c.readLiveFiles)
@@ -31,11 +31,11 @@ func (c *command) platformDeps(ctx context.Context, filenames []string, platform
 }
 
 // snapshot returns a function that reads the files of -f. It returns nil if -f is not set.
-func snapshot(filenames []string, read func(context.Context, []string) ([]*argocd.Application, error)) func(context.Context) (workflow.Snapshot, error) {
+func snapshot(filenames []string, read func(context.Context, []string) ([]*argocd.Application, error)) func(context.Context) (move.Snapshot, error) {
 	if len(filenames) == 0 {
 		return nil
 	}
-	return func(ctx context.Context) (s workflow.Snapshot, err error) {
+	return func(ctx context.Context) (s move.Snapshot, err error) {
 		s.Recording, err = recording.Read(filenames...)
 		if err == nil {
 			s.Applications, err = read(ctx, filenames)
@@ -44,9 +44,9 @@ func snapshot(filenames []string, read func(context.Context, []string) ([]*argoc
 	}
 }
 
-// write returns the workflow.Write options from --dry-run, --no-commit, --push, --wait and --timeout.
-func (c *command) write() workflow.Write {
-	return workflow.Write{
+// write returns the move.Write options from --dry-run, --no-commit, --push, --wait and --timeout.
+func (c *command) write() move.Write {
+	return move.Write{
 		DryRun: c.dry(), NoCommit: c.repo.noCommit, Push: c.push, MayRebase: true, Wait: c.has("wait"), Timeout: c.waitTimeout(),
 	}
 }

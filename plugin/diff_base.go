@@ -12,10 +12,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -47,7 +47,7 @@ func (b *baseFlags) add(f flags) {
 	f.schemaDir(&b.schemaDir)
 	f.mark(rare, "schema-dir")
 	b.target.addTarget(f)
-	f.Lookup("kube-version").Usage = "with --base, the Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
+	f.Lookup("kube-version").Usage = "with --base, the Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
 }
 
 // runBase compares the work tree with a revision.

@@ -14,8 +14,8 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -41,7 +41,7 @@ func aplCore(tb testing.TB) string {
 type timing struct{ wall, cpu time.Duration }
 
 // diffBase runs the built program, and returns its time and the number of apps for each result.
-func diffBase(b *testing.B, repo, charts string, major helm.Major) (timing, map[string]int) {
+func diffBase(b *testing.B, repo, charts string, major helmversion.Major) (timing, map[string]int) {
 	b.Helper()
 	cmd := exec.CommandContext(b.Context(), "../bin/kubectl-apl", "diff", "--base", "HEAD", "--repo", repo, "--charts", charts,
 		"--helm", string(major), "--kube-version", benchKubernetes, "-o", "json")
@@ -61,7 +61,7 @@ func diffBase(b *testing.B, repo, charts string, major helm.Major) (timing, map[
 }
 
 // diffOneApp is like diffBase for a repo in which one app was edited.
-func diffOneApp(b *testing.B, repo, charts string, major helm.Major) timing {
+func diffOneApp(b *testing.B, repo, charts string, major helmversion.Major) timing {
 	b.Helper()
 	took, results := diffBase(b, repo, charts, major)
 	if len(results) != 1 || results["changed"] != 1 {
@@ -86,7 +86,7 @@ func readTree(b *testing.B, name string) (tree map[string]any) {
 func moreMemory(tree map[string]any) map[string]any {
 	out := map[string]any{}
 	for key := range tree {
-		child := kube.NestedMap(tree, key)
+		child := kubefields.NestedMap(tree, key)
 		if key == "limits" && child["memory"] != nil {
 			out[key] = map[string]any{"memory": "7777Mi"}
 		} else if below := moreMemory(child); len(below) > 0 {
@@ -99,12 +99,12 @@ func moreMemory(tree map[string]any) map[string]any {
 // helmTemplate returns the arguments of helm for the app of an Application file without its custom file, and its two value files.
 func helmTemplate(b *testing.B, r *platformRepo, charts, file string) (args []string, managed, custom string) {
 	b.Helper()
-	spec := kube.NestedMap(readTree(b, file), "spec")
-	source := kube.NestedMap(kube.Nested[[]any](spec, "sources")[0])
-	release, namespace := kube.NestedString(source, "helm", "releaseName"), kube.NestedString(spec, "destination", "namespace")
+	spec := kubefields.NestedMap(readTree(b, file), "spec")
+	source := kubefields.NestedMap(kubefields.Nested[[]any](spec, "sources")[0])
+	release, namespace := kubefields.NestedString(source, "helm", "releaseName"), kubefields.NestedString(spec, "destination", "namespace")
 	dir := r.path(filepath.Join("env/values", namespace, release))
 	managed, custom = filepath.Join(dir, "values.managed.yaml"), filepath.Join(dir, "values.custom.yaml")
-	args = []string{"template", release, filepath.Join(charts, kube.NestedString(source, "path")),
+	args = []string{"template", release, filepath.Join(charts, kubefields.NestedString(source, "path")),
 		"--namespace", namespace, "--include-crds", "--kube-version", benchKubernetes, "--values", managed}
 	return args, managed, custom
 }
@@ -135,7 +135,7 @@ func changeAllApps(b *testing.B, r *platformRepo, charts string) (commands [][]s
 func BenchmarkDiffAllApps(b *testing.B) {
 	charts, r := aplCore(b), migratedCorpus(b)
 	commands := changeAllApps(b, r, charts)
-	for _, major := range []helm.Major{helm.V3, helm.V4} {
+	for _, major := range []helmversion.Major{helmversion.V3, helmversion.V4} {
 		b.Run("Helm"+string(major), func(b *testing.B) {
 			bin := b.TempDir()
 			install := exec.CommandContext(b.Context(), "go", "install", "helm.sh/helm/v"+string(major)+"/cmd/helm@"+major.Version())
@@ -209,7 +209,7 @@ spec:
 func BenchmarkDiffOneApp(b *testing.B) {
 	charts := aplCore(b)
 	few, many := oneChangedApp(b, 10), oneChangedApp(b, 1000)
-	for _, major := range []helm.Major{helm.V3, helm.V4} {
+	for _, major := range []helmversion.Major{helmversion.V3, helmversion.V4} {
 		b.Run("Helm"+string(major), func(b *testing.B) {
 			diffIn := func(repo string) func() time.Duration {
 				return func() time.Duration { return diffOneApp(b, repo, charts, major).wall }
@@ -275,7 +275,7 @@ func addOrigin(tb testing.TB, dir, url string) {
 func BenchmarkDiffFileInChart(b *testing.B) {
 	diffOf := func(valueFile string) func() time.Duration {
 		repo := chartOfParts(b, valueFile)
-		return func() time.Duration { return diffOneApp(b, repo, b.TempDir(), helm.V3).cpu }
+		return func() time.Duration { return diffOneApp(b, repo, b.TempDir(), helmversion.V3).cpu }
 	}
 	speed.HoldToRatio(b, 1.5, "x-outside", diffOf("shop/values-prod.yaml"), diffOf("values-prod.yaml"))
 }

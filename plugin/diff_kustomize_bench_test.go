@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
@@ -86,7 +86,7 @@ func holdToKustomize(b *testing.B, r *platformRepo, overlays []string, bound flo
 		b.Fatalf("%v; run make bench", err)
 	}
 	ours := func() time.Duration {
-		took, results := diffBase(b, r.dir, b.TempDir(), helm.V3)
+		took, results := diffBase(b, r.dir, b.TempDir(), helmversion.V3)
 		if len(results) != 1 || results["changed"] != len(overlays)/2 {
 			b.Fatalf("%d apps were edited, and the results are %v", len(overlays)/2, results)
 		}

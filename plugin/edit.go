@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
@@ -23,9 +23,9 @@ type editOptions struct {
 	name string
 	// kindWord is the first argument if the user has typed the kind and the name as two words.
 	kindWord string
-	key      merge.Path
+	key      treediff.Path
 	// opened is the text that the editor starts with.
-	opened *overrides.Draft
+	opened *appedit.Draft
 }
 
 func newCmdEdit(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -147,7 +147,7 @@ func (o *editOptions) editUntilValid(ctx context.Context, d *draft) error {
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case errors.Is(err, overrides.ErrOutdatedDraft):
+		case errors.Is(err, appedit.ErrOutdatedDraft):
 			return err
 		case err != nil:
 			problem = "error: " + err.Error() + "\n" + linesStartBelow
@@ -176,8 +176,8 @@ func (o *editOptions) unfinishedApps(ctx context.Context) []string {
 	if !o.push {
 		return nil
 	}
-	apps := overrides.Unfinished(o.head(), o.identity)
-	if apps == nil && overrides.HasUnpushed(ctx, o.head(), o.opened.Files) {
+	apps := appedit.Unfinished(o.head(), o.identity)
+	if apps == nil && appedit.HasUnpushed(ctx, o.head(), o.opened.Files) {
 		return o.opened.Names
 	}
 	return apps
@@ -186,7 +186,7 @@ func (o *editOptions) unfinishedApps(ctx context.Context) []string {
 const linesStartBelow = "\nLine numbers count from the next line."
 
 // checkDraft validates and previews the saved text.
-func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*overrides.Edits, error) {
+func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*appedit.Edits, error) {
 	o.streams.busy(ctx, "checking the edit")
 	o.clone = nil // Drop the cached clone: the branch may have moved while the editor was open.
 	repo, err := o.openToRender(ctx, o.forEdit(), o.name)

@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/kubectl/pkg/cmd/util/editor"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 )
 
 // headerMark begins the lines that a draft has above its text. The user's own comments begin with a plain #.

@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
 // readDraft returns the text to edit: an object, the custom file, or one value.
-func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
+func (o *editOptions) readDraft(ctx context.Context) (*appedit.Draft, error) {
 	o.streams.busy(ctx, "finding what to edit")
 	isObject, err := o.mayNameObject(ctx)
 	if err != nil {
@@ -33,11 +33,11 @@ func (o *editOptions) readDraft(ctx context.Context) (*overrides.Draft, error) {
 	defer repo.Close()
 	switch {
 	case repo.IsApp(o.name):
-		return overrides.DraftValues(ctx, repo, o.name, o.key)
+		return appedit.DraftValues(ctx, repo, o.name, o.key)
 	case isObject:
 		return objects.DraftObject(ctx, repo, namespace, o.name)
 	}
-	return overrides.DraftValues(ctx, repo, apps[0], o.key)
+	return appedit.DraftValues(ctx, repo, apps[0], o.key)
 }
 
 // mayNameObject reports whether the argument can be an object such as deployment/wiki, and not an app such as docs/wiki.

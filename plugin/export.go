@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -164,14 +164,14 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	}
 	in.Files, in.Config, in.Paths = repo, config, report.Distinct(files, func(f check.File) string { return f.Path })
 	if !o.repo.noCommit {
-		in.Files = workflow.WorkTree{Repo: repo}
+		in.Files = move.WorkTree{Repo: repo}
 	}
 	in.Repo = &check.Input{Files: files, Read: tree.Read, Config: config, Detector: in.Detector}
 	plan, err := export.New(ctx, in, o.wanted)
 	if err != nil {
 		return err
 	}
-	result, did := o.commit(ctx, repo, git.Plan{Changes: plan.Changes(), Message: plan.Message()})
+	result, did := o.commit(ctx, repo, commit.Plan{Changes: plan.Changes(), Message: plan.Message()})
 	plan.Commit = result.Commit
 	return o.finish(o.view().Export(plan), plan, plan.Refused(), did)
 }

@@ -8,16 +8,16 @@ import (
 	"io"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/argoproject"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -74,10 +74,10 @@ func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames 
 		}
 	}
 	known = given.Or(known)
-	if c.helm == workflow.AutoHelm {
+	if c.helm == move.AutoHelm {
 		c.isHelmAssumed = known.ArgoCD == ""
 	}
-	c.helm = workflow.HelmOf(c.helm, known.ArgoCD)
+	c.helm = move.HelmOf(c.helm, known.ArgoCD)
 	return known, nil
 }
 
@@ -115,7 +115,7 @@ func addKind(o *facts.Cluster, kind, name string, text []byte) (int, error) {
 		}
 		o.Clusters = append(slices.DeleteFunc(o.Clusters, isReplaced), found...)
 		return len(found), nil
-	case dryrun.DefinitionKind, project.Kind:
+	case dryrun.DefinitionKind, argoproject.Kind:
 		objects, err := objectsOfKind(kind, name, text)
 		o.Add(objects)
 		return len(objects), err

@@ -9,14 +9,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 )
 
 // objectFlags are the flags for the objects of -artifacts releases.
 type objectFlags struct {
-	workflow.Objects
+	move.Objects
 	crds []string
 }
 
@@ -32,7 +32,7 @@ func (o *objectFlags) add(f flags) {
 func (o *objectFlags) addTarget(f flags) {
 	fallback := "the cluster's"
 	if f.connection == nil {
-		fallback = workflow.BuiltInKubernetes
+		fallback = move.BuiltInKubernetes
 	}
 	f.StringVar(&o.KubeVersion, "kube-version", "", "Kubernetes version to render for (default: "+fallback+")")
 	f.StringSliceVar(&o.APIVersions, "api-versions", nil, "API versions to render for, besides Helm's own")
@@ -54,7 +54,7 @@ func (o *objectFlags) addCharts(f flags) {
 }
 
 func (o *objectFlags) validate() error {
-	if _, err := version.ParseGeneric(cmp.Or(o.KubeVersion, workflow.BuiltInKubernetes)); err != nil {
+	if _, err := version.ParseGeneric(cmp.Or(o.KubeVersion, move.BuiltInKubernetes)); err != nil {
 		return fmt.Errorf("--kube-version %q is not a version like 1.34.0", o.KubeVersion)
 	}
 	if o.ArgoCD == "" {

@@ -7,12 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -125,7 +125,7 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 
 // read returns the selected apps and their overrides. Unless --overrides is set, it also adds each app's version and
 // last change.
-func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *overrides.OverrideList, error) {
+func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *appedit.OverrideList, error) {
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return nil, nil, err

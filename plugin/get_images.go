@@ -6,9 +6,9 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 )
@@ -25,10 +25,10 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 	if err != nil {
 		return err
 	}
-	list := export.ListImages(apps)
+	list := output.ListImages(apps)
 	var data any = list
 	r := o.view().Images(list)
-	view.CountLeftOut(r, len(group.Where(apps, func(a export.App) bool { return a.Problem != "" })))
+	view.CountLeftOut(r, len(group.Where(apps, func(a output.App) bool { return a.Problem != "" })))
 	switch {
 	case template != nil:
 		data = printWith(template, data)
@@ -44,10 +44,10 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 }
 
 // readImages renders the selected apps: in a values repo those that have an Application, and elsewhere as render does.
-func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.App, error) {
+func (o *getOptions) readImages(ctx context.Context, names []string) ([]output.App, error) {
 	renderer := o.previewOptions(o.charts, o.argo)
 	if dir, err := findRepo(o.repo.dir); err != nil || !hasPlatformFiles(dir) {
-		return renderer.export(ctx, names, export.Options{Form: export.Images, Namespace: o.namespace})
+		return renderer.export(ctx, names, output.Options{Form: output.Images, Namespace: o.namespace})
 	}
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
@@ -72,5 +72,5 @@ func (o *getOptions) readImages(ctx context.Context, names []string) ([]export.A
 		return nil, nil
 	}
 	renderer.repo.dir = tree.Dir
-	return renderer.export(ctx, deployed, export.Options{Form: export.Images})
+	return renderer.export(ctx, deployed, output.Options{Form: output.Images})
 }

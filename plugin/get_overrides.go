@@ -6,19 +6,19 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 // readOverrides lists the overrides of the given apps, with their states. Without --overrides, it lists only those that
 // need attention. It also records the results in the given apps: a count of such overrides, and a first finding.
-func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List, known facts.Cluster) (*overrides.OverrideList, error) {
-	request := overrides.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides}
+func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List, known facts.Cluster) (*appedit.OverrideList, error) {
+	request := appedit.ListRequest{Repo: repo, Cluster: known, WarningsOnly: !o.overrides}
 	for _, a := range apps.Items {
 		hasOverrides := len(a.Overrides) > 0 || a.Files.Overrides != ""
 		if hasOverrides {
@@ -33,10 +33,10 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 		return nil, err
 	}
 	if err == nil {
-		request.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
+		request.Charts = &move.ChartCache{Store: store, Helm: o.helm}
 	}
 	silenceHelm()
-	list, err := overrides.ListOverrides(ctx, request)
+	list, err := appedit.ListOverrides(ctx, request)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 
 // noteOverridesInApps counts in each app the overrides that need attention. An app that has no finding yet also gets
 // its first finding from the list.
-func (o *getOptions) noteOverridesInApps(list *overrides.OverrideList, apps *applist.List) {
+func (o *getOptions) noteOverridesInApps(list *appedit.OverrideList, apps *applist.List) {
 	for _, item := range list.Items {
 		if item.NeedsAttention {
 			apps.Find(item.App).NeedAttention++
@@ -64,7 +64,7 @@ func (o *getOptions) noteOverridesInApps(list *overrides.OverrideList, apps *app
 }
 
 // printOverrides prints the list of --overrides. The template can be nil.
-func (o *getOptions) printOverrides(list *overrides.OverrideList, template printers.ResourcePrinter) error {
+func (o *getOptions) printOverrides(list *appedit.OverrideList, template printers.ResourcePrinter) error {
 	var data any = list
 	r := o.view().Overrides(list)
 	switch {

@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
@@ -45,7 +45,7 @@ func (o *getOptions) readSources(ctx context.Context, names []string) (*argoapps
 		return nil, err
 	}
 	defer repo.Close()
-	return overrides.ListSources(repo, apps, o.namespace)
+	return appedit.ListSources(repo, apps, o.namespace)
 }
 
 // printSourceNames returns a function that prints each app in the form that --app takes.

@@ -7,9 +7,9 @@ import (
 
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
@@ -37,9 +37,9 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 	if err := o.finish(r, data, false, outcome{}); err != nil {
 		return err
 	}
-	var leftOut []export.App
+	var leftOut []output.App
 	for _, a := range list.LeftOut {
-		leftOut = append(leftOut, export.App{Name: a.App, Problem: a.Reason, Fails: a.Broken})
+		leftOut = append(leftOut, output.App{Name: a.App, Problem: a.Reason, Fails: a.Broken})
 	}
 	return o.reportLeftOut(leftOut)
 }

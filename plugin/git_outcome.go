@@ -6,16 +6,16 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // commit writes and commits a plan's files, honoring --dry-run and --no-commit.
-func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan) (git.Result, outcome) {
+func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan commit.Plan) (commit.Result, outcome) {
 	written, err := c.deps().Commit(ctx, repo, plan, c.write())
 	return written.Result, c.gitOutcome(written, err)
 }
@@ -23,38 +23,38 @@ func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan)
 // filesOutcome is like gitOutcome, for a command that writes its files without a workflow. In a dry run, err is the
 // reason why a real run would be refused.
 func (c *command) filesOutcome(files int, id string, err error) outcome {
-	write := workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}
-	return c.gitOutcome(write.Classify(files, git.Result{Commit: id}, err))
+	write := move.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}
+	return c.gitOutcome(write.Classify(files, commit.Result{Commit: id}, err))
 }
 
 // gitOutcome returns the outcome of a workflow that writes to git, given the workflow's result and error.
-func (c *command) gitOutcome(w workflow.Written, err error) outcome {
+func (c *command) gitOutcome(w move.Written, err error) outcome {
 	return c.withPushAndWait(c.commitOutcome(w), w, err)
 }
 
 // commitOutcome returns the outcome of a write, without the push.
-func (c *command) commitOutcome(w workflow.Written) outcome {
+func (c *command) commitOutcome(w move.Written) outcome {
 	count := finding.Count(w.Files, "file")
 	switch w.Status {
-	case workflow.Refused:
+	case move.Refused:
 		return refused()
-	case workflow.Held:
+	case move.Held:
 		next := "fix what is blocked, exclude it in " + layout.ConfigFile + ", or add --keep-going"
 		return outcome{text: "Nothing was written.", next: next}
-	case workflow.Failed:
+	case move.Failed:
 		return outcome{partial: w.Commit != ""}
-	case workflow.Unchanged:
+	case move.Unchanged:
 		return nothingToDo()
-	case workflow.Planned:
+	case move.Planned:
 		if w.Obstacle != nil {
 			for obstacle := range strings.SplitSeq(w.Obstacle.Error(), "\n") { // Joined errors take a line each.
 				c.warn("a run would be refused: %s", obstacle)
 			}
 		}
 		return outcome{text: "Dry run: nothing was written. " + count + " would change.", next: runForReal}
-	case workflow.InWorkTree:
+	case move.InWorkTree:
 		return outcome{text: "Wrote " + count + " to the work tree; nothing was committed.", next: c.repo.git("status")}
-	case workflow.Overtaken:
+	case move.Overtaken:
 		return outcome{text: "Nothing to do: another run has just committed the same changes."}
 	}
 	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
@@ -69,8 +69,8 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 
 // withPushAndWait adds the results of --push and --wait to the outcome of a commit. It stores the given error in the
 // outcome. After a failed push or wait, that error also tells the user how to continue.
-func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) outcome {
-	isStopped := w.Status == workflow.Refused || w.Status == workflow.Held // by errors in the plan, or by blocked apps
+func (c *command) withPushAndWait(out outcome, w move.Written, err error) outcome {
+	isStopped := w.Status == move.Refused || w.Status == move.Held // by errors in the plan, or by blocked apps
 	if !isStopped {
 		out = c.withPush(out, w.Branch, w.Pushed)
 	}
@@ -84,7 +84,7 @@ func (c *command) withPushAndWait(out outcome, w workflow.Written, err error) ou
 	if errors.Is(err, gitrepo.ErrNotPushed) && c.retry != "" {
 		out.err = withRetry(err, c.retry)
 	}
-	if errors.As(err, &workflow.WaitError{}) {
+	if errors.As(err, &move.WaitError{}) {
 		next := "run the same command again to keep waiting, or " + statusCommand
 		if c.retry != "" {
 			next = "keep waiting with " + c.retry
@@ -107,7 +107,7 @@ func withRetry(err error, command string) error {
 }
 
 // withPush adds a sentence about the push to the given outcome. The pushed argument is nil if nothing was pushed.
-func (c *command) withPush(out outcome, branch workflow.Branch, pushed *gitrepo.Pushed) outcome {
+func (c *command) withPush(out outcome, branch move.Branch, pushed *gitrepo.Pushed) outcome {
 	earlierCommits := branch.Ahead // commits from before this run, which the push also publishes
 	isUnpushed := pushed == nil && !c.dry()
 	switch {

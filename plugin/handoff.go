@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -75,7 +75,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	o.options.Component, o.options.Namespace = args[0], o.connection.namespace()
 	deps := o.deps()
 	deps.Progress = o.progress(logPause)
-	plan, err := workflow.PlanHandoff(ctx, deps, workflow.HandoffRequest{Options: o.options, DryRun: o.dry(), Timeout: o.timeout})
+	plan, err := move.PlanHandoff(ctx, deps, move.HandoffRequest{Options: o.options, DryRun: o.dry(), Timeout: o.timeout})
 	if err != nil {
 		return err
 	}

@@ -3,10 +3,10 @@ package plugin
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -15,11 +15,11 @@ import (
 func (f flags) addHelm() {
 	allowed := []string{"auto", "3", "4"}
 	if f.cmd.Name() == "validate" {
-		allowed = append(allowed, string(helm.Both))
+		allowed = append(allowed, string(helmversion.Both))
 	} else {
 		defer f.mark(rare, "helm")
 	}
-	choice(f, &f.helm, "helm", workflow.AutoHelm, "Helm version; auto is Argo CD's, or 3 offline", allowed...)
+	choice(f, &f.helm, "helm", move.AutoHelm, "Helm version; auto is Argo CD's, or 3 offline", allowed...)
 }
 
 // resolveHelm resolves --helm=auto. It uses a cluster recording if the files include one, and otherwise the cluster
@@ -33,12 +33,12 @@ func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files
 }
 
 // withEachHelm validates once, or twice for --helm=both. It marks the findings that only one Helm version produces.
-func withEachHelm(major helm.Major, validate func(helm.Major) (*check.Result, error)) (*check.Result, error) {
+func withEachHelm(major helmversion.Major, validate func(helmversion.Major) (*check.Result, error)) (*check.Result, error) {
 	result, err := validate(major)
-	if err != nil || major != helm.Both {
+	if err != nil || major != helmversion.Both {
 		return result, err
 	}
-	old, err := validate(helm.V3)
+	old, err := validate(helmversion.V3)
 	if err != nil {
 		return nil, err
 	}

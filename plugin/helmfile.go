@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/helmfileinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
@@ -28,7 +28,7 @@ func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 		envDir, err = filepath.Abs(envDir) // helmfile would resolve a relative path from helmfile.d
 	}
 	if err != nil {
-		return nil, release.Managed{}, fmt.Errorf("--helmfile: assemble %s: %w", valuesrepo.File, err)
+		return nil, release.Managed{}, fmt.Errorf("--helmfile: assemble %s: %w", helmfileinput.File, err)
 	}
 	return release.NewHelmfile(c.platformCheckout(ctx, dir), release.WithEnviron(append(os.Environ(), "ENV_DIR="+envDir)),
 		release.WithMask(secret.New().Mask), release.WithStage(c.streams.During)).Read(ctx)
@@ -46,14 +46,14 @@ func (c *command) envDir(temp string) (string, error) {
 	}
 	defer repo.Close() //nolint:errcheck // nothing was written
 	if own, _ := c.env.Lookup("ENV_DIR"); own != "" {
-		file := filepath.Join(own, valuesrepo.File)
+		file := filepath.Join(own, helmfileinput.File)
 		if _, err := os.Stat(file); err == nil {
-			if err := valuesrepo.CheckCurrent(own, repo.FS()); err != nil {
+			if err := helmfileinput.CheckCurrent(own, repo.FS()); err != nil {
 				c.warn("using %s of ENV_DIR, but %v", file, err)
 			}
 			return own, nil
 		}
-		c.warn("ENV_DIR has no %s; assembling it from %s", valuesrepo.File, filepath.Join(dir, "env"))
+		c.warn("ENV_DIR has no %s; assembling it from %s", helmfileinput.File, filepath.Join(dir, "env"))
 	}
-	return temp, valuesrepo.Write(temp, repo.FS(), c.flagValue("values-repo-url"), c.flagValue("values-revision"), c.warn)
+	return temp, helmfileinput.Write(temp, repo.FS(), c.flagValue("values-repo-url"), c.flagValue("values-revision"), c.warn)
 }

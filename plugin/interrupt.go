@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 )
 
 // interruptible is a reader that returns as soon as ctx is done. A blocked read of a terminal or a pipe cannot be

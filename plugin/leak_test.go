@@ -12,7 +12,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -128,7 +128,7 @@ func TestNoCommandShowsASecret(t *testing.T) {
 				if p.file == shopManaged {
 					text = managedFile(t, strings.ReplaceAll(p.text, "SECRET", secret))
 				}
-				if choices, _ := state.Parse(app.ID{}, []byte(p.choices)); choices.Removed() != nil {
+				if choices, _ := overridestate.Parse(app.ID{}, []byte(p.choices)); choices.Removed() != nil {
 					without, _ := choices.ManagedFile([]byte(text)) // The file is intact.
 					text = string(without)
 				}

@@ -13,12 +13,12 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
@@ -40,7 +40,7 @@ type migrateOptions struct {
 	platform   platformFlags
 	objects    objectFlags
 	backupFile string
-	backup     workflow.Backup
+	backup     move.Backup
 	filenames  []string
 	selector   string
 	accept     []string
@@ -192,7 +192,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
 	deps.Charts = o.charts.store
-	result, err := workflow.Migrate(ctx, deps, workflow.MigrateRequest{
+	result, err := move.Migrate(ctx, deps, move.MigrateRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, Backup: o.backup, All: o.all, Objects: o.objects.Objects,
 		FixRootApp: o.rootAppFix(), Accept: o.accept,
 	})
@@ -219,12 +219,12 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 
 // rootAppFix decides whether to apply the fix that keeps the root app syncing. It returns the value of --fix-root-app,
 // or a function that asks the user.
-func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
+func (o *migrateOptions) rootAppFix() move.FixRootApp {
 	flagGiven := o.cmd.Flags().Changed("fix-root-app") // --fix-root-app=false counts too
 	if flagGiven || !o.streams.interactive() || !o.humanReadable() {
-		return workflow.FixRootApp{Wanted: o.fixRootApp}
+		return move.FixRootApp{Wanted: o.fixRootApp}
 	}
-	return workflow.FixRootApp{Ask: func(ctx context.Context, action string) (bool, error) {
+	return move.FixRootApp{Ask: func(ctx context.Context, action string) (bool, error) {
 		question := "The root app can stop syncing while its apps sync (root-app-stalls). Prevent that before the move? " +
 			"This will " + action + ". [y/N]"
 		err := o.streams.confirm(ctx, question, "y", "yes")
@@ -247,16 +247,16 @@ func (o *migrateOptions) chartsForValidate() string {
 // of the values repo, and falls back to the kubeconfig.
 func (o *migrateOptions) clusterName() string {
 	dir, _ := findRepo(o.repo.dir)                                   // the plan has read the repo
-	text, _ := os.ReadFile(filepath.Join(dir, platform.ClusterFile)) // the file is optional
+	text, _ := os.ReadFile(filepath.Join(dir, appflags.ClusterFile)) // the file is optional
 	file, _ := values.DecodeObject("", text)                         // kubectl apl validate reports a bad file
-	name := phrase.Join(" at ", kube.NestedString(file, "spec", "name"), kube.NestedString(file, "spec", "domainSuffix"))
+	name := phrase.Join(" at ", kubefields.NestedString(file, "spec", "name"), kubefields.NestedString(file, "spec", "domainSuffix"))
 	readsCluster := len(o.filenames) == 0
 	f := o.connection.flags
 	if name == "" && readsCluster && *f.APIServer == "" { // With -f or --server, the kubeconfig may name another cluster.
 		config, _ := f.ToRawKubeConfigLoader().RawConfig() // the plan has used it
 		name = cmp.Or(*f.ClusterName, *f.Context, config.CurrentContext)
 	}
-	return redact.Text(name)
+	return urlmask.Text(name)
 }
 
 // undoSteps lists the ways to undo the migration. It suggests git revert only if this run's commit is not pushed.
@@ -298,7 +298,7 @@ func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.b
 
 // describe returns the closing text and advice of the migration report. It starts from what happened in git, and adds
 // notes on the artifacts, the backup and the fix of the root app. err is the error of the migration.
-func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outcome {
+func (o *migrateOptions) describe(result move.MigrateResult, err error) outcome {
 	plan := result.Plan
 	ending := o.gitOutcome(result.Written, err)
 	hasUnpushedArtifacts := result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil
@@ -313,7 +313,7 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 	if reasonsForGitBinary := plan.Git; len(reasonsForGitBinary) > 0 {
 		ending.text += " Note: " + strings.TrimSuffix(phrase.List(reasonsForGitBinary, 1), ".") + "."
 	}
-	wouldMoveApps := result.Status == workflow.Planned && plan.Summary.Migrate > 0
+	wouldMoveApps := result.Status == move.Planned && plan.Summary.Migrate > 0
 	printsApprovalPage := o.options.ListOverrides // set for -o html and -o markdown
 	if wouldMoveApps && o.backupPlace() != "" && !printsApprovalPage {
 		ending.text += " The backup would go to " + o.backupPlace() + "."
@@ -335,7 +335,7 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 
 // stepWithFix advises the user to run migrate again with --push, --wait and --fix-root-app. The reason is that a plain
 // git push could stall the root app. It returns "" if the advice does not apply to this run.
-func (o *migrateOptions) stepWithFix(written workflow.Written) string {
+func (o *migrateOptions) stepWithFix(written move.Written) string {
 	var missingFlags []string
 	for _, name := range []string{"push", "wait", "fix-root-app"} {
 		if !o.has(name) {
@@ -344,9 +344,9 @@ func (o *migrateOptions) stepWithFix(written workflow.Written) string {
 	}
 	advice := "run the same command with " + strings.Join(missingFlags, " ")
 	switch {
-	case written.Status == workflow.Planned: // a dry run
+	case written.Status == move.Planned: // a dry run
 		advice += " in place of --dry-run"
-	case written.Status == workflow.Committed && len(o.filenames) == 0: // committed from the live cluster, without -f
+	case written.Status == move.Committed && len(o.filenames) == 0: // committed from the live cluster, without -f
 		dropCommit := o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit))
 		return "a plain push can stall the root app, so run " + dropCommit + ", and then " + advice
 	default:

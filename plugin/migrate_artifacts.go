@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
 )
@@ -59,7 +59,7 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 	deps := o.platformDeps(ctx, nil, &o.platform)
 	deps.Cluster = o.connection.client
 	o.handover.Apps = apps
-	plan, err := workflow.Handover(ctx, deps, workflow.HandoverRequest{Options: o.handover, DryRun: o.dryRun,
+	plan, err := move.Handover(ctx, deps, move.HandoverRequest{Options: o.handover, DryRun: o.dryRun,
 		OnStep: func(a *handover.App, s handover.Step) { o.logStep(a.App, string(s.Name), s.Text) }})
 	if plan == nil {
 		return err

@@ -8,15 +8,15 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -43,7 +43,7 @@ type purpose struct {
 	onlyLists bool
 	// skipsFacts is true if the command does not read those facts at all.
 	skipsFacts bool
-	// chartOptional, writes and head are as in overrides.Repo.
+	// chartOptional, writes and head are as in appedit.Repo.
 	chartOptional, writes bool
 	head                  func() *gitrepo.Repo
 }
@@ -65,7 +65,7 @@ func (c *command) isArgoRepo(ctx context.Context) bool {
 
 // open opens a values repo or another Argo CD repository, and refuses the flags of the other kind. It also returns the names of
 // the purpose, with each workload or pod replaced by its app. The caller must close the repo.
-func (o *repoOptions) open(ctx context.Context, p purpose) (overrides.Repo, []string, error) {
+func (o *repoOptions) open(ctx context.Context, p purpose) (appedit.Repo, []string, error) {
 	silenceHelm()
 	openFiles, openApps := openTree, o.openPlatformApps
 	if o.isArgoRepo(ctx) {
@@ -73,7 +73,7 @@ func (o *repoOptions) open(ctx context.Context, p purpose) (overrides.Repo, []st
 	}
 	tree, err := openFiles(cmp.Or(o.argoRoot, o.repo.dir))
 	if err != nil {
-		return overrides.Repo{}, nil, err
+		return appedit.Repo{}, nil, err
 	}
 	repo, apps, err := openApps(ctx, tree, p)
 	if err != nil {
@@ -84,7 +84,7 @@ func (o *repoOptions) open(ctx context.Context, p purpose) (overrides.Repo, []st
 
 // openToRender is like open for a command without names. Rendering apps makes much garbage on a small heap, so it also tunes
 // the garbage collector.
-func (o *repoOptions) openToRender(ctx context.Context, p purpose, fetchFor ...string) (overrides.Repo, error) {
+func (o *repoOptions) openToRender(ctx context.Context, p purpose, fetchFor ...string) (appedit.Repo, error) {
 	tuneGCForSmallHeap(o.env)
 	p.fetchFor = fetchFor
 	repo, _, err := o.open(ctx, p)
@@ -92,9 +92,9 @@ func (o *repoOptions) openToRender(ctx context.Context, p purpose, fetchFor ...s
 }
 
 // openForCompletion opens the repo so that reading it prints nothing, and uses no network. The caller closes it.
-func (o *repoOptions) openForCompletion(ctx context.Context) (overrides.Repo, error) {
+func (o *repoOptions) openForCompletion(ctx context.Context) (appedit.Repo, error) {
 	if err := o.applyInputs(); err != nil {
-		return overrides.Repo{}, err
+		return appedit.Repo{}, err
 	}
 	quiet := o.withoutWarnings()
 	quiet.charts.offline = true
@@ -111,16 +111,16 @@ func (o *repoOptions) withoutWarnings() *repoOptions {
 }
 
 // newRepo returns what the repos of both kinds have, with only the apps of --app.
-func (o *repoOptions) newRepo(tree *repotree.Tree, apps overrides.Source) (overrides.Repo, error) {
-	deps := workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}
-	repo, err := overrides.Repo{Source: apps, Deps: deps, Tree: tree, Helm: o.helm}.Only(o.argo.apps)
+func (o *repoOptions) newRepo(tree *repotree.Tree, apps appedit.Source) (appedit.Repo, error) {
+	deps := move.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}
+	repo, err := appedit.Repo{Source: apps, Deps: deps, Tree: tree, Helm: o.helm}.Only(o.argo.apps)
 	if err != nil {
 		return repo, fmt.Errorf("--app: %w", err)
 	}
 	return repo, nil
 }
 
-func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo overrides.Repo, apps []string, err error) {
+func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo appedit.Repo, apps []string, err error) {
 	if err := o.refuseArgoFlags("file", "filename", "repo-map", "kube-version", "api-versions"); err != nil {
 		return repo, nil, err
 	}
@@ -166,12 +166,12 @@ func (o *repoOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (facts
 }
 
 // valuesRepo returns the apps of a values repo with their charts, and without the facts of their cluster.
-func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (overrides.Repo, error) {
+func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (appedit.Repo, error) {
 	files, err := tree.Repo(ctx)
 	if err != nil {
-		return overrides.Repo{}, err
+		return appedit.Repo{}, err
 	}
-	repo, err := o.newRepo(tree, overrides.NewPlatformSource(files))
+	repo, err := o.newRepo(tree, appedit.NewPlatformSource(files))
 	if err != nil {
 		return repo, err
 	}
@@ -196,7 +196,7 @@ func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (over
 	return repo, nil
 }
 
-func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo overrides.Repo, apps []string, err error) {
+func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo appedit.Repo, apps []string, err error) {
 	if err := o.refusePlatformFlags(); err != nil {
 		return repo, nil, err
 	}
@@ -229,7 +229,7 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 			index.Close()
 		}
 	}()
-	repo, err = o.newRepo(tree, overrides.NewArgoSource(index))
+	repo, err = o.newRepo(tree, appedit.NewArgoSource(index))
 	if err != nil {
 		return repo, nil, err
 	}
@@ -258,7 +258,7 @@ func (c *command) stepAfterPush() string {
 }
 
 // undoCommand returns the command that takes back a pushed edit.
-func (o *valuesOptions) undoCommand(commit string, edits *overrides.Edits) string {
+func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) string {
 	if o.argoRoot != "" {
 		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.pushCommand()
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 )
 
 // screen is a terminal of a width, with a clock that goes on by a step whenever it is asked.

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -102,8 +102,8 @@ func templatedField(t *testing.T, r *platformRepo, helm, charts string, p promis
 	}
 	for document := range bytes.SplitSeq(out, []byte("\n---\n")) {
 		object, _ := values.DecodeObject("", document) // A template can print nothing but comments.
-		if kube.NestedString(object, "kind")+"/"+kube.NestedString(object, "metadata", "name") == p.object {
-			return phrase.JSON(merge.At(object, path))
+		if kubefields.NestedString(object, "kind")+"/"+kubefields.NestedString(object, "metadata", "name") == p.object {
+			return phrase.JSON(treediff.At(object, path))
 		}
 	}
 	t.Fatalf("%s has no %s", p.app, p.object)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -127,7 +127,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	acceptAll, accept := accepted(o.accept)
 	o.options.AcceptAll = acceptAll
-	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{
+	result, err := move.Reconcile(ctx, deps, move.ReconcileRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp, Accept: accept,
 		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, InCheckout: o.inCheckout, Restore: o.restore,
 	})
@@ -136,7 +136,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	plan := result.Plan
 	ending := o.gitOutcome(result.Written, err)
-	if o.check && result.Status == workflow.Planned {
+	if o.check && result.Status == move.Planned {
 		ending.next = "run the same command without --check"
 	}
 	if o.restore && result.Pushed != nil && err == nil {
@@ -148,13 +148,13 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if keepsOldSetting {
 		r.Verdict = "Not ready to install: an old setting stays in " + finding.Count(len(result.Answers), "override") + ". " + r.Verdict
 	}
-	isInGit := slices.Contains([]workflow.Status{workflow.Committed, workflow.Overtaken, workflow.Unchanged}, result.Status)
+	isInGit := slices.Contains([]move.Status{move.Committed, move.Overtaken, move.Unchanged}, result.Status)
 	if keepsOldSetting && isInGit {
 		ending.text = strings.Replace(ending.text, nothingToDo().text, "Nothing to write.", 1)
 		ending.next = result.Answers[0]
 		r.Next = slices.Concat(result.Answers[1:], []string{"then run the same command again"})
 	}
-	blocked := result.Status == workflow.Held || plan.Blocked()
+	blocked := result.Status == move.Held || plan.Blocked()
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
 	return o.finish(r, plan, blocked || differs || keepsOldSetting, ending)
 }

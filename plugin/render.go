@@ -10,13 +10,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -50,7 +50,7 @@ Exits 1 if an app fails to render, and 2 if one is left out for another reason.`
 	o.charts.add(f, false)
 	f.schemaDir(&o.base.schemaDir)
 	o.base.target.addTarget(f)
-	f.Lookup("kube-version").Usage = "Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
+	f.Lookup("kube-version").Usage = "Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
 	f.mark(rare, buildOptionsFlag, "schema-dir")
 	return o.cmd
 }
@@ -59,11 +59,11 @@ func (o *renderOptions) run(ctx context.Context, names []string) error {
 	if o.cmd.Flags().Changed("output-dir") && o.outputDir == "" {
 		return errors.New("--output-dir is empty; name a folder")
 	}
-	form := export.MaskedObjects
+	form := output.MaskedObjects
 	if o.showSecrets {
-		form = export.PlainObjects
+		form = output.PlainObjects
 	}
-	apps, err := o.export(ctx, names, export.Options{Form: form})
+	apps, err := o.export(ctx, names, output.Options{Form: form})
 	if err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func (o *renderOptions) run(ctx context.Context, names []string) error {
 	return o.reportLeftOut(apps)
 }
 
-func (o *renderOptions) printDocuments(apps []export.App) error {
+func (o *renderOptions) printDocuments(apps []output.App) error {
 	out := bufio.NewWriter(o.streams.Out)
 	for _, a := range apps {
 		for _, d := range a.Documents {
@@ -93,7 +93,7 @@ func (o *renderOptions) printDocuments(apps []export.App) error {
 }
 
 // export renders the named apps of the work tree, or all.
-func (o *diffOptions) export(ctx context.Context, names []string, options export.Options) ([]export.App, error) {
+func (o *diffOptions) export(ctx context.Context, names []string, options output.Options) ([]output.App, error) {
 	silenceHelm()
 	o.streams.busy(ctx, "rendering")
 	defer o.streams.Quiet()
@@ -109,20 +109,20 @@ func (o *diffOptions) export(ctx context.Context, names []string, options export
 	return preview.Render(ctx, p.repo, p.request, options)
 }
 
-func (o *renderOptions) warnOfStandIns(apps []export.App) {
-	if names := appsWith(apps, func(d export.Document) bool { return d.StandIns != nil }); names != "" {
+func (o *renderOptions) warnOfStandIns(apps []output.App) {
+	if names := appsWith(apps, func(d output.Document) bool { return d.StandIns != nil }); names != "" {
 		o.warn("the random values of %s are stand-ins that anyone can compute; do not apply them", names)
 	}
 }
 
-func (o *renderOptions) warnOfMasks(apps []export.App) {
-	if names := appsWith(apps, func(d export.Document) bool { return d.MasksMore }); names != "" {
+func (o *renderOptions) warnOfMasks(apps []output.App) {
+	if names := appsWith(apps, func(d output.Document) bool { return d.MasksMore }); names != "" {
 		o.warn("values outside Secrets are masked in %s; --show-secrets prints them", names)
 	}
 }
 
 // appsWith lists the first apps that have a matching document. It returns "" if there is none.
-func appsWith(apps []export.App, matches func(export.Document) bool) string {
+func appsWith(apps []output.App, matches func(output.Document) bool) string {
 	var names []string
 	for _, a := range apps {
 		if slices.ContainsFunc(a.Documents, matches) {
@@ -133,7 +133,7 @@ func appsWith(apps []export.App, matches func(export.Document) bool) string {
 }
 
 // reportLeftOut prints the caveats and the apps that are left out, each cause once. Its error sets the exit code.
-func (c *command) reportLeftOut(apps []export.App) error {
+func (c *command) reportLeftOut(apps []output.App) error {
 	type remark struct{ app, text string }
 	var caveats, problems []remark
 	for _, a := range apps {
@@ -153,7 +153,7 @@ func (c *command) reportLeftOut(apps []export.App) error {
 		c.logStep("left out", strings.Join(report.Distinct(same, byApp), ", "), same[0].text)
 	}
 	switch {
-	case slices.ContainsFunc(apps, func(a export.App) bool { return a.Fails }):
+	case slices.ContainsFunc(apps, func(a output.App) bool { return a.Fails }):
 		return errFindings
 	case problems != nil:
 		return errors.New("the output lacks " + finding.Count(len(problems), "app"))

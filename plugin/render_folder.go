@@ -6,19 +6,19 @@ import (
 	"os"
 	"path"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // writeFiles writes one file for each object into --output-dir. As helm template does, it removes nothing there.
-func (o *renderOptions) writeFiles(apps []export.App, hasAllApps bool) error {
+func (o *renderOptions) writeFiles(apps []output.App, hasAllApps bool) error {
 	target := folder{flag: "--output-dir", dir: o.outputDir, isPrivate: o.showSecrets}
 	var changes []gitrepo.Change
 	written := map[string]bool{}
-	for _, file := range export.Files(apps) {
+	for _, file := range output.Files(apps) {
 		changes = append(changes, gitrepo.Change{Path: file.Path, Data: []byte(file.Text)})
 		written[file.Path] = true
 	}
@@ -28,7 +28,7 @@ func (o *renderOptions) writeFiles(apps []export.App, hasAllApps bool) error {
 	fmt.Fprintf(o.streams.Out, "Wrote %s to %s.\n", finding.Count(len(changes), "file"), finding.OneLine(o.outputDir))
 	folders := []string{"."}
 	if !hasAllApps {
-		folders = report.Distinct(apps, export.App.Folder)
+		folders = report.Distinct(apps, output.App.Folder)
 	}
 	if others := otherYAML(os.DirFS(o.outputDir), folders, written); others != nil {
 		o.warn("%s also has %s; remove what is left from an earlier run", o.outputDir, phrase.List(others, report.Few))

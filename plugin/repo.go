@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -87,7 +87,7 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	parsed, err := workflow.ReadConfig(repo)
+	parsed, err := move.ReadConfig(repo)
 	return repo, parsed, err
 }
 

@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/rollbackeffect"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow/rollbackeffect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -34,7 +34,7 @@ type rollbackOptions struct {
 	list, clusterOnly bool
 	yes               bool
 
-	branch   workflow.Branch
+	branch   move.Branch
 	lastPush *gitrepo.Pushed // nil until the run has pushed
 }
 
@@ -248,8 +248,8 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 
 // branchToPush returns the state of the current branch. It returns an error if the branch has unpushed commits that
 // must not be pushed along with the rollback.
-func (o *rollbackOptions) branchToPush(ctx context.Context, repo *gitrepo.Repo) (workflow.Branch, error) {
-	branch, err := workflow.ReadBranch(ctx, repo)
+func (o *rollbackOptions) branchToPush(ctx context.Context, repo *gitrepo.Repo) (move.Branch, error) {
+	branch, err := move.ReadBranch(ctx, repo)
 	if err != nil {
 		return branch, err
 	}

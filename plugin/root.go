@@ -14,8 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -60,8 +60,8 @@ type commandLine struct{}
 // Main runs the command with the given arguments, which exclude the program's name. It returns the exit code, and
 // prints any error to streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
 func Main(ctx context.Context, args []string, streams Streams, env Env) int {
-	if slices.Equal(args, []string{tools.WorkerArgument}) {
-		return tools.Serve(streams.In, streams.Out)
+	if slices.Equal(args, []string{runner.WorkerArgument}) {
+		return runner.Serve(streams.In, streams.Out)
 	}
 	streams.ErrOut = newProgressWriter(streams.ErrOut, env)
 	defer streams.Quiet()

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -150,7 +150,7 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 		return nil, err
 	}
 	// Check the rendered objects as the API server would, with the CRDs of the cluster and of the repo.
-	definitions := &blame.Repo{Files: repo, Cluster: facts.Cluster{KubeVersion: known.KubeVersion}}
+	definitions := &cause.Repo{Files: repo, Cluster: facts.Cluster{KubeVersion: known.KubeVersion}}
 	const isForThisCluster = true // so a kind that the cluster does not serve is refused
 	server := known.Server(&apicheck.Server{}, isForThisCluster)
 	checker := definitions.Checker(server)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -29,7 +29,7 @@ git ignores, and prints or writes the setting for yaml-language-server.`,
   kubectl apl schema editor docs/wiki --repo values --charts apl-core -o json`,
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
 	})
-	f.BoolVar(&o.vscode, "vscode", false, "add the setting to "+editor.VSCodeSettings)
+	f.BoolVar(&o.vscode, "vscode", false, "add the setting to "+ideschema.VSCodeSettings)
 	o.charts.add(f, false)
 	f.readsRepo()
 	f.output("text", "wide", "json")
@@ -48,7 +48,7 @@ func (o *schemaEditorOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	result, err := editor.Write(ctx, tree, editor.Request{Apps: names, Charts: charts, Helm: o.helm, VSCode: o.vscode})
+	result, err := ideschema.Write(ctx, tree, ideschema.Request{Apps: names, Charts: charts, Helm: o.helm, VSCode: o.vscode})
 	if err != nil {
 		return err
 	}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -52,14 +52,14 @@ func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	deps := o.deps()
 	deps.Charts, deps.Snapshot = o.charts.store, snapshot(o.filenames, o.readApplications)
 	deps.Namespace = argocd.Namespace // in this command, -n names the webhook's namespace
-	request := workflow.SchemasRequest{
+	request := move.SchemasRequest{
 		Namespace: cmp.Or(*o.connection.flags.Namespace, catalog.Namespace),
 		Helm:      o.helm, Prune: o.prune, DryRun: o.dryRun, EncodeOnly: !o.humanReadable(),
 	}
 	if o.repo.dir != "" {
 		request.Tree = func() (*repotree.Tree, error) { return openTree(o.repo.dir) }
 	}
-	result, err := workflow.PublishSchemas(ctx, deps, request)
+	result, err := move.PublishSchemas(ctx, deps, request)
 	if result == nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	return o.finish(o.view().Catalog(result.Rows, result.Findings), objects, failed, o.describe(ctx, result, err))
 }
 
-func (o *schemaPublishOptions) describe(ctx context.Context, result *workflow.SchemasResult, err error) outcome {
+func (o *schemaPublishOptions) describe(ctx context.Context, result *move.SchemasResult, err error) outcome {
 	c := result.Changes
 	switch {
 	case len(result.Rows) == 0:

@@ -23,8 +23,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/notranslations"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -62,7 +62,7 @@ var commands = map[string]func(ts *testscript.TestScript, neg bool, args []strin
 
 // TestMain makes the test binary the program kubectl-apl too, so that scripts run it as a process of its own.
 func TestMain(m *testing.M) {
-	if slices.Equal(os.Args[1:], []string{tools.WorkerArgument}) { // A worker has the name of whichever program has started it.
+	if slices.Equal(os.Args[1:], []string{runner.WorkerArgument}) { // A worker has the name of whichever program has started it.
 		os.Exit(runPlugin(os.Args[1:]))
 	}
 	apl := func() {
@@ -98,7 +98,7 @@ func runPluginWith(worker string, args []string) int {
 	env := plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: worker}
 	streams := plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	run := func(streams plugin.Streams) int { return plugin.Main(context.Background(), args, streams, env) }
-	isWorker := slices.Equal(args, []string{tools.WorkerArgument})
+	isWorker := slices.Equal(args, []string{runner.WorkerArgument})
 	if os.Getenv(checksAdvice) == "" || isWorker || printsYAML.MatchString(strings.Join(args, " ")) {
 		return run(streams)
 	}

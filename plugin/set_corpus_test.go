@@ -13,19 +13,19 @@ import (
 
 	"github.com/distribution/reference"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -49,12 +49,12 @@ func realPlatform(t *testing.T) (*platformRepo, func(want int, args ...string) s
 func renderedField(t *testing.T, r *platformRepo, app, object, field string) string {
 	t.Helper()
 	path, errPath := itempath.Parse(field)
-	objects, err := manifest.Objects(renderApp(t, r, app, helm.V3))
+	objects, err := manifest.Objects(renderApp(t, r, app, helmversion.V3))
 	i := slices.IndexFunc(objects, func(o manifest.Object) bool { return workload.NameOf(o.ID) == object })
 	if errPath != nil || err != nil || i < 0 {
 		t.Fatalf("%s has no %s: %v, %v", app, object, errPath, err)
 	}
-	return phrase.JSON(merge.At(objects[i].Tree, path))
+	return phrase.JSON(treediff.At(objects[i].Tree, path))
 }
 
 // TestWhyOnARealPlatform changes the first key that why names for a field, and expects the field to change.
@@ -121,7 +121,7 @@ func withOtherValue(t *testing.T, custom string, key objects.FieldKey) string {
 	}
 	path, errPath := itempath.Parse(key.Key)
 	tree, err := values.DecodeObject("", []byte(custom))
-	tree, errEdit := customedit.ItemEdit{Operation: customedit.Set, Path: path, Value: other}.Apply(values.Merge(map[string]any{}, tree))
+	tree, errEdit := valuesedit.ItemEdit{Operation: valuesedit.Set, Path: path, Value: other}.Apply(values.Merge(map[string]any{}, tree))
 	if err := errors.Join(errPath, err, errEdit); err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +150,7 @@ func TestEditOnARealPlatform(t *testing.T) {
 
 func TestSetOnARealPlatform(t *testing.T) {
 	_, run := realPlatform(t)
-	var edits struct{ Objects overrides.ObjectChange }
+	var edits struct{ Objects appedit.ObjectChange }
 	out := run(plugin.ExitFinding, "set", "node-selector", "--all", "example.test/pool=infra", "--keep-going", "-o", "json")
 	if err := json.Unmarshal([]byte(out), &edits); err != nil {
 		t.Fatal(err)
@@ -175,7 +175,7 @@ func TestSetRegistryOnARealPlatform(t *testing.T) {
 	}
 	git := gittest.Repo{Dir: r.dir}
 	start := git.Git(t, "rev-parse", "HEAD")
-	var edits struct{ Objects overrides.ObjectChange }
+	var edits struct{ Objects appedit.ObjectChange }
 	fixture.Check(t, json.Unmarshal([]byte(run(plugin.ExitFinding, args...)), &edits))
 	if parent := git.Git(t, "rev-parse", "HEAD~"); parent != start {
 		t.Error("the move is not one commit")
@@ -186,7 +186,7 @@ func TestSetRegistryOnARealPlatform(t *testing.T) {
 			isNamed[image] = true
 		}
 	}
-	var list export.ImageList
+	var list output.ImageList
 	fixture.Check(t, json.Unmarshal([]byte(run(plugin.ExitDone, "get", "--images", "-o", "json")), &list))
 	for _, item := range list.Items {
 		named, err := reference.ParseNormalizedNamed(item.Image)
@@ -235,8 +235,8 @@ func TestSetImageOnARealPlatform(t *testing.T) {
 
 func renderedImage(t *testing.T, r *platformRepo, c objects.ListedContainer) string {
 	t.Helper()
-	isCRD := func(text manifest.Text) bool { return assess.OnlyCRDs(text.Content) }
-	for _, o := range fixture.Must(manifest.Objects(slices.DeleteFunc(renderApp(t, r, c.App, helm.V3), isCRD))) {
+	isCRD := func(text manifest.Text) bool { return syncrisk.OnlyCRDs(text.Content) }
+	for _, o := range fixture.Must(manifest.Objects(slices.DeleteFunc(renderApp(t, r, c.App, helmversion.V3), isCRD))) {
 		if layout, hasPods := workload.LayoutOf(o, ""); hasPods && workload.NameOf(o.ID) == c.Workload {
 			image, _ := tree.At(o.Tree, layout.ContainerField(c.Container, tree.Path("image"))).(string)
 			return image

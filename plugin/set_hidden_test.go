@@ -16,13 +16,13 @@ import (
 	helmvalues "helm.sh/helm/v3/pkg/cli/values"
 	"helm.sh/helm/v3/pkg/engine"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -135,7 +135,7 @@ func (r *remoteRepo) chooseEnvironment(t *testing.T, l *hiddenLayout) environmen
 	fixture.Check(t, json.Unmarshal([]byte(out), &list))
 	same := group.Where(list.Items, func(a argoapps.Listed) bool {
 		name, _, _ := strings.Cut(a.App, "@")
-		return name == built.ID.Name && a.Namespace == kube.NestedString(built.Tree, "spec", "destination", "namespace")
+		return name == built.ID.Name && a.Namespace == kubefields.NestedString(built.Tree, "spec", "destination", "namespace")
 	})
 	i := slices.IndexFunc(same, func(a argoapps.Listed) bool { return strings.HasSuffix(a.App, first.name) })
 	first.app = same[max(i, 0)].App
@@ -168,10 +168,10 @@ func (r *remoteRepo) objectsOfAll(t *testing.T, environments []environment) map[
 			objects[e.name] = r.kustomizeBuild(t, e.overlay)
 		case e.applications != "":
 			application := fixture.Tree(t, r.kustomizeBuild(t, e.applications))
-			helm := kube.NestedMap(kube.Nested[[]any](application, "spec", "sources")[0], "helm")
+			helm := kubefields.NestedMap(kubefields.Nested[[]any](application, "spec", "sources")[0], "helm")
 			inline := filepath.Join(t.TempDir(), "inline.yaml")
 			r.write(t, inline, phrase.JSON(helm["valuesObject"]))
-			objects[e.name] = r.helmTemplate(t, r.path(kube.Nested[[]any](helm, "valueFiles")[0].(string)), inline)
+			objects[e.name] = r.helmTemplate(t, r.path(kubefields.Nested[[]any](helm, "valueFiles")[0].(string)), inline)
 		default:
 			objects[e.name] = r.helmTemplate(t, r.path(e.valueFiles[0]), r.path(e.valueFiles[1]))
 		}

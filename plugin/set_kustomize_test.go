@@ -11,10 +11,10 @@ import (
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
@@ -129,7 +129,7 @@ func TestSetInGeneratedOverlays(t *testing.T) {
 			}
 			var changes []string
 			for _, dir := range overlays {
-				for _, c := range merge.Changes(before[dir].Tree, r.build(t, dir).Tree) {
+				for _, c := range treediff.Changes(before[dir].Tree, r.build(t, dir).Tree) {
 					changes = append(changes, fmt.Sprint(dir, " ", itempath.String(c.Path), " ", c.After))
 				}
 			}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
@@ -56,10 +56,10 @@ func (o *settingsMigrateOptions) run(ctx context.Context, _ []string) error {
 		registry, err := readRegistry(o.releases)
 		return registry, nil, err
 	}
-	result, err := workflow.MigrateSettings(ctx, deps, o.write(), o.options)
+	result, err := move.MigrateSettings(ctx, deps, o.write(), o.options)
 	if result.Plan == nil {
 		return err
 	}
 	did := o.gitOutcome(result.Written, err)
-	return o.finish(o.view().Settings(result.Plan), result.Plan, result.Status == workflow.Refused, did)
+	return o.finish(o.view().Settings(result.Plan), result.Plan, result.Status == move.Refused, did)
 }

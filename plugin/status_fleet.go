@@ -12,10 +12,10 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
@@ -33,7 +33,7 @@ func (o *statusOptions) checkFleetFlags() (err error) {
 		return errors.New("--contexts cannot be used with --all-contexts; leave one out")
 	}
 	_, errTimeout := clientcmd.ParseTimeout(*o.connection.flags.Timeout)
-	return cmp.Or(err, errTimeout, workflow.CheckNamespace(o.in.Namespace, nil))
+	return cmp.Or(err, errTimeout, move.CheckNamespace(o.in.Namespace, nil))
 }
 
 // runFleet prints a row for each context. It reads no values repo, because each cluster has its own.
@@ -46,8 +46,8 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 		return err
 	}
 	var kubeconfigLock sync.Mutex
-	fleet, err := limit.Cancellable(ctx, func() (*workflow.Fleet, error) { // an auth-provider ignores ctx
-		return o.deps().ReadFleet(ctx, names, func(name string) workflow.ClusterStatus {
+	fleet, err := limit.Cancellable(ctx, func() (*move.Fleet, error) { // an auth-provider ignores ctx
+		return o.deps().ReadFleet(ctx, names, func(name string) move.ClusterStatus {
 			user := cmp.Or(config.AuthInfos[config.Contexts[name].AuthInfo], &api.AuthInfo{})
 			if user.AuthProvider != nil { // it saves refreshed tokens in the kubeconfig, so only one may run at a time
 				kubeconfigLock.Lock()
@@ -56,14 +56,14 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 			perContext := *o
 			perContext.connection, perContext.streams = o.connection.forContext(name), Streams{}
 			perContext.in.Progress = nil
-			row := workflow.ClusterStatus{Context: name, Next: statusCommand}
+			row := move.ClusterStatus{Context: name, Next: statusCommand}
 			if o.in.RootApp != argocd.RootApp {
 				row.Next += " --root-app=" + phrase.ShellQuote(o.in.RootApp)
 			}
 			var err error
 			row.Status, err = perContext.readContext(ctx, config, name)
 			if err != nil {
-				row.Error = redact.Text(err.Error(), user.Token, user.Password) // a server can quote them
+				row.Error = urlmask.Text(err.Error(), user.Token, user.Password) // a server can quote them
 			}
 			return row
 		})
@@ -76,14 +76,14 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 	}
 	r := o.view().Fleet(fleet)
 	err = o.finish(r, fleet, r.Failed, outcome{})
-	if slices.ContainsFunc(fleet.Clusters, func(c workflow.ClusterStatus) bool { return c.Status == nil }) {
+	if slices.ContainsFunc(fleet.Clusters, func(c move.ClusterStatus) bool { return c.Status == nil }) {
 		return errors.New("not every cluster could be read; the output gives the causes")
 	}
 	return err
 }
 
 // addContext adds --context to the commands that row suggests, so that they run against the cluster of that row.
-func (o *statusOptions) addContext(row *workflow.ClusterStatus) {
+func (o *statusOptions) addContext(row *move.ClusterStatus) {
 	a := o.advisor()
 	a.cluster = append(a.cluster, "--context="+phrase.ShellQuote(row.Context))
 	a.completeData(row)

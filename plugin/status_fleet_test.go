@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -180,7 +180,7 @@ func TestFleetAsksClustersAtOnce(t *testing.T) {
 		})
 	}
 	code, out, errOut := runMain(t, "status", "--kubeconfig", f.write(), "--contexts", strings.Join(names, ","), "-o", "json")
-	var fleet workflow.Fleet
+	var fleet move.Fleet
 	if err := json.Unmarshal([]byte(out), &fleet); err != nil || code != plugin.ExitDone || len(fleet.Clusters) != len(names) {
 		t.Fatalf("exit code %d, %v:\n%s%s", code, err, out, errOut)
 	}

@@ -13,10 +13,10 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
@@ -128,7 +128,7 @@ func (o *submitOptions) submit(ctx context.Context) error {
 		return o.show(receipt, nil)
 	}
 	o.streams.Progress("waiting for the commit", 0, 0)
-	collected, err := workflow.AwaitOutcome(ctx, client, receipt.Object, o.waitTimeout())
+	collected, err := move.AwaitOutcome(ctx, client, receipt.Object, o.waitTimeout())
 	if err != nil {
 		o.warnAbout(receipt)
 		return err
@@ -162,7 +162,7 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 
 // show prints the report of a submission. receipt is the answer to submitting the values. collected says whether the
 // values were then committed to git; it is nil without --wait.
-func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outcome) error {
+func (o *submitOptions) show(receipt *collect.Receipt, collected *move.Outcome) error {
 	findings := slices.Clone(receipt.Findings)
 	if collected != nil {
 		findings = append(collected.Findings, findings...)

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
@@ -19,7 +19,7 @@ func (o *submitOptions) printCurrent(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	text, err := workflow.ReadCopy(ctx, client, o.request.App)
+	text, err := move.ReadCopy(ctx, client, o.request.App)
 	if err != nil {
 		return o.withNextStep(nil, err)
 	}

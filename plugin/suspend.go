@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 )
 
 func newCmdSuspend(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -21,7 +21,7 @@ func newCmdSuspend(streams Streams, env Env, connection *connection) *cobra.Comm
 			return errors.New("--for must be a positive duration, such as 30m or 4h")
 		}
 		until := c.env.Now().Add(duration)
-		id, err := workflow.SuspendApp(ctx, c.deps(), args[0], pause.Suspension{Reason: reason, Until: until})
+		id, err := move.SuspendApp(ctx, c.deps(), args[0], pause.Suspension{Reason: reason, Until: until})
 		if err != nil {
 			return err
 		}
@@ -51,7 +51,7 @@ No commit, upgrade, restart or rollback ends that; only resume does.`,
 
 func newCmdResume(streams Streams, env Env, connection *connection) *cobra.Command {
 	c := newCommand(streams, env, connection)
-	var request workflow.ResumeRequest
+	var request move.ResumeRequest
 	run := func(ctx context.Context, args []string) error {
 		switch {
 		case request.Timeout < 0:
@@ -62,7 +62,7 @@ func newCmdResume(streams Streams, env Env, connection *connection) *cobra.Comma
 		request.App = args[0]
 		deps := c.deps()
 		deps.Progress = c.progress(logPause)
-		result, err := workflow.ResumeApp(ctx, deps, request)
+		result, err := move.ResumeApp(ctx, deps, request)
 		if err != nil {
 			return err
 		}

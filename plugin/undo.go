@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 type undoOptions struct {
@@ -76,13 +76,13 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	defer repo.Close()
-	var appEdits []overrides.AppEdit
+	var appEdits []appedit.AppEdit
 	for _, edit := range undo.Edits {
 		edit.Request.Helm = o.helm
-		appEdits = append(appEdits, overrides.AppEdit{App: edit.App.String(), Request: edit.Request})
+		appEdits = append(appEdits, appedit.AppEdit{App: edit.App.String(), Request: edit.Request})
 	}
 	o.describe(undo)
-	edits, err := overrides.EditEach(ctx, repo, appEdits, o.editRequest())
+	edits, err := appedit.EditEach(ctx, repo, appEdits, o.editRequest())
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	gitRepo, _ := o.openHistory(tree.Dir) // history.Open has already reported an unreadable repository.
 	request := history.UndoRequest{Commit: o.commit, Log: gitRepo.FileLog()}
 	// The mark is the text that identifies an undo, such as "Undo 1a2b3c4d5e". A failed undo can then be finished.
-	request.HasFailed = func(mark string) bool { return overrides.HasFailed(gitRepo, mark) }
+	request.HasFailed = func(mark string) bool { return appedit.HasFailed(gitRepo, mark) }
 	for _, id := range repo.Apps() {
 		application, _ := applist.Application(repo, id) // The edit reports a broken file.
 		request.Apps = append(request.Apps, history.RequestFor(id, application, o.helm))
@@ -146,7 +146,7 @@ func (o *undoOptions) describe(undo *history.Undo) {
 		}
 		return
 	}
-	if o.message == "" && overrides.IsConventional(undo.Commit.Subject) { // A hook may demand that form of the undo too.
+	if o.message == "" && appedit.IsConventional(undo.Commit.Subject) { // A hook may demand that form of the undo too.
 		o.message = "revert: " + undo.Commit.Subject
 	}
 	// The commit message must name the undone commit, so that the undo can be found later.

@@ -12,16 +12,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -137,7 +137,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if o.skipCharts {
 		o.warn("--skip-charts: values are not checked against schemas")
 	}
-	result, err := withEachHelm(o.helm, func(major helm.Major) (*check.Result, error) {
+	result, err := withEachHelm(o.helm, func(major helmversion.Major) (*check.Result, error) {
 		o.helm = major
 		in, err := o.input(tree)
 		result := &check.Result{}
@@ -227,7 +227,7 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 		return in, nil
 	}
 	store, err := o.charts.store()
-	in.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
+	in.Charts = &move.ChartCache{Store: store, Helm: o.helm}
 	return in, err
 }
 

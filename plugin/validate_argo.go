@@ -6,14 +6,14 @@ import (
 	"io/fs"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/validate"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/validate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -45,7 +45,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	if err := severity.CheckIDs(settings, ruleIDs(), "run kubectl apl explain to list the rules"); err != nil {
 		return err
 	}
-	result, err := withEachHelm(o.helm, func(major helm.Major) (*check.Result, error) {
+	result, err := withEachHelm(o.helm, func(major helmversion.Major) (*check.Result, error) {
 		o.helm = major
 		return o.checkApps(ctx, tree, settings, names)
 	})

@@ -6,10 +6,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
@@ -50,10 +50,10 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	r := environments.Renderer{
 		Repos: store, Detector: in.Detector, Helm: o.helm, SkipRender: o.skipRender,
 		KubeVersion: o.known.RenderVersion(), APIVersions: o.known.APIVersions,
-		Checker: blame.Checker{Server: in.Server, KubeVersion: o.known.KubeVersion},
+		Checker: cause.Checker{Server: in.Server, KubeVersion: o.known.KubeVersion},
 	}
 	if !o.skipCharts {
-		r.Charts, r.Checkout = &workflow.ChartCache{Store: store, Helm: o.helm}, in.Charts
+		r.Charts, r.Checkout = &move.ChartCache{Store: store, Helm: o.helm}, in.Charts
 	}
 	more, err := fleet.Validate(ctx, r, in.Config, in.Schemas)
 	result.Findings, result.Checked = append(result.Findings, more.Findings...), append(result.Checked, more.Checked...)

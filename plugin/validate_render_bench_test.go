@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -94,7 +94,7 @@ func BenchmarkValuesSearch(b *testing.B) {
 	r := migratedCorpus(b)
 	apps := len(applicationFiles(r))
 	againstHelmOnce(b, r, 0.3, func(out []byte) {
-		var list editor.KeyList
+		var list ideschema.KeyList
 		if err := json.Unmarshal(out, &list); err != nil || len(list.Keys) < apps || finding.HasError(list.Findings) {
 			b.Fatalf("want more keys than the %d apps, got %d and %v: %v", apps, len(list.Keys), list.Findings, err)
 		}

@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/editor"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -215,12 +215,12 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	}
 	switch {
 	case o.search != "":
-		return o.searchKeys(ctx, repo, editor.Query{Apps: apps, Text: o.search, Below: path})
+		return o.searchKeys(ctx, repo, ideschema.Query{Apps: apps, Text: o.search, Below: path})
 	case o.edits():
 		o.identity = fmt.Sprint("values", names, request) + repo.File + strings.Join(o.argo.apps, " ")
 		return o.override(ctx, repo, apps, request)
 	}
-	selected := overrides.ValuesRequest{App: apps[0], Path: path, Origin: o.layer}
+	selected := appedit.ValuesRequest{App: apps[0], Path: path, Origin: o.layer}
 	switch {
 	case len(apps) > 1:
 		return o.showByApp(ctx, repo, apps, selected)
@@ -231,12 +231,12 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 }
 
 // override shows an edit of custom files and its effect, and writes it with --write.
-func (o *valuesOptions) override(ctx context.Context, repo overrides.Repo, apps []string, edit customedit.Request) error {
+func (o *valuesOptions) override(ctx context.Context, repo appedit.Repo, apps []string, edit valuesedit.Request) error {
 	tuneGCForSmallHeap(o.env)
 	o.streams.busy(ctx, "checking the edit")
 	request := o.editRequest()
 	request.Request = edit
-	edits, err := overrides.EditApps(ctx, repo, apps, request)
+	edits, err := appedit.EditApps(ctx, repo, apps, request)
 	if err != nil {
 		return err
 	}
@@ -245,8 +245,8 @@ func (o *valuesOptions) override(ctx context.Context, repo overrides.Repo, apps 
 }
 
 // show lists the selected values.
-func (o *valuesOptions) show(ctx context.Context, repo overrides.Repo, selected overrides.ValuesRequest) error {
-	list, err := overrides.ListValues(ctx, repo, selected)
+func (o *valuesOptions) show(ctx context.Context, repo appedit.Repo, selected appedit.ValuesRequest) error {
+	list, err := appedit.ListValues(ctx, repo, selected)
 	if err != nil {
 		return err
 	}
@@ -260,8 +260,8 @@ func (o *valuesOptions) show(ctx context.Context, repo overrides.Repo, selected 
 	return o.finish(r, printYAML, false, outcome{})
 }
 
-func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, selected overrides.ValuesRequest) error {
-	result, err := overrides.BlameValues(ctx, repo, selected, o.repo.dir)
+func (o *valuesOptions) showBlame(ctx context.Context, repo appedit.Repo, selected appedit.ValuesRequest) error {
+	result, err := appedit.BlameValues(ctx, repo, selected, o.repo.dir)
 	if err != nil {
 		return err
 	}
@@ -269,14 +269,14 @@ func (o *valuesOptions) showBlame(ctx context.Context, repo overrides.Repo, sele
 }
 
 // showByApp lists what each of several apps has at --path.
-func (o *valuesOptions) showByApp(ctx context.Context, repo overrides.Repo, apps []string, selected overrides.ValuesRequest) error {
+func (o *valuesOptions) showByApp(ctx context.Context, repo appedit.Repo, apps []string, selected appedit.ValuesRequest) error {
 	switch {
 	case o.blame:
 		return fmt.Errorf("--blame takes one app; name one of %s", phrase.List(apps, report.Few))
 	case len(selected.Path) == 0:
 		return fmt.Errorf("several apps are shown only for one key; add --path, or name one of %s", phrase.List(apps, report.Few))
 	}
-	list, err := overrides.ListValuesByApp(ctx, repo, apps, selected)
+	list, err := appedit.ListValuesByApp(ctx, repo, apps, selected)
 	if err != nil {
 		return err
 	}
@@ -284,9 +284,9 @@ func (o *valuesOptions) showByApp(ctx context.Context, repo overrides.Repo, apps
 }
 
 // searchKeys prints the keys that match --search.
-func (o *valuesOptions) searchKeys(ctx context.Context, repo overrides.Repo, query editor.Query) error {
+func (o *valuesOptions) searchKeys(ctx context.Context, repo appedit.Repo, query ideschema.Query) error {
 	tuneGC(o.env, 200, 270) // All charts stay in memory, and a heap of five times their size costs more than it saves.
-	result, err := overrides.SearchKeys(ctx, repo, query)
+	result, err := appedit.SearchKeys(ctx, repo, query)
 	if err != nil {
 		return err
 	}

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 )
 
 // adviseOnFlags gives advice for a value from a flag where a finding has that for a file. Helm's --set keeps quotes as
 // characters of the value.
-func (o *valuesOptions) adviseOnFlags(edits *overrides.Edits) {
+func (o *valuesOptions) adviseOnFlags(edits *appedit.Edits) {
 	var advice string
 	switch {
 	case len(o.set) > 0:
@@ -30,9 +30,9 @@ func (o *valuesOptions) adviseOnFlags(edits *overrides.Edits) {
 }
 
 // refusal returns the outcome of a refused edit.
-func (o *valuesOptions) refusal(edits *overrides.Edits) outcome {
+func (o *valuesOptions) refusal(edits *appedit.Edits) outcome {
 	did := refused()
-	if slices.ContainsFunc(edits.Apps, func(a *overrides.EditResult) bool { return a.NoPlace != nil }) {
+	if slices.ContainsFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil }) {
 		did.next = "" // The report says where the edit can go.
 	}
 	if edits.NeedsNewObjects {

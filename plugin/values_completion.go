@@ -7,20 +7,20 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 )
 
 // intoLists returns path unchanged. It is the cut function of completePaths for flags whose path may lead into a list.
-func intoLists(path merge.Path) merge.Path { return path }
+func intoLists(path treediff.Path) treediff.Path { return path }
 
 // keysOnly returns the part of path before its first list item. For example, a.env[0].name becomes a.env.
-func keysOnly(path merge.Path) merge.Path { return path[:len(itempath.Key(path))] }
+func keysOnly(path treediff.Path) treediff.Path { return path[:len(itempath.Key(path))] }
 
 // listsOnly returns the path of the innermost list that path leads into. For example, a[0].env[1].name becomes
 // a[0].env. It returns nil if path has no list item.
-func listsOnly(path merge.Path) merge.Path {
+func listsOnly(path treediff.Path) treediff.Path {
 	for i, step := range slices.Backward(path) {
 		if step.Item != nil || step.IsIndex {
 			return path[:i]
@@ -31,7 +31,7 @@ func listsOnly(path merge.Path) merge.Path {
 
 // helmName formats path for --set. It uses Helm's syntax, unless path selects a list item by a field, as in
 // env[name=A], which Helm's syntax cannot express.
-func helmName(path merge.Path) string {
+func helmName(path treediff.Path) string {
 	plain, err := itempath.Resolve(nil, path) // Without values to search, this fails for a selector such as [name=A].
 	if err != nil {
 		return itempath.String(path)
@@ -43,7 +43,7 @@ func helmName(path merge.Path) string {
 //   - format writes a path in the flag's syntax.
 //   - suffix follows a complete path, like the "=" of --set.
 //   - cut shortens a path to the part that the flag accepts.
-func (o *repoOptions) completePaths(format func(merge.Path) string, suffix string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
+func (o *repoOptions) completePaths(format func(treediff.Path) string, suffix string, cut func(treediff.Path) treediff.Path) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 		isInBrackets := strings.LastIndex(word, "[") > strings.LastIndex(word, "]")
@@ -57,7 +57,7 @@ func (o *repoOptions) completePaths(format func(merge.Path) string, suffix strin
 			return nil, directive
 		}
 		takesValue := suffix != ""
-		var offered []merge.Path
+		var offered []treediff.Path
 		for _, path := range paths {
 			cutPath := cut(path)
 			offered = append(offered, cutPath)
@@ -72,7 +72,7 @@ func (o *repoOptions) completePaths(format func(merge.Path) string, suffix strin
 }
 
 // valuePaths returns the paths of an app's values, within the time that a completion has.
-func (o *repoOptions) valuePaths(ctx context.Context, name string) ([]merge.Path, error) {
+func (o *repoOptions) valuePaths(ctx context.Context, name string) ([]treediff.Path, error) {
 	ctx, cancel := context.WithTimeout(ctx, completionTime)
 	defer cancel()
 	repo, err := o.openForCompletion(ctx)
@@ -80,12 +80,12 @@ func (o *repoOptions) valuePaths(ctx context.Context, name string) ([]merge.Path
 		return nil, err
 	}
 	defer repo.Close()
-	return overrides.ValuePaths(ctx, repo, name)
+	return appedit.ValuePaths(ctx, repo, name)
 }
 
 // pathSteps completes the typed word up to the end of the next path segment. For example, the path image.tag completes
 // "im" to "image.". A complete path gets the given suffix. The result is sorted and has no duplicates.
-func pathSteps(paths []merge.Path, word string, format func(merge.Path) string, suffix string) (out []string) {
+func pathSteps(paths []treediff.Path, word string, format func(treediff.Path) string, suffix string) (out []string) {
 	for _, path := range paths {
 		for i := range path {
 			text := format(path[:i+1])

@@ -11,13 +11,13 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -25,7 +25,7 @@ import (
 const maxSetDepth = 30
 
 // parseEdit parses the flags that edit an app. --set-json, --set, --set-string and --set-file come in Helm's order.
-func (o *valuesOptions) parseEdit(ctx context.Context) (request customedit.Request, err error) {
+func (o *valuesOptions) parseEdit(ctx context.Context) (request valuesedit.Request, err error) {
 	request.Helm = o.helm
 	request.Unset, err = parseKeys("unset", o.unset)
 	if err != nil {
@@ -61,11 +61,11 @@ func (o *valuesOptions) parseEdit(ctx context.Context) (request customedit.Reque
 }
 
 // parseSet adds one --set, --set-string or --set-json to a request.
-func parseSet(flag, text string, request *customedit.Request) error {
+func parseSet(flag, text string, request *valuesedit.Request) error {
 	name, value, hasValue := strings.Cut(text, "=")
 	switch {
 	case byIdentity(text) && !strings.HasPrefix(strings.TrimSpace(text), "{"):
-		edit, err := parseItem(flag, customedit.Set, text)
+		edit, err := parseItem(flag, valuesedit.Set, text)
 		request.Items = append(request.Items, edit)
 		return err
 	case flag == "set-json":
@@ -83,7 +83,7 @@ func parseSet(flag, text string, request *customedit.Request) error {
 const maxSetFile = 1 << 20
 
 // parseSetFile adds one --set-file to a request. Unlike Helm, it reads the text as UTF-8 with LF, however it was saved.
-func (o *valuesOptions) parseSetFile(ctx context.Context, argument string, request *customedit.Request) error {
+func (o *valuesOptions) parseSetFile(ctx context.Context, argument string, request *valuesedit.Request) error {
 	name, file, _ := itempath.Cut(argument)
 	if name == "" || file == "" {
 		return errors.New("--set-file takes PATH=FILE, as in config=app.ini")

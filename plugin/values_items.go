@@ -5,20 +5,20 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // parseItems adds the removals and the edits inside lists to a request, but for those of the --set flags.
-func (o *valuesOptions) parseItems(request *customedit.Request) error {
+func (o *valuesOptions) parseItems(request *valuesedit.Request) error {
 	for _, flag := range []struct {
 		name      string
 		texts     []string
-		operation customedit.Operation
+		operation valuesedit.Operation
 	}{
-		{"remove", o.remove, customedit.Remove}, {"remove-json", o.removeJSON, customedit.Remove},
-		{"append", o.append, customedit.Append}, {"append-json", o.appendJSON, customedit.Append},
+		{"remove", o.remove, valuesedit.Remove}, {"remove-json", o.removeJSON, valuesedit.Remove},
+		{"append", o.append, valuesedit.Append}, {"append-json", o.appendJSON, valuesedit.Append},
 	} {
 		for _, text := range flag.texts {
 			edit, err := parseItem(flag.name, flag.operation, text)
@@ -39,7 +39,7 @@ func byIdentity(text string) bool {
 }
 
 // parseItem parses the PATH=VALUE of a flag. A value is one item or field, so a comma in it needs no escape.
-func parseItem(flag string, operation customedit.Operation, text string) (edit customedit.ItemEdit, err error) {
+func parseItem(flag string, operation valuesedit.Operation, text string) (edit valuesedit.ItemEdit, err error) {
 	name, value, hasValue := itempath.Cut(text)
 	edit.Operation = operation
 	edit.Path, err = itempath.Parse(name)
@@ -49,7 +49,7 @@ func parseItem(flag string, operation customedit.Operation, text string) (edit c
 	key := itempath.Key(edit.Path)
 	switch {
 	case flag == "remove" && !hasValue && len(key) > 0:
-		edit.Operation = customedit.Delete
+		edit.Operation = valuesedit.Delete
 	case !hasValue || len(key) == 0:
 		return edit, fmt.Errorf("--%s takes PATH=VALUE, in which PATH is such as hosts or env[name=LEVEL].value", flag)
 	case strings.HasSuffix(flag, "-json"):
@@ -62,7 +62,7 @@ func parseItem(flag string, operation customedit.Operation, text string) (edit c
 		edit.Value = strings.ReplaceAll(value, `\,`, ",")
 	default:
 		edit.Typed = strings.ReplaceAll(value, `\,`, ",")
-		edit.Value = typedValue(edit.Typed, operation == customedit.Set)
+		edit.Value = typedValue(edit.Typed, operation == valuesedit.Set)
 	}
 	return edit, nil
 }
@@ -81,14 +81,14 @@ func typedValue(text string, allowsList bool) any {
 }
 
 // parseChoices adds --rename, --follow and --keep to a request.
-func (o *valuesOptions) parseChoices(request *customedit.Request) (err error) {
+func (o *valuesOptions) parseChoices(request *valuesedit.Request) (err error) {
 	for _, text := range o.rename {
 		from, to, _ := itempath.Cut(text)
 		keys, err := parseKeys("rename", []string{from, to})
 		if err != nil || keys[0].Compare(keys[1]) == 0 {
 			return fmt.Errorf("--rename %s: expected OLD=NEW with the paths of two keys, such as persistence.enabled=storage.enabled", text)
 		}
-		request.Rename = append(request.Rename, customedit.Rename{From: keys[0], To: keys[1]})
+		request.Rename = append(request.Rename, valuesedit.Rename{From: keys[0], To: keys[1]})
 	}
 	request.Follow, err = parseKeys("follow", o.follow)
 	if err != nil {

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -36,7 +36,7 @@ func TestRemoveEachCPULimit(t *testing.T) {
 		if len(keys) == 0 {
 			continue
 		}
-		before := map[helm.Major][]manifest.Text{helm.V3: renderApp(t, r, name, helm.V3), helm.V4: renderApp(t, r, name, helm.V4)}
+		before := map[helmversion.Major][]manifest.Text{helmversion.V3: renderApp(t, r, name, helmversion.V3), helmversion.V4: renderApp(t, r, name, helmversion.V4)}
 		remove := func(keys ...string) bool {
 			args := []string{"values", name, "--repo", r.dir, "--charts", r.charts, "--write", "--no-commit", "-o", "json"}
 			for _, key := range keys {
@@ -83,7 +83,7 @@ func cpuLimitsOf(t *testing.T, file string) (keys []string) {
 }
 
 // renderApp renders with pinned random functions.
-func renderApp(t *testing.T, r *platformRepo, name string, major helm.Major) []manifest.Text {
+func renderApp(t *testing.T, r *platformRepo, name string, major helmversion.Major) []manifest.Text {
 	t.Helper()
 	must := func(err error) {
 		if err != nil {
@@ -100,7 +100,7 @@ func renderApp(t *testing.T, r *platformRepo, name string, major helm.Major) []m
 	must(err)
 	loaded, err = loaded.For(major)
 	must(err)
-	_, output, err := blame.NewApp(a, loaded, facts.Cluster{KubeVersion: benchKubernetes}).TryPinned(t.Context())
+	_, output, err := cause.NewApp(a, loaded, facts.Cluster{KubeVersion: benchKubernetes}).TryPinned(t.Context())
 	must(err)
 	return output.Texts
 }

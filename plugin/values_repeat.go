@@ -3,7 +3,7 @@ package plugin
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -26,7 +26,7 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []string) error 
 	}
 	defer repo.Close()
 	o.streams.busy(ctx, "checking the edit")
-	edits, err := overrides.FinishEdit(ctx, repo, apps, o.editRequest())
+	edits, err := appedit.FinishEdit(ctx, repo, apps, o.editRequest())
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []string) error 
 
 // pushRebased continues after a push has rebased the branch onto the remote. It checks the edit again on the rebased
 // files, and then pushes. It returns errFindings if the edit does not set all the requested fields of the objects.
-func (o *valuesOptions) pushRebased(ctx context.Context, edits *overrides.Edits) error {
+func (o *valuesOptions) pushRebased(ctx context.Context, edits *appedit.Edits) error {
 	o.warn("the remote has changed a managed file, so the branch was rebased, and the edit is checked again")
 	o.isRebased = true
 	if err := o.finishEarlier(ctx, edits.Names()); err != nil {

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -24,9 +24,9 @@ func (o *valuesOptions) forEdit(names ...string) purpose {
 
 // editRequest returns a request with the options that all edits share, such as the reason and whether to write. The
 // caller adds the changes themselves.
-func (o *valuesOptions) editRequest() overrides.EditRequest {
+func (o *valuesOptions) editRequest() appedit.EditRequest {
 	// Manifests adds the diff of each changed object, which -o wide shows.
-	request := overrides.EditRequest{Write: o.write(), Reason: o.message, Manifests: o.view().Wide}
+	request := appedit.EditRequest{Write: o.write(), Reason: o.message, Manifests: o.view().Wide}
 	request.Helm = o.helm
 	request.Mark = o.mark        // an extra last line for the commit message
 	request.Command = o.identity // lets a later run recognize that it repeats this edit
@@ -36,7 +36,7 @@ func (o *valuesOptions) editRequest() overrides.EditRequest {
 }
 
 // finishEdit reports a checked edit, and writes it with --write.
-func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) error {
+func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) error {
 	if keys := edits.NewSecrets(); len(keys) > 0 {
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
@@ -59,7 +59,7 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *overrides.Edits) 
 
 // editReport builds the report of an edit. The report is short if an earlier run has committed the edit and there is no
 // effect to show.
-func (o *valuesOptions) editReport(edits *overrides.Edits) *report.Report {
+func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
 		return &report.Report{Verdict: "OK: an earlier run has committed this edit.", Summary: o.caution}
 	}
@@ -84,7 +84,7 @@ func (o *valuesOptions) onlyShown() outcome {
 
 // editData returns what -o json prints. If the user has edited the keys of one app, that is the result of this app alone.
 // For several apps, or an edit that names Kubernetes objects, it is the whole set of results.
-func editData(edits *overrides.Edits) any {
+func editData(edits *appedit.Edits) any {
 	if single := edits.Single(); single != nil && edits.Objects == nil {
 		return single
 	}
@@ -92,7 +92,7 @@ func editData(edits *overrides.Edits) any {
 }
 
 // warnOfUncommittedEdits warns about each file of the edit that has uncommitted changes, if this run was meant to commit.
-func (o *valuesOptions) warnOfUncommittedEdits(edits *overrides.Edits) {
+func (o *valuesOptions) warnOfUncommittedEdits(edits *appedit.Edits) {
 	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
 		for _, file := range edits.Uncommitted() {
 			o.deps().WarnIfUncommitted(repo, file)
@@ -101,7 +101,7 @@ func (o *valuesOptions) warnOfUncommittedEdits(edits *overrides.Edits) {
 }
 
 // unchanged returns the outcome of an edit that leaves the files as they are. It warns if they are not committed.
-func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
+func (o *valuesOptions) unchanged(edits *appedit.Edits) outcome {
 	o.warnOfUncommittedEdits(edits)
 	sets := edits.Apps[0].Sets // false if the edit only removes keys
 	several := len(edits.Apps) > 1
@@ -121,7 +121,7 @@ func (o *valuesOptions) unchanged(edits *overrides.Edits) outcome {
 // writeEdit asks for the confirmations that an edit needs, writes the edit, and prints the outcome. r is the report of
 // the edit. It is printed before the write if the edit is to be pushed, deletes data, or needs a question about a key
 // that the chart does not read.
-func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r *report.Report) error {
+func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *report.Report) error {
 	first := edits.Apps[0] // Only an edit of a single app can have a key that the chart does not read.
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
 	mayAsk := o.streams.interactive() && !o.yes
@@ -147,8 +147,8 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	edits.Override.RootApp = o.rootApp
-	written, err := overrides.Override(ctx, o.deps(), edits.Override)
-	if errors.Is(err, workflow.ErrRebased) && !o.isRebased {
+	written, err := appedit.Override(ctx, o.deps(), edits.Override)
+	if errors.Is(err, move.ErrRebased) && !o.isRebased {
 		return o.pushRebased(ctx, edits)
 	}
 	for _, a := range edits.Apps {
@@ -168,7 +168,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 		}
 	}
 	pushedNothing := !o.push || (written.Pushed != nil && written.Pushed.Already)
-	if written.Status == workflow.Unchanged && pushedNothing {
+	if written.Status == move.Unchanged && pushedNothing {
 		unchanged := o.unchanged(edits)
 		ending.text = unchanged.text
 		ending.next = cmp.Or(unchanged.next, ending.next)
@@ -181,7 +181,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *overrides.Edits, r
 }
 
 // confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.
-func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits) error {
+func (o *valuesOptions) confirmRisks(ctx context.Context, edits *appedit.Edits) error {
 	if len(edits.NewSecrets()) > 0 && o.streams.interactive() && !o.yes {
 		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
 			return fmt.Errorf("the value goes to a Secret: %w", err)
@@ -195,7 +195,7 @@ func (o *valuesOptions) confirmRisks(ctx context.Context, edits *overrides.Edits
 
 // confirmLoss asks for confirmation if the edit deletes data, unless --yes is set. Without a terminal, such an edit may
 // be committed without --yes, but not pushed, because Argo CD would then delete the data.
-func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits) error {
+func (o *valuesOptions) confirmLoss(ctx context.Context, edits *appedit.Edits) error {
 	losesData := edits.Effect != nil && edits.Effect.LosesData()
 	mayCommit := !o.push && !o.streams.interactive()
 	if !losesData || o.yes || mayCommit {
@@ -210,7 +210,7 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, edits *overrides.Edits)
 
 // confirmPush asks the user before a risky push. A push is risky if the change can break something, or if its effect is
 // not fully known. kubectl apl edit can ask before other pushes too.
-func (o *valuesOptions) confirmPush(ctx context.Context, edits *overrides.Edits) error {
+func (o *valuesOptions) confirmPush(ctx context.Context, edits *appedit.Edits) error {
 	if o.yes || !o.push {
 		return nil
 	}

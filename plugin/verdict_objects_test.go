@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -130,7 +130,7 @@ func (s objectStep) run(t *testing.T, site verdictSite) string {
 		stdout, _ = cmd.Output() // The exit code is the result.
 		code = cmd.ProcessState.ExitCode()
 	}
-	var edits overrides.Edits
+	var edits appedit.Edits
 	if err := json.Unmarshal(stdout, &edits); err != nil {
 		return fmt.Sprintf("exit %d: %v", code, err)
 	}
@@ -146,8 +146,8 @@ func (s objectStep) run(t *testing.T, site verdictSite) string {
 }
 
 // addedLine returns the line of a finding among those that an edit adds, without a key for replicas.
-func addedLine(edited *overrides.EditResult, f finding.Finding) string {
-	for _, file := range append(edited.OtherFiles, overrides.EditedFile{File: edited.Change.File, Lines: edited.Change.Lines}) {
+func addedLine(edited *appedit.EditResult, f finding.Finding) string {
+	for _, file := range append(edited.OtherFiles, appedit.EditedFile{File: edited.Change.File, Lines: edited.Change.Lines}) {
 		for _, line := range file.Lines {
 			if file.File == f.File && line.Number == f.Line && !line.Gone {
 				return strings.NewReplacer("replicas: ", "", "count: ", "").Replace(strings.TrimSpace(line.Text))

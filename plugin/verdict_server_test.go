@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // testVerdictsOnServer sends the changes of TestOneVerdict with kubectl's own code, which Argo CD runs too, in the way of

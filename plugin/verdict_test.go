@@ -16,11 +16,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/clone"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -253,17 +253,17 @@ func throughController(t *testing.T, changes []objectChange) map[string]observed
 		t.Fatal(err)
 	}
 	stoppedClock := sync.OnceValue(time.Now) // On a busy machine, the apps would use up the time that a round has for all.
-	deps := workflow.Deps{
+	deps := move.Deps{
 		Repo: own.Open, Push: own.Push, Namespace: argocd.Namespace, Now: stoppedClock, Warn: t.Logf, Progress: func(string, int, int) {},
 		Charts: func() (*chart.Store, error) {
 			return chart.NewStore(chart.WithOffline(), chart.WithFolder(site.charts)), nil
 		},
-		Snapshot: func(context.Context) (workflow.Snapshot, error) {
-			return workflow.Snapshot{Applications: applicationsOf(t, changes, true)}, nil
+		Snapshot: func(context.Context) (move.Snapshot, error) {
+			return move.Snapshot{Applications: applicationsOf(t, changes, true)}, nil
 		},
 	}
-	result, err := workflow.Reconcile(t.Context(), deps, workflow.ReconcileRequest{
-		Write: workflow.Write{Push: true}, Options: reconcile.Options{KeepGoing: true}, SkipArtifacts: true, History: own,
+	result, err := move.Reconcile(t.Context(), deps, move.ReconcileRequest{
+		Write: move.Write{Push: true}, Options: reconcile.Options{KeepGoing: true}, SkipArtifacts: true, History: own,
 	})
 	if err != nil {
 		t.Fatal(err)

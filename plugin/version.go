@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
@@ -54,7 +54,7 @@ func newVersionInfo(version string, info *debug.BuildInfo) versionInfo {
 	about := versionInfo{
 		APIVersion: "kubectl-apl/v1", Kind: "Version", Version: version,
 		Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, Helm: unknownVersion, ClientGo: unknownVersion,
-		Helm4: helm.V4.Version(),
+		Helm4: helmversion.V4.Version(),
 	}
 	if info == nil {
 		return about

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 )
 
 // waitTime is long enough for one reconcile loop of apl-operator, which may have to create the root app first.
@@ -33,7 +33,7 @@ func (c *command) checkWait() error {
 		err = errors.New("--timeout must not be negative")
 	case !c.has("wait") || c.dry():
 	case c.connection == nil:
-		err = fmt.Errorf("--wait: %w", workflow.ErrNoCluster)
+		err = fmt.Errorf("--wait: %w", move.ErrNoCluster)
 	default:
 		if _, err = c.connection.client(); err != nil {
 			err = fmt.Errorf("--wait: %w", err)

@@ -6,13 +6,13 @@ import (
 
 	"k8s.io/client-go/discovery"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/instances/controller"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/instances"
 )
 
 // runInstances adds the controllers of ApplicationInstance and Operation, and their webhooks.
 func (s *server) runInstances(mux *http.ServeMux) error {
 	o := s.options
-	webhooks, err := controller.Setup(s.manager, controller.Options{
+	webhooks, err := instances.Setup(s.manager, instances.Options{
 		Engine: o.Engine, ClusterReleases: o.ClusterReleases, Now: o.Now,
 		Catalog: s.catalog.store.Catalog, Schemas: s.judge.Schemas, Detector: s.judge.Detector,
 	})

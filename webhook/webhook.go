@@ -16,8 +16,8 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/instances/controller"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/instances"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
@@ -50,7 +50,7 @@ type Options struct {
 
 	Mode                      Mode
 	UnknownChart, Unevaluable admission.Policy
-	Helm                      helm.Major // 3, 4 or auto; auto and "" use the version found by "schema publish"
+	Helm                      helmversion.Major // 3, 4 or auto; auto and "" use the version found by "schema publish"
 
 	Namespace string // the namespace of the server, its catalog and its certificate
 
@@ -88,7 +88,7 @@ func (o *Options) complete() error {
 	if o.Config == nil || o.Log == nil || o.Now == nil {
 		return errors.New("options Config, Log and Now are required")
 	}
-	major, err := helm.ParseMajor(string(o.Helm))
+	major, err := helmversion.ParseMajor(string(o.Helm))
 	if err != nil {
 		return fmt.Errorf("invalid Helm version %q: %w", o.Helm, err)
 	}
@@ -103,8 +103,8 @@ func (o *Options) complete() error {
 		return fmt.Errorf("invalid unevaluable policy %q: use one of %s", o.Unevaluable, policies)
 	case o.Certificates != CertificatesOwn && o.Certificates != CertificatesProvided:
 		return fmt.Errorf("invalid certificates %q: use %s or %s", o.Certificates, CertificatesOwn, CertificatesProvided)
-	case o.Engine != "" && !slices.Contains(controller.Engines(), o.Engine):
-		return fmt.Errorf("invalid engine %q: use one of %s", o.Engine, controller.Engines())
+	case o.Engine != "" && !slices.Contains(instances.Engines(), o.Engine):
+		return fmt.Errorf("invalid engine %q: use one of %s", o.Engine, instances.Engines())
 	case !o.Instances && (o.Engine != "" || o.ClusterReleases):
 		return errors.New("--engine and --cluster-releases need --instances")
 	case o.Port < 1 || o.Port > 65535:

@@ -11,9 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -59,7 +59,7 @@ func (p platform) syncRoot() {
 func (p platform) syncApps() {
 	p.t.Helper()
 	for _, release := range movedApps() {
-		spec := kube.NestedMap(p.live(release).Object(), "spec")
+		spec := kubefields.NestedMap(p.live(release).Object(), "spec")
 		sync := map[string]any{
 			"status": "Synced", "revisions": []string{"chart", p.git.Head(p.t)},
 			"comparedTo": map[string]any{"destination": spec["destination"], "sources": spec["sources"]},

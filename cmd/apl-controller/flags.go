@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
@@ -36,7 +36,7 @@ func parseFlags(args []string, errOut io.Writer) (*flags, error) {
 	set.StringVar(&f.caDir, "ca-dir", "", "folder with PEM certificates to trust besides the system's roots")
 	set.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig file (default: KUBECONFIG, or the pod's service account)")
 	set.StringVar(&f.context, "context", "", "kubeconfig context")
-	set.StringVar(&f.Namespace, "namespace", state.Namespace, "namespace of the controller's Lease and ConfigMap")
+	set.StringVar(&f.Namespace, "namespace", controllerstatus.Namespace, "namespace of the controller's Lease and ConfigMap")
 	set.StringVar(&f.WebhookNamespace, "webhook-namespace", catalog.Namespace, "namespace to publish schemas in")
 	set.StringVar(&f.RootApp, "root-app", argocd.RootApp, "Application that syncs the Application files")
 	set.StringVar(&f.WorkDir, "work-dir", "", "folder for the clone and fetched charts (default: a temporary one)")
@@ -53,7 +53,7 @@ func parseFlags(args []string, errOut io.Writer) (*flags, error) {
 	switch {
 	case err != nil:
 	case set.NArg() > 0:
-		err = fmt.Errorf("unexpected argument %q", redact.Text(set.Arg(0)))
+		err = fmt.Errorf("unexpected argument %q", urlmask.Text(set.Arg(0)))
 	case f.GitSecret.Namespace == "" || f.GitSecret.Name == "":
 		err = errors.New("--git-secret takes NAMESPACE/NAME")
 	case f.Poll <= 0 || f.QuietPeriod <= 0:

@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
-	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/notranslations"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/webhook"
 )
 
@@ -67,7 +67,7 @@ func (f *flags) serve(ctx context.Context) (err error) {
 	rules.ExplicitPath = f.kubeconfig
 	overrides := &clientcmd.ConfigOverrides{CurrentContext: f.context}
 	if f.Config, err = clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides).ClientConfig(); err != nil {
-		return fmt.Errorf("find the cluster: %s; pass --kubeconfig", redact.Text(err.Error()))
+		return fmt.Errorf("find the cluster: %s; pass --kubeconfig", urlmask.Text(err.Error()))
 	}
 	if f.WorkDir == "" {
 		if f.WorkDir, err = os.MkdirTemp("", "apl-controller-"); err != nil {

@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
@@ -67,7 +67,7 @@ func newPlatform(t *testing.T) platform {
 	})
 	p.charts.Git(t, "tag", "v1.0.0", "main")
 	p.git.Commit(t, "Add the settings", map[string]string{layout.SettingsFile: "spec: {version: v1.0.0}\n"})
-	for _, name := range []string{state.Namespace, catalog.Namespace, submission.Namespace, "apl-secrets", "apl-operator", "otomi"} {
+	for _, name := range []string{controllerstatus.Namespace, catalog.Namespace, submission.Namespace, "apl-secrets", "apl-operator", "otomi"} {
 		p.cluster.Namespace(t, name)
 	}
 	p.apply("helm", schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}, "apl-operator", "apl-operator",
@@ -102,11 +102,11 @@ func (p platform) reset(t *testing.T) platform {
 	p.git.SetPassword(gitPassword)
 	p.setSecret()
 	none, all := metav1.DeleteOptions{}, metav1.ListOptions{}
-	for _, namespace := range []string{state.Namespace, catalog.Namespace, submission.Namespace} {
+	for _, namespace := range []string{controllerstatus.Namespace, catalog.Namespace, submission.Namespace} {
 		check(t, p.cluster.Client.CoreV1().ConfigMaps(namespace).DeleteCollection(t.Context(), none, all))
 	}
 	check(t, p.cluster.Client.CoreV1().Events(argocd.Namespace).DeleteCollection(t.Context(), none, all))
-	check(t, p.cluster.Client.CoordinationV1().Leases(state.Namespace).DeleteCollection(t.Context(), none, all))
+	check(t, p.cluster.Client.CoordinationV1().Leases(controllerstatus.Namespace).DeleteCollection(t.Context(), none, all))
 	p.cluster.DeleteAll(t, testcluster.Applications())
 	p.installApps()
 	p.adoptMoved()
@@ -207,13 +207,13 @@ func (p platform) commits() []gitserver.Commit {
 		log = log[:start]
 	}
 	slices.Reverse(log)
-	return slices.DeleteFunc(log, func(c gitserver.Commit) bool { return c.Author != state.Name })
+	return slices.DeleteFunc(log, func(c gitserver.Commit) bool { return c.Author != controllerstatus.Name })
 }
 
-func (p platform) state() state.State {
+func (p platform) state() controllerstatus.State {
 	client, err := cluster.New(p.cluster.Config)
 	check(p.t, err)
-	s, _ := state.Load(p.t.Context(), client, state.Namespace) // empty before the first round
+	s, _ := controllerstatus.Load(p.t.Context(), client, controllerstatus.Namespace) // empty before the first round
 	return s
 }
 
@@ -266,7 +266,7 @@ func (p platform) outcome() outcome {
 	for _, c := range p.commits() {
 		o.Messages = append(o.Messages, volatile.ReplaceAllString(c.Subject+"\n"+c.Body, "…"))
 	}
-	for _, namespace := range []string{state.Namespace, catalog.Namespace, submission.Namespace} {
+	for _, namespace := range []string{controllerstatus.Namespace, catalog.Namespace, submission.Namespace} {
 		list, err := p.cluster.Client.CoreV1().ConfigMaps(namespace).List(p.t.Context(), metav1.ListOptions{})
 		check(p.t, err)
 		for _, object := range list.Items {

@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/client-go/tools/clientcmd"
 
-	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/webhook"
 )
 

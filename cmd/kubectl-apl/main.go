@@ -15,8 +15,8 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/klog/v2"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 

@@ -20,7 +20,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/manifests"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 const (
@@ -112,8 +112,8 @@ func printed(t *testing.T, webhook *config.Options, controller *manifests.Option
 		holdsKey := key == "Namespace /apl-controller" && strings.HasPrefix(controller.GitSecret, "apl-controller/")
 		if holdsKey || key == "Namespace /apl-submissions" || o["kind"] == "CustomResourceDefinition" {
 			annotations := object{"helm.sh/resource-policy": "keep", "argocd.argoproj.io/sync-options": "Prune=false,Delete=false"}
-			maps.Copy(annotations, kube.NestedMap(o, "metadata", "annotations"))
-			kube.NestedMap(o, "metadata")["annotations"] = annotations
+			maps.Copy(annotations, kubefields.NestedMap(o, "metadata", "annotations"))
+			kubefields.NestedMap(o, "metadata")["annotations"] = annotations
 		}
 	}
 	return all
@@ -211,10 +211,10 @@ tolerations: [{key: infra, operator: Exists}]`, "image.tag=")
 			resources: {requests: {cpu: 1, memory: 128Mi}, limits: {memory: 1.5Gi}}}`,
 		"apl-controller": `{env: [{name: TMPDIR, value: /tmp}, {name: GOMEMLIMIT, value: 1800MiB}], resources: {limits: {memory: 2000Mi}}}`,
 	} {
-		pod := kube.NestedMap(all["Deployment "+name+"/"+name], "spec", "template", "spec")
+		pod := kubefields.NestedMap(all["Deployment "+name+"/"+name], "spec", "template", "spec")
 		checkFields(t, pod, `{imagePullSecrets: [{name: "123"}], nodeSelector: {infra: "true"}, tolerations: [{key: infra, operator: Exists}]}`)
-		checkFields(t, kube.Nested[[]any](pod, "containers")[0], container)
-		checkFields(t, kube.Nested[[]any](pod, "containers")[0], `image: "registry.example.com:5000/apl-webhook:dev"`)
+		checkFields(t, kubefields.Nested[[]any](pod, "containers")[0], container)
+		checkFields(t, kubefields.Nested[[]any](pod, "containers")[0], `image: "registry.example.com:5000/apl-webhook:dev"`)
 	}
 }
 
@@ -226,7 +226,7 @@ func checkFields(t *testing.T, got any, fields string) {
 		t.Fatal(err)
 	}
 	for key, value := range want {
-		if diff := cmp.Diff(value, kube.NestedMap(got)[key]); diff != "" {
+		if diff := cmp.Diff(value, kubefields.NestedMap(got)[key]); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", key, diff)
 		}
 	}
@@ -257,7 +257,9 @@ func TestMonitoringSelectsAndIsSelected(t *testing.T) {
 	const labels = "labels: {app.kubernetes.io/name: %s, app.kubernetes.io/part-of: kubectl-apl, %s}"
 	checkFields(t, all["ConfigMap apl-webhook/apl-dashboard"]["metadata"], fmt.Sprintf(labels, "apl-webhook", "release: grafana-dashboards"))
 	for _, name := range []string{"apl-webhook", "apl-controller"} {
-		get := func(kind string, path ...string) object { return kube.NestedMap(all[kind+" "+name+"/"+name], path...) }
+		get := func(kind string, path ...string) object {
+			return kubefields.NestedMap(all[kind+" "+name+"/"+name], path...)
+		}
 		checkFields(t, get("ServiceMonitor", "metadata"), fmt.Sprintf(labels, name, "prometheus: system"))
 		checkFields(t, get("PrometheusRule", "metadata"), fmt.Sprintf(labels, name, `team: "1"`))
 
@@ -267,10 +269,10 @@ func TestMonitoringSelectsAndIsSelected(t *testing.T) {
 		checkFields(t, get("Service", "metadata", "labels"), selector)
 		checkFields(t, get("Service", "spec"), "selector: {"+selector+"}")
 		checkFields(t, get("Deployment", "spec", "template", "metadata", "labels"), selector)
-		checkFields(t, kube.Nested[[]any](get("ServiceMonitor", "spec"), "endpoints")[0], "port: metrics")
-		ports := kube.Nested[[]any](get("Service", "spec"), "ports")
+		checkFields(t, kubefields.Nested[[]any](get("ServiceMonitor", "spec"), "endpoints")[0], "port: metrics")
+		ports := kubefields.Nested[[]any](get("Service", "spec"), "ports")
 		checkFields(t, ports[len(ports)-1], "{name: metrics, targetPort: metrics}")
-		ports = kube.Nested[[]any](kube.Nested[[]any](get("Deployment", "spec", "template", "spec"), "containers")[0], "ports")
+		ports = kubefields.Nested[[]any](kubefields.Nested[[]any](get("Deployment", "spec", "template", "spec"), "containers")[0], "ports")
 		checkFields(t, ports[len(ports)-1], "{name: metrics, containerPort: 8080}")
 	}
 }
@@ -283,5 +285,5 @@ func TestArgoCDKeepsTheKey(t *testing.T) {
 	if diff := cmp.Diff(on[namespace], off[namespace]); diff != "" {
 		t.Errorf("turning the controller off changes its namespace (-on +off):\n%s", diff)
 	}
-	checkFields(t, kube.NestedMap(off[namespace], "metadata", "annotations"), "argocd.argoproj.io/sync-options: Prune=false,Delete=false")
+	checkFields(t, kubefields.NestedMap(off[namespace], "metadata", "annotations"), "argocd.argoproj.io/sync-options: Prune=false,Delete=false")
 }

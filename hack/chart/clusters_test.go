@@ -8,10 +8,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/manifests"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 )
 
 // TestApplicationSetOfTheManual gives the template the parameters of the cluster generator through a list, since package
@@ -30,7 +30,7 @@ func TestApplicationSetOfTheManual(t *testing.T) {
 			"metadata": object{"labels": object{"apl-mode": mode}},
 		})
 	}
-	kube.NestedMap(set, "spec")["generators"] = []any{object{"list": object{"elements": clusters}}}
+	kubefields.NestedMap(set, "spec")["generators"] = []any{object{"list": object{"elements": clusters}}}
 	apps, err := appset.Generate(t.Context(), set, nil)
 	if err != nil || len(apps) != len(modes) {
 		t.Fatalf("got %d Applications: %v", len(apps), err)
@@ -40,8 +40,8 @@ func TestApplicationSetOfTheManual(t *testing.T) {
 		// Without a finalizer, deleting the Application leaves the cluster as it is.
 		checkFields(t, app["metadata"], "{name: apl-eu-"+mode+", finalizers: null}")
 		checkFields(t, app["spec"], `destination: {server: "https://`+mode+`.example.com", namespace: apl-webhook}`)
-		checkFields(t, kube.NestedMap(app, "spec", "source"), "path: "+chartDir[len("../../"):])
-		got, err := tryRender(t, "apl-webhook", phrase.JSON(kube.NestedMap(app, "spec", "source", "helm", "valuesObject")), "")
+		checkFields(t, kubefields.NestedMap(app, "spec", "source"), "path: "+chartDir[len("../../"):])
+		got, err := tryRender(t, "apl-webhook", phrase.JSON(kubefields.NestedMap(app, "spec", "source", "helm", "valuesObject")), "")
 		if err != nil {
 			t.Fatal(err)
 		}

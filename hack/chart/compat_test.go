@@ -13,7 +13,7 @@ import (
 	"helm.sh/helm/v3/pkg/engine"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
@@ -72,7 +72,7 @@ func testReleasedValues(t *testing.T, releasedDir string) {
 	installed := renderValues(t, changed)
 	eachLeaf(readValues(t, releasedDir+"values.yaml"), nil, func(parents []string, key string, released any) {
 		name := strings.Join(append(parents, key), ".")
-		if diff := cmp.Diff(released, kube.NestedMap(defaults, parents...)[key]); diff != "" {
+		if diff := cmp.Diff(released, kubefields.NestedMap(defaults, parents...)[key]); diff != "" {
 			t.Errorf("the default of %s has changed (-released +now):\n%s", name, diff)
 		}
 		values := readValues(t, releasedDir+"changed.yaml")
@@ -85,10 +85,10 @@ func testReleasedValues(t *testing.T, releasedDir string) {
 			other = false
 		case "controller.caCertificates.data": // The chart refuses it beside a volume.
 			other = certificate
-			delete(kube.NestedMap(values, parents...), "volume")
+			delete(kubefields.NestedMap(values, parents...), "volume")
 			before = renderValues(t, values)
 		}
-		kube.NestedMap(values, parents...)[key] = other
+		kubefields.NestedMap(values, parents...)[key] = other
 		if name == "webhook.enabled" { // these two need the webhook
 			delete(values, "instances")
 			delete(values, "certManager")

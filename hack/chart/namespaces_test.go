@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 func TestWithoutNamespaces(t *testing.T) {
@@ -25,8 +25,8 @@ func TestArgoCDKeepsTheNamespaces(t *testing.T) {
 		after, err := tryRender(t, "apl-webhook", "createNamespaces: false", setImage+","+set, "argoproj.io/v1alpha1")
 		check(t, err)
 		for _, key := range []string{"Namespace /apl-controller", "Namespace /apl-webhook", "Namespace /apl-submissions"} {
-			checkFields(t, kube.NestedMap(after[key], "metadata", "annotations"), "argocd.argoproj.io/sync-options: Prune=false,Delete=false")
-			if diff := cmp.Diff(kube.NestedMap(before[key], "metadata", "labels"), kube.NestedMap(after[key], "metadata", "labels")); diff != "" {
+			checkFields(t, kubefields.NestedMap(after[key], "metadata", "annotations"), "argocd.argoproj.io/sync-options: Prune=false,Delete=false")
+			if diff := cmp.Diff(kubefields.NestedMap(before[key], "metadata", "labels"), kubefields.NestedMap(after[key], "metadata", "labels")); diff != "" {
 				t.Errorf("%s: the labels of %s (-before +after):\n%s", set, key, diff)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/net/http/httpproxy"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // podValues has every value that both programs take, with text that YAML or a template could take for something else.
@@ -28,11 +28,11 @@ const podValues = `
 `
 
 func podOf(all objects, name string) object {
-	return kube.NestedMap(all["Deployment "+name+"/"+name], "spec", "template", "spec")
+	return kubefields.NestedMap(all["Deployment "+name+"/"+name], "spec", "template", "spec")
 }
 
 func containerOf(all objects, name string) any {
-	return kube.Nested[[]any](podOf(all, name), "containers")[0]
+	return kubefields.Nested[[]any](podOf(all, name), "containers")[0]
 }
 
 func TestValuesOfBothPrograms(t *testing.T) {
@@ -41,20 +41,20 @@ func TestValuesOfBothPrograms(t *testing.T) {
 		"apl-webhook":    {variable: "{name: MODE, value: audit}", annotation: "kubectl.kubernetes.io/default-container: webhook"},
 		"apl-controller": {variable: "{name: TMPDIR, value: /tmp}", label: "app.kubernetes.io/part-of: kubectl-apl"},
 	} {
-		spec := kube.NestedMap(all["Deployment "+name+"/"+name], "spec")
+		spec := kubefields.NestedMap(all["Deployment "+name+"/"+name], "spec")
 		checkFields(t, spec, "{replicas: 3, selector: {matchLabels: {app.kubernetes.io/name: "+name+"}}}")
-		metadata := kube.NestedMap(spec, "template", "metadata")
+		metadata := kubefields.NestedMap(spec, "template", "metadata")
 		checkFields(t, metadata, `labels: {team: "007", pinned: "yes", app.kubernetes.io/name: `+name+", "+own.label+"}")
 		checkFields(t, metadata, `annotations: {note: "{{ .Release.Name }}: #1\n---\nkind: Secret\n", port: "8080", empty: "", `+own.annotation+"}")
 		checkFields(t, containerOf(all, name), "env: ["+own.variable+`, {name: GOMEMLIMIT, value: 100MiB}, {name: FLAG, value: "on"},
 			{name: TOKEN, valueFrom: {secretKeyRef: {name: "123", key: token}}}]`)
-		checkFields(t, kube.NestedMap(podOf(all, name), "affinity", "nodeAffinity"),
+		checkFields(t, kubefields.NestedMap(podOf(all, name), "affinity", "nodeAffinity"),
 			`requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: In, values: ["1e3"]}]}]}`)
 		checkFields(t, podOf(all, name), "priorityClassName: system-node-critical")
 		checkFields(t, all["ResourceQuota "+name+"/"+name],
 			"spec: {scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In, values: [system-node-critical]}]}}")
 	}
-	if kube.NestedMap(podOf(all, "apl-webhook"), "affinity", "podAntiAffinity") == nil {
+	if kubefields.NestedMap(podOf(all, "apl-webhook"), "affinity", "podAntiAffinity") == nil {
 		t.Error("a node affinity has removed the webhook's anti-affinity")
 	}
 }
@@ -67,7 +67,7 @@ func TestDefaultsCanBeRemoved(t *testing.T) {
 func TestBudgetAllowsADrain(t *testing.T) {
 	for replicas := 1; replicas <= 3; replicas++ {
 		budget := render(t, "", fmt.Sprint("webhook.replicaCount=", replicas))["PodDisruptionBudget apl-webhook/apl-webhook"]
-		kept := int(kube.Nested[float64](budget, "spec", "minAvailable"))
+		kept := int(kubefields.Nested[float64](budget, "spec", "minAvailable"))
 		if kept != min(1, replicas-1) {
 			t.Errorf("the budget keeps %d of %d replicas", kept, replicas)
 		}
@@ -77,12 +77,12 @@ func TestBudgetAllowsADrain(t *testing.T) {
 // environment returns a container's variables as the kubelet sets them. One that comes from a Secret holds the name of its key.
 func environment(container any, apiServer string) map[string]string {
 	env := map[string]string{"KUBERNETES_SERVICE_HOST": apiServer}
-	for _, variable := range kube.Nested[[]any](container, "env") {
-		value := kube.NestedString(variable, "value") + kube.NestedString(variable, "valueFrom", "secretKeyRef", "key")
+	for _, variable := range kubefields.Nested[[]any](container, "env") {
+		value := kubefields.NestedString(variable, "value") + kubefields.NestedString(variable, "valueFrom", "secretKeyRef", "key")
 		for name, earlier := range env {
 			value = strings.ReplaceAll(value, "$("+name+")", earlier)
 		}
-		env[kube.NestedString(variable, "name")] = value
+		env[kubefields.NestedString(variable, "name")] = value
 	}
 	return env
 }
@@ -139,7 +139,7 @@ func TestNewCertificatesRestartTheController(t *testing.T) {
 	for _, data := range []string{certificate, certificate + certificate} {
 		all := render(t, fmt.Sprintf("controller: {enabled: true, caCertificates: {data: %q}}", data), "")
 		checkFields(t, all["ConfigMap apl-controller/apl-controller-ca"], fmt.Sprintf("data: {ca.crt: %q}", data))
-		templates[fmt.Sprint(kube.NestedMap(all["Deployment apl-controller/apl-controller"], "spec", "template"))] = true
+		templates[fmt.Sprint(kubefields.NestedMap(all["Deployment apl-controller/apl-controller"], "spec", "template"))] = true
 	}
 	if len(templates) != 2 {
 		t.Error("the pod's template does not change with the certificates")
@@ -154,7 +154,7 @@ func TestNamespaceKeepsWhatTheValuesName(t *testing.T) {
 	} {
 		for _, set := range []string{"controller.enabled=true", "controller.enabled=false"} {
 			namespace := render(t, "controller: {"+values+"}", set)["Namespace /apl-controller"]
-			if kube.NestedString(namespace, "metadata", "annotations", "helm.sh/resource-policy") != "keep" {
+			if kubefields.NestedString(namespace, "metadata", "annotations", "helm.sh/resource-policy") != "keep" {
 				t.Errorf("with %s and %s, the namespace is not kept", values, set)
 			}
 		}

@@ -12,8 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 const setEverything = "mode=enforce,controller.enabled=true,controller.moveNew=true,instances.enabled=true,certManager.enabled=true," + setMonitoring
@@ -59,7 +59,7 @@ func TestDashboard(t *testing.T) {
 			Targets []struct{ Expr string }
 		}
 	}
-	text := kube.NestedString(render(t, "", setMonitoring)["ConfigMap apl-webhook/apl-dashboard"], "data", "kubectl-apl.json")
+	text := kubefields.NestedString(render(t, "", setMonitoring)["ConfigMap apl-webhook/apl-dashboard"], "data", "kubectl-apl.json")
 	if err := json.Unmarshal([]byte(text), &dashboard); err != nil || len(dashboard.Panels) == 0 {
 		t.Fatalf("the dashboard has no panels: %v", err)
 	}

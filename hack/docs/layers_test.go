@@ -41,11 +41,11 @@ func TestServersLinkNoPreview(t *testing.T) {
 			}
 		}
 	}
-	if importer["internal/assess"] == "" {
-		t.Fatal("found no import of internal/assess, which both programs have")
+	if importer["internal/check/syncrisk"] == "" {
+		t.Fatal("found no import of internal/check/syncrisk, which both programs have")
 	}
 	for imported, by := range importer {
-		if strings.HasPrefix(imported, "internal/preview") || imported == "internal/argo/tools" {
+		if strings.HasPrefix(imported, "internal/preview") || imported == "internal/render/runner" {
 			t.Errorf("%s imports %s", by, imported)
 		}
 	}

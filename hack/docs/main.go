@@ -1,5 +1,5 @@
 // Command docs generates DIR/commands from the cobra commands, and DIR/rules and two tables of the manual from
-// internal/report/rules. To run it: go run ./hack/docs DIR
+// internal/model/rules. To run it: go run ./hack/docs DIR
 package main
 
 //go:generate go run . ../../docs

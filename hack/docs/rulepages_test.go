@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -19,9 +19,9 @@ func TestValidateRules(t *testing.T) {
 	for _, want := range check.Rules() {
 		got, _ := rules.Lookup(want.ID)
 		switch want.ID {
-		case check.RuleSchemaMissing, state.RuleIdle: // Only the webhook, or an edit, raises it to a warning.
+		case check.RuleSchemaMissing, overridestate.RuleIdle: // Only the webhook, or an edit, raises it to a warning.
 			got.Severity = strings.TrimPrefix(got.Severity, "warning, ")
-		case state.RuleReverted: // only an edit raises it to an error
+		case overridestate.RuleReverted: // only an edit raises it to an error
 			got.Severity = strings.TrimPrefix(got.Severity, "error, ")
 		}
 		if !strings.HasPrefix(got.Severity, string(want.Severity)) {

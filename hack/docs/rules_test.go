@@ -19,10 +19,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 )
 
-// TestRulesAreDocumented checks that internal/report/rules has every rule that a finding can have, and no other.
+// TestRulesAreDocumented checks that internal/model/rules has every rule that a finding can have, and no other.
 func TestRulesAreDocumented(t *testing.T) {
 	var made []string
 	for _, dir := range []string{"cmd", "internal", "pkg", "plugin", "webhook"} {
@@ -49,12 +49,12 @@ func TestRulesAreDocumented(t *testing.T) {
 	}
 	for _, id := range made {
 		if _, ok := rules.Lookup(id); !ok {
-			t.Errorf("rule %q is missing from internal/report/rules/data", id)
+			t.Errorf("rule %q is missing from internal/model/rules/data", id)
 		}
 	}
 	for _, r := range rules.All() {
 		if !slices.Contains(made, r.ID) {
-			t.Errorf("internal/report/rules/data has rule %q, which no code reports", r.ID)
+			t.Errorf("internal/model/rules/data has rule %q, which no code reports", r.ID)
 		}
 	}
 }

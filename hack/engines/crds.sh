@@ -1,6 +1,6 @@
 #!/bin/sh
 # Usage: crds.sh FOLDER CONTROLLER_GEN
-# Puts the CRDs of Flux, Velero and Argo Workflows into FOLDER, from their Go modules, for the tests of internal/instances/controller.
+# Puts the CRDs of Flux, Velero and Argo Workflows into FOLDER, from their Go modules, for the tests of internal/controller/instances.
 set -eu
 
 out=$1 generate=$2 go=${GO:-go}

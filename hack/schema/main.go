@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/editor"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
@@ -35,9 +35,9 @@ type schema struct {
 
 func schemas() []schema {
 	return []schema{
-		{"apl.schema.json", func() ([]byte, error) { return editor.ConfigSchema(), nil }},
+		{"apl.schema.json", func() ([]byte, error) { return ideschema.ConfigSchema(), nil }},
 		{"apps.schema.json", settings.Schema},
-		{"overrides.schema.json", func() ([]byte, error) { return state.Schema(), nil }},
+		{"overrides.schema.json", func() ([]byte, error) { return overridestate.Schema(), nil }},
 		{"validation-report.schema.json", finding.ReportSchema},
 	}
 }

@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/clone"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/manifests"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
 )
 
 // access reads the git Secret. It is read before each use, because its password can change.

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -25,8 +25,8 @@ type targets struct {
 
 // target is the part of targets for one app.
 type target struct {
-	file *appFile  // nil if git has no valid Application file
-	lag  state.Lag // set if git itself lacks what the operator wrote
+	file *appFile             // nil if git has no valid Application file
+	lag  controllerstatus.Lag // set if git itself lacks what the operator wrote
 }
 
 // progress compares the targets of the last round with Argo CD's status, which keeps changing between rounds.
@@ -34,13 +34,13 @@ type progress struct {
 	mu       sync.Mutex
 	targets  *targets        // nil before the first round, and after one that could not plan
 	contains map[string]bool // whether a commit contains targets.head
-	judge    arrival.Judge
+	judge    synced.Judge
 	seen     int // the watch's version for which lags is current and saved
-	lags     []state.Lag
+	lags     []controllerstatus.Lag
 }
 
 // measure sets the metrics, and returns the apps that are behind. The caller holds the lock of progress.
-func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []state.Lag {
+func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []controllerstatus.Lag {
 	if c.progress.targets == nil {
 		unknown := 0
 		for _, a := range apps {
@@ -56,7 +56,7 @@ func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []st
 	if live := apps[c.RootApp]; live != nil {
 		root = live.Application
 	}
-	var lags []state.Lag
+	var lags []controllerstatus.Lag
 	for id, t := range c.progress.targets.apps {
 		if lag := c.lagOf(ctx, t, apps[id.Name()], root); lag.Reason != "" {
 			lag.App = id.String()
@@ -66,50 +66,50 @@ func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []st
 	}
 	c.metrics.unknown.Set(0)
 	c.metrics.behind.Set(float64(len(lags)))
-	slices.SortFunc(lags, func(a, b state.Lag) int { return strings.Compare(a.App, b.App) })
+	slices.SortFunc(lags, func(a, b controllerstatus.Lag) int { return strings.Compare(a.App, b.App) })
 	return lags[:min(len(lags), maxListed)]
 }
 
 // lagOf finds the first place at which an app's change is stuck, or returns the zero Lag. live and root may be nil.
-func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *argocd.Application) state.Lag {
+func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *argocd.Application) controllerstatus.Lag {
 	const notApplied = "the root app has not applied its Application file"
 	moved := live != nil && live.moved
 	switch {
-	case t.lag.Reason == state.FilesMissing && !moved: // A rollback has ended since the round.
-		return state.Lag{}
+	case t.lag.Reason == controllerstatus.FilesMissing && !moved: // A rollback has ended since the round.
+		return controllerstatus.Lag{}
 	case t.lag.Reason != "" || t.file == nil:
 		return t.lag
 	case live == nil:
-		return state.Lag{Reason: state.NotApplied, Message: notApplied, Synced: state.SyncedOf(nil)}
+		return controllerstatus.Lag{Reason: controllerstatus.NotApplied, Message: notApplied, Synced: controllerstatus.SyncedOf(nil)}
 	case !moved:
-		return state.Lag{Reason: state.NotApplied, Message: notApplied, Synced: state.SyncedOf(live.Application)}
+		return controllerstatus.Lag{Reason: controllerstatus.NotApplied, Message: notApplied, Synced: controllerstatus.SyncedOf(live.Application)}
 	}
 
 	reads := liveapps.ValuesBranch(live.Application)
 	if branch := c.progress.targets.branch; reads.Differs(branch) {
-		return state.Lag{Reason: state.RepoDiffers, Message: "it reads " + reads.String() + ", but the git Secret names " + branch.String(),
+		return controllerstatus.Lag{Reason: controllerstatus.RepoDiffers, Message: "it reads " + reads.String() + ", but the git Secret names " + branch.String(),
 			Next: "make Secret " + c.GitSecret.String() + " and the root app " + c.RootApp + " name the same values repo"}
 	}
-	lag := state.Lag{Synced: state.SyncedOf(live.Application)}
+	lag := controllerstatus.Lag{Synced: controllerstatus.SyncedOf(live.Application)}
 	switch branch := liveapps.RootBranch(root); {
 	case reads.Differs(branch):
-		lag.Reason = state.RepoDiffers
+		lag.Reason = controllerstatus.RepoDiffers
 		lag.Message = "it reads " + reads.String() + ", but the root app reads " + branch.String()
 	case !t.file.chart.Matches(live.chart) || reads.Differs(t.file.values):
-		lag.Reason = state.NotApplied
+		lag.Reason = controllerstatus.NotApplied
 		lag.Message = notApplied
 	case liveapps.Failing(live.Application):
-		lag.Reason = state.SyncFailing
+		lag.Reason = controllerstatus.SyncFailing
 		lag.Message = "Argo CD fails to sync it"
 	case c.synced(ctx, t, live):
 		return c.doubt(ctx, live)
 	case c.isSuspendedInSync(ctx, t, live):
-		return state.Lag{}
+		return controllerstatus.Lag{}
 	case pause.Skipped(live.Application):
-		lag.Reason = state.Paused
+		lag.Reason = controllerstatus.Paused
 		lag.Message = "Argo CD does not sync its values while it is paused"
 	default:
-		lag.Reason = state.NotSynced
+		lag.Reason = controllerstatus.NotSynced
 		lag.Message = "Argo CD has not synced the values and the chart that git has"
 	}
 	return lag
@@ -124,19 +124,19 @@ func (c *controller) isSuspendedInSync(ctx context.Context, t target, live *live
 	object := argocd.Copy(live.Object())
 	values.Put(object, values.Path{}.Key("status").Key("sync").Key("status"), "Synced")
 	asCompared, err := argocd.New(object)
-	return err == nil && c.synced(ctx, t, newLiveApp(asCompared)) && c.progress.judge.Of(ctx, asCompared).State == arrival.Arrived
+	return err == nil && c.synced(ctx, t, newLiveApp(asCompared)) && c.progress.judge.Of(ctx, asCompared).State == synced.Arrived
 }
 
 // doubt returns the lag of an app that looks synced, or the zero Lag if it really is.
-func (c *controller) doubt(ctx context.Context, live *liveApp) state.Lag {
-	last := state.SyncedOf(live.Application)
+func (c *controller) doubt(ctx context.Context, live *liveApp) controllerstatus.Lag {
+	last := controllerstatus.SyncedOf(live.Application)
 	switch verdict := c.progress.judge.Of(ctx, live.Application); verdict.State {
-	case arrival.Refused:
-		return state.Lag{Reason: state.Refused, Message: verdict.Refusal.String(), Synced: last}
-	case arrival.Unconfirmed, arrival.Unreadable:
-		return state.Lag{Reason: state.Unconfirmed, Message: "it shows Synced, but no sync or refresh confirms that yet", Synced: last}
+	case synced.Refused:
+		return controllerstatus.Lag{Reason: controllerstatus.Refused, Message: verdict.Refusal.String(), Synced: last}
+	case synced.Unconfirmed, synced.Unreadable:
+		return controllerstatus.Lag{Reason: controllerstatus.Unconfirmed, Message: "it shows Synced, but no sync or refresh confirms that yet", Synced: last}
 	default:
-		return state.Lag{}
+		return controllerstatus.Lag{}
 	}
 }
 
@@ -173,7 +173,7 @@ func (c *controller) followArrival(ctx context.Context) error {
 	}
 	lags := c.measure(ctx, apps)
 	if !slices.Equal(lags, a.lags) && !c.DryRun {
-		if err := c.updateState(ctx, func(s *state.State) { s.Behind = lags }); err != nil {
+		if err := c.updateState(ctx, func(s *controllerstatus.State) { s.Behind = lags }); err != nil {
 			return err
 		}
 	}

@@ -7,8 +7,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 )
 
 // maxTick is the longest time between two looks at the pauses, and at Argo CD's progress.
@@ -26,7 +26,7 @@ func (c *controller) start(ctx context.Context, q queue) error {
 	}
 	suspended := false
 	go c.repeat(ctx, tick, "cannot pause or release apps", func(ctx context.Context) error {
-		now, err := state.IsSuspended(ctx, c.cluster, c.Namespace)
+		now, err := controllerstatus.IsSuspended(ctx, c.cluster, c.Namespace)
 		if err == nil && now != suspended { // The round reports an error.
 			suspended = now
 			c.setSuspended(ctx, suspended)

@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -71,8 +71,8 @@ func checkRepositories(file string) error {
 	if err != nil {
 		return fmt.Errorf("%w; use the file that helm repo add writes", err)
 	}
-	for _, entry := range kube.Nested[[]any](list, "repositories") {
-		if kube.Nested[bool](entry, "pass_credentials_all") {
+	for _, entry := range kubefields.Nested[[]any](list, "repositories") {
+		if kubefields.Nested[bool](entry, "pass_credentials_all") {
 			return fmt.Errorf("%s has pass_credentials_all, which sends a login to other hosts; add the repository without --pass-credentials", file)
 		}
 	}
@@ -81,7 +81,7 @@ func checkRepositories(file string) error {
 
 // withChartAdvice replaces the plugin's next step for a chart that cannot be reached, whose flag the controller lacks.
 func withChartAdvice(f finding.Finding) finding.Finding {
-	if f.Next == workflow.NextForChart(chart.ErrUnreachable) {
+	if f.Next == move.NextForChart(chart.ErrUnreachable) {
 		f.Next = "check the network; a login goes in controller.chartSecret of the chart, a CA in controller.caCertificates, a proxy in controller.extraEnv"
 	}
 	return f

@@ -29,9 +29,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/clone"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -86,7 +86,7 @@ type controller struct {
 	cache     fileCache
 	emptied   time.Time // when the chart cache was last emptied
 	published publication
-	verdicts  workflow.Verdicts
+	verdicts  move.Verdicts
 	refresher refresher
 	reporter  reporter
 	pauser    pauser
@@ -97,14 +97,14 @@ type controller struct {
 // Run runs the controller until ctx ends. It returns an error if it cannot start, or loses the Lease.
 func Run(ctx context.Context, o Options) error {
 	config := rest.CopyConfig(o.Config)
-	config.UserAgent = state.Name + "/" + o.Version
+	config.UserAgent = controllerstatus.Name + "/" + o.Version
 	renew := o.LeaseDuration * 2 / 3
 	retry := o.LeaseDuration / 7
 	m, err := manager.New(config, manager.Options{
 		MapperProvider: mapper, Logger: logr.FromSlogHandler(o.Log.Handler()),
 		Cache:   cache.Options{DefaultNamespaces: map[string]cache.Config{argocd.Namespace: {}}, DefaultTransform: trim},
 		Metrics: metricsserver.Options{BindAddress: o.MetricsAddress}, HealthProbeBindAddress: o.HealthAddress,
-		LeaderElection: o.LeaderElect && !o.DryRun, LeaderElectionID: state.Name, LeaderElectionNamespace: o.Namespace,
+		LeaderElection: o.LeaderElect && !o.DryRun, LeaderElectionID: controllerstatus.Name, LeaderElectionNamespace: o.Namespace,
 		LeaseDuration: &o.LeaseDuration, RenewDeadline: &renew, RetryPeriod: &retry, LeaderElectionReleaseOnCancel: true,
 	})
 	if err != nil {
@@ -162,7 +162,7 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	defer done()
 	c.expireCharts()
 	err := c.freeIfFull(r.run(ctx))
-	if errors.Is(err, errOperatorWrote) || errors.Is(err, workflow.ErrInterrupted) || ctx.Err() != nil {
+	if errors.Is(err, errOperatorWrote) || errors.Is(err, move.ErrInterrupted) || ctx.Err() != nil {
 		return reconcile.Result{RequeueAfter: c.QuietPeriod}, nil
 	}
 	c.watch.settled(start)

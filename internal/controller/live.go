@@ -8,12 +8,12 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
@@ -89,30 +89,30 @@ func trim(object any) (any, error) {
 		return object, nil // The informer passes tombstones too.
 	}
 	delete(a.Object, "operation")
-	metadata := kube.NestedMap(a.Object, "metadata")
-	keepOnly(kube.NestedMap(metadata, "annotations"), argo.SkipReconcile, argo.Paused, argo.Suspended, argo.Refreshed)
-	metadata["managedFields"] = slices.DeleteFunc(kube.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
-		return kube.NestedString(entry, "manager") != operator.Manager
+	metadata := kubefields.NestedMap(a.Object, "metadata")
+	keepOnly(kubefields.NestedMap(metadata, "annotations"), appspec.SkipReconcile, appspec.Paused, appspec.Suspended, appspec.Refreshed)
+	metadata["managedFields"] = slices.DeleteFunc(kubefields.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
+		return kubefields.NestedString(entry, "manager") != operator.Manager
 	})
-	helm := kube.NestedMap(a.Object, "spec", "source", "helm")
+	helm := kubefields.NestedMap(a.Object, "spec", "source", "helm")
 	if text, found := helm["values"].(string); found && !strings.HasPrefix(text, hashed) {
 		helm["values"] = hashed + valuefile.Digest([]byte(text))
 	}
-	trimStatus(kube.NestedMap(a.Object, "status"))
+	trimStatus(kubefields.NestedMap(a.Object, "status"))
 	return a, nil
 }
 
 func trimStatus(status map[string]any) {
 	keepOnly(status, "sync", "history", "operationState", "conditions")
-	keepOnly(kube.NestedMap(status, "sync", "comparedTo"), "sources")
-	keepOnly(kube.NestedMap(status, "operationState"), "phase", "retryCount")
-	for _, condition := range kube.Nested[[]any](status, "conditions") {
-		keepOnly(kube.NestedMap(condition), "type")
+	keepOnly(kubefields.NestedMap(status, "sync", "comparedTo"), "sources")
+	keepOnly(kubefields.NestedMap(status, "operationState"), "phase", "retryCount")
+	for _, condition := range kubefields.Nested[[]any](status, "conditions") {
+		keepOnly(kubefields.NestedMap(condition), "type")
 	}
-	if history := kube.Nested[[]any](status, "history"); len(history) > 0 {
-		last := kube.NestedMap(history[len(history)-1])
+	if history := kubefields.Nested[[]any](status, "history"); len(history) > 0 {
+		last := kubefields.NestedMap(history[len(history)-1])
 		keepOnly(last, "id", "source", "sources", "revisions")
-		keepOnly(kube.NestedMap(last, "source"), "repoURL") // Without its chart, an inline sync confirms nothing.
+		keepOnly(kubefields.NestedMap(last, "source"), "repoURL") // Without its chart, an inline sync confirms nothing.
 		status["history"] = []any{last}
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -25,8 +25,8 @@ func (r *round) moveNew(ctx context.Context) error {
 		return err
 	}
 	options := migrate.Options{Apps: apps, KeepGoing: true, RootApp: r.RootApp}
-	request := workflow.MigrateRequest{Write: r.write(), Options: options, Helm: r.helm, SkipCI: true, Unattended: true}
-	result, err := workflow.Migrate(ctx, r.deps(), request)
+	request := move.MigrateRequest{Write: r.write(), Options: options, Helm: r.helm, SkipCI: true, Unattended: true}
+	result, err := move.Migrate(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (r *round) moveNew(ctx context.Context) error {
 		switch {
 		case a.Action == migrate.Blocked:
 			r.hold(a.App, withManualMove(a))
-		case a.Action == migrate.Migrate && result.Status == workflow.Refused:
+		case a.Action == migrate.Migrate && result.Status == move.Refused:
 			r.hold(a.App, result.Plan.Preflight)
 		case a.Action == migrate.Migrate && result.Pushed != nil:
 			r.refresher.names = append(r.refresher.names, a.Application)
@@ -43,7 +43,7 @@ func (r *round) moveNew(ctx context.Context) error {
 		}
 		r.notes = slices.DeleteFunc(r.notes, func(f finding.Finding) bool { return f.App == a.App })
 	}
-	r.logCommit(result.Written, git.SkipCI(result.Plan.Message()))
+	r.logCommit(result.Written, commit.SkipCI(result.Plan.Message()))
 	return err
 }
 
@@ -99,5 +99,5 @@ func (r *round) rolledBack(ctx context.Context, id app.ID, files []string) (bool
 	if err != nil || removal.ID == "" {
 		return false, err
 	}
-	return removal.Author != state.Name || !slices.Contains(files, layout.ManagedFile(id)), nil
+	return removal.Author != controllerstatus.Name || !slices.Contains(files, layout.ManagedFile(id)), nil
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 )
 
 // followOperator sets the metric for a failing operator. It saves the error in the state too, because the operator
@@ -17,7 +17,7 @@ func (c *controller) followOperator(ctx context.Context) error {
 		c.metrics.operatorFailing.Set(0)
 		return nil
 	}
-	report := func(s *state.State) {
+	report := func(s *controllerstatus.State) {
 		if !round.Running {
 			s.OperatorError = round.Error
 		}
@@ -28,7 +28,7 @@ func (c *controller) followOperator(ctx context.Context) error {
 		c.metrics.operatorFailing.Set(failing)
 	}
 	if c.DryRun {
-		report(&state.State{})
+		report(&controllerstatus.State{})
 		return nil
 	}
 	return c.updateState(ctx, report)

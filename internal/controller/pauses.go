@@ -10,8 +10,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -24,7 +24,7 @@ type pauser struct {
 	mu sync.Mutex
 
 	loaded    bool // whether upgrade and heldBefore have been read from the state
-	upgrade   state.Upgrade
+	upgrade   controllerstatus.Upgrade
 	deploying bool
 	// inGit has the chart of each Application's file, including those of a push that may have arrived. It is nil until git
 	// has been read.
@@ -96,7 +96,7 @@ func (p *pauser) stands(a *liveApp, mark pause.Mark, now time.Time) bool {
 	if mark.Ended(a.Application) || mark.Overdue(now) {
 		return false
 	}
-	if mark.By != state.Name {
+	if mark.By != controllerstatus.Name {
 		return true
 	}
 	if p.inGit == nil { // The previous controller may have pushed whatever the operator has written.
@@ -111,7 +111,7 @@ func (c *controller) loadPauser(ctx context.Context) error {
 	if p.loaded {
 		return nil
 	}
-	saved, err := state.Load(ctx, c.cluster, c.Namespace)
+	saved, err := controllerstatus.Load(ctx, c.cluster, c.Namespace)
 	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
 		return err
 	}

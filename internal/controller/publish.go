@@ -7,9 +7,9 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -44,11 +44,11 @@ func (r *round) publish(ctx context.Context) error {
 	}
 	const effect = "schemas are not published"
 	// This read fails without the webhook, before any chart is fetched.
-	_, err = r.cluster.ConfigMap(ctx, r.WebhookNamespace, state.Name)
+	_, err = r.cluster.ConfigMap(ctx, r.WebhookNamespace, controllerstatus.Name)
 	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
 		return r.unlessNoWebhook(effect, err)
 	}
-	request := workflow.SchemasRequest{
+	request := move.SchemasRequest{
 		Namespace: r.WebhookNamespace, Helm: r.helm, Prune: true,
 		Tree: func() (*repotree.Tree, error) { return repotree.Open(r.cloneDir()) },
 	}
@@ -57,7 +57,7 @@ func (r *round) publish(ctx context.Context) error {
 	}
 	limited, cancel := context.WithTimeout(r.interruptible, publishTime)
 	defer cancel()
-	result, err := workflow.PublishSchemas(limited, r.deps(), request)
+	result, err := move.PublishSchemas(limited, r.deps(), request)
 	switch {
 	case err != nil && r.interruptible.Err() != nil:
 		return nil

@@ -8,9 +8,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -19,7 +19,7 @@ import (
 // errOperatorWrote aborts a commit that may hold only part of the changes that apl-operator is making.
 var errOperatorWrote = errors.New("apl-operator is still writing")
 
-// push implements workflow.Deps.Push. It first pauses the apps that would sync new values on their old chart.
+// push implements move.Deps.Push. It first pauses the apps that would sync new values on their old chart.
 func (r *round) push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
 	if commit == "" {
 		return r.clone.Push(ctx, commit, inputs)
@@ -62,7 +62,7 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 			continue
 		}
 		if chart, needed := pause.Needed(ctx, r.clone, base, commit, a.Application); needed {
-			marks[name] = pause.Mark{By: state.Name, Chart: chart, Until: r.Now().Add(r.PauseLimit)}
+			marks[name] = pause.Mark{By: controllerstatus.Name, Chart: chart, Until: r.Now().Add(r.PauseLimit)}
 			charts[name] = chart
 		}
 	}

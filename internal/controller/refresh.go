@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -108,7 +108,7 @@ func (r *round) toRefresh() (names []string) {
 	r.progress.mu.Lock()
 	defer r.progress.mu.Unlock()
 	for _, lag := range r.progress.lags {
-		if id, err := app.Parse(lag.App); err == nil && lag.Reason == state.Unconfirmed {
+		if id, err := app.Parse(lag.App); err == nil && lag.Reason == controllerstatus.Unconfirmed {
 			names = append(names, id.Name())
 		}
 	}

@@ -15,11 +15,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	overridestate "github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -63,10 +63,10 @@ func (c *controller) logOnce(level slog.Level, message string, attributes ...any
 	}
 }
 
-func (r *round) logCommit(written workflow.Written, message string) {
+func (r *round) logCommit(written move.Written, message string) {
 	subject, _, _ := strings.Cut(message, "\n")
 	switch {
-	case written.Status == workflow.Planned && r.DryRun:
+	case written.Status == move.Planned && r.DryRun:
 		r.logOnce(slog.LevelInfo, "would commit", "subject", subject, "files", written.Files, "message", message)
 	case written.Commit != "" && written.Pushed != nil:
 		r.Log.Info("pushed", "commit", written.Commit, "subject", subject, "files", written.Files)
@@ -91,12 +91,12 @@ func (r *round) report(ctx context.Context, failed error) error {
 	defer a.mu.Unlock()
 	a.targets = r.targets(ctx)
 	a.contains = map[string]bool{}
-	a.judge = arrival.Judge{Repo: r.clone}
+	a.judge = synced.Judge{Repo: r.clone}
 	apps, version := r.watch.apps()
 	a.lags = r.measure(ctx, apps)
 	a.seen = version
 	if !r.DryRun {
-		err := r.updateState(ctx, func(s *state.State) {
+		err := r.updateState(ctx, func(s *controllerstatus.State) {
 			s.Behind = a.lags
 			r.summarize(ctx, s, failed)
 		})
@@ -146,7 +146,7 @@ func (c *controller) event(ctx context.Context, name, kind, reason, message stri
 		InvolvedObject: corev1.ObjectReference{
 			APIVersion: "argoproj.io/v1alpha1", Kind: "Application", Namespace: argocd.Namespace, Name: name, UID: types.UID(a.UID()),
 		},
-		Type: kind, Reason: reason, Message: message, Source: corev1.EventSource{Component: state.Name},
+		Type: kind, Reason: reason, Message: message, Source: corev1.EventSource{Component: controllerstatus.Name},
 		FirstTimestamp: now, LastTimestamp: now, Count: 1,
 	})
 	if err != nil {
@@ -155,7 +155,7 @@ func (c *controller) event(ctx context.Context, name, kind, reason, message stri
 }
 
 // summarize writes a round's result into the state.
-func (r *round) summarize(ctx context.Context, s *state.State, failed error) {
+func (r *round) summarize(ctx context.Context, s *controllerstatus.State, failed error) {
 	s.Version = r.Version
 	s.Idle = r.suspended
 	s.Error = ""
@@ -164,9 +164,9 @@ func (r *round) summarize(ctx context.Context, s *state.State, failed error) {
 		s.Reason = r.reason
 		s.Error = phrase.Cut(finding.OneLine(failed.Error()), 3*maxText)
 	case r.suspended:
-		s.Reason = state.Suspended
+		s.Reason = controllerstatus.Suspended
 	default:
-		s.Reason = state.Succeeded
+		s.Reason = controllerstatus.Succeeded
 	}
 	if r.planned {
 		s.Held = forState(r.held)
@@ -174,7 +174,7 @@ func (r *round) summarize(ctx context.Context, s *state.State, failed error) {
 	}
 	// Read the commit from git: the process that pushed it may have been killed before saving the state.
 	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // It is zero without a clone.
-	if last.Author == state.Name && last.ID != s.Commit && (failed == nil || last.ID == r.head.Load()) {
+	if last.Author == controllerstatus.Name && last.ID != s.Commit && (failed == nil || last.ID == r.head.Load()) {
 		s.Commit = last.ID
 		s.Subject = last.Subject
 		s.CommitTime = last.Time.UTC()
@@ -199,10 +199,10 @@ func (r *round) conflicts() []finding.Finding {
 }
 
 // updateState edits the state in the cluster. It writes nothing if the edit changes nothing.
-func (c *controller) updateState(ctx context.Context, edit func(*state.State)) error {
+func (c *controller) updateState(ctx context.Context, edit func(*controllerstatus.State)) error {
 	c.stateMu.Lock()
 	defer c.stateMu.Unlock()
-	s, err := state.Load(ctx, c.cluster, c.Namespace)
+	s, err := controllerstatus.Load(ctx, c.cluster, c.Namespace)
 	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
 		return fmt.Errorf("read the state: %w", err)
 	}
@@ -212,7 +212,7 @@ func (c *controller) updateState(ctx context.Context, edit func(*state.State)) e
 	if maps.Equal(before.Data, after.Data) {
 		return nil
 	}
-	if _, _, err := c.cluster.ApplyConfigMap(ctx, after, cluster.WriteOptions{Manager: state.Name}); err != nil {
+	if _, _, err := c.cluster.ApplyConfigMap(ctx, after, cluster.WriteOptions{Manager: controllerstatus.Name}); err != nil {
 		return fmt.Errorf("save the state: %w", err)
 	}
 	return nil

@@ -8,11 +8,11 @@ import (
 	"log/slog"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -27,27 +27,27 @@ type round struct {
 	*controller
 	interruptible context.Context // for work that can be left to the next round
 	operatorWrote func() bool
-	helm          helm.Major
+	helm          helmversion.Major
 	suspended     bool
 
-	before map[string]*liveApp    // the Applications before the plan
-	branch liveapps.Branch        // where the git Secret says that Argo CD should find the values repo
-	charts map[string]pause.Chart // the chart that git has for each moved Application
-	reason state.Reason           // for the first step that failed
+	before map[string]*liveApp     // the Applications before the plan
+	branch liveapps.Branch         // where the git Secret says that Argo CD should find the values repo
+	charts map[string]pause.Chart  // the chart that git has for each moved Application
+	reason controllerstatus.Reason // for the first step that failed
 
-	planned     bool                 // reconcile has made a plan, so the fields below are current
-	plannedApps map[app.ID]state.Lag // the lag is zero unless git lacks what the operator has written
-	held        []finding.Finding    // one for each app that is held back
-	notes       []finding.Finding    // other warnings about apps
-	inGit       []string             // the names of the Applications that have a file
-	inline      []app.ID             // the apps that reconcile advises to migrate, which leaves out the git host
+	planned     bool                            // reconcile has made a plan, so the fields below are current
+	plannedApps map[app.ID]controllerstatus.Lag // the lag is zero unless git lacks what the operator has written
+	held        []finding.Finding               // one for each app that is held back
+	notes       []finding.Finding               // other warnings about apps
+	inGit       []string                        // the names of the Applications that have a file
+	inline      []app.ID                        // the apps that reconcile advises to migrate, which leaves out the git host
 
 	// mayRelease is set if the round has collected a submission for a held app. Its own commits start no round.
 	mayRelease bool
 }
 
-func (r *round) deps() workflow.Deps {
-	return workflow.Deps{
+func (r *round) deps() move.Deps {
+	return move.Deps{
 		Repo: r.clone.Open, Push: r.push, Observed: r.watch.observed, Namespace: argocd.Namespace, Now: r.Now,
 		Verdicts: &r.verdicts,
 		Cluster:  func() (*cluster.Client, error) { return r.cluster, nil },
@@ -57,34 +57,34 @@ func (r *round) deps() workflow.Deps {
 	}
 }
 
-func (r *round) write() workflow.Write { return workflow.Write{DryRun: r.DryRun, Push: true} }
+func (r *round) write() move.Write { return move.Write{DryRun: r.DryRun, Push: true} }
 
 // run performs the steps of a round. It stops if a commit could not be pushed, so that a later push does not include
 // that commit. Any other error ends only the step that failed. A suspended controller only plans.
 func (r *round) run(ctx context.Context) (failed error) {
 	if err := r.readSuspension(ctx); err != nil {
-		return r.fail(state.StateUnreadable, err)
+		return r.fail(controllerstatus.StateUnreadable, err)
 	}
 	if err := r.sync(ctx); err != nil {
 		return err
 	}
 	if r.suspended {
-		return r.fail(state.ReconcileFailed, r.reconcile(ctx, workflow.Write{DryRun: true}))
+		return r.fail(controllerstatus.ReconcileFailed, r.reconcile(ctx, move.Write{DryRun: true}))
 	}
 	for _, step := range []struct {
 		run    func(context.Context) error
-		reason state.Reason
+		reason controllerstatus.Reason
 	}{
-		{func(ctx context.Context) error { return r.reconcile(ctx, r.write()) }, state.ReconcileFailed},
-		{r.moveNew, state.MoveFailed},
-		{r.refresh, state.ReconcileFailed},
-		{r.publish, state.PublishFailed},
-		{r.collect, state.CollectFailed},
-		{r.refresh, state.ReconcileFailed},
+		{func(ctx context.Context) error { return r.reconcile(ctx, r.write()) }, controllerstatus.ReconcileFailed},
+		{r.moveNew, controllerstatus.MoveFailed},
+		{r.refresh, controllerstatus.ReconcileFailed},
+		{r.publish, controllerstatus.PublishFailed},
+		{r.collect, controllerstatus.CollectFailed},
+		{r.refresh, controllerstatus.ReconcileFailed},
 	} {
 		err := step.run(ctx)
 		if errors.Is(err, gitrepo.ErrNotPushed) {
-			return errors.Join(failed, r.fail(state.PushFailed, err))
+			return errors.Join(failed, r.fail(controllerstatus.PushFailed, err))
 		}
 		failed = errors.Join(failed, r.fail(step.reason, err))
 		if ctx.Err() != nil {
@@ -99,15 +99,15 @@ func (r *round) readSuspension(ctx context.Context) (err error) {
 	if r.DryRun {
 		return nil
 	}
-	r.suspended, err = state.IsSuspended(ctx, r.cluster, r.Namespace)
+	r.suspended, err = controllerstatus.IsSuspended(ctx, r.cluster, r.Namespace)
 	if err != nil || r.suspended {
 		return err
 	}
-	return r.updateState(ctx, func(s *state.State) { s.Idle = false })
+	return r.updateState(ctx, func(s *controllerstatus.State) { s.Idle = false })
 }
 
 // fail records the reason for the round's first error, and returns err, which may be nil.
-func (r *round) fail(reason state.Reason, err error) error {
+func (r *round) fail(reason controllerstatus.Reason, err error) error {
 	if err != nil && r.reason == "" {
 		r.reason = reason
 	}
@@ -118,12 +118,12 @@ func (r *round) fail(reason state.Reason, err error) error {
 func (r *round) sync(ctx context.Context) error {
 	access, err := r.access(ctx)
 	if err != nil {
-		return r.fail(state.GitSecretInvalid, err)
+		return r.fail(controllerstatus.GitSecretInvalid, err)
 	}
 	r.branch = r.branchOf(access)
 	head, err := r.clone.Sync(ctx, access)
 	if err != nil {
-		return r.fail(state.FetchFailed, err)
+		return r.fail(controllerstatus.FetchFailed, err)
 	}
 	r.head.Store(head)
 	if err := r.readFiles(ctx); err != nil {
@@ -131,28 +131,28 @@ func (r *round) sync(ctx context.Context) error {
 	}
 	repo, err := r.clone.Open()
 	if err != nil {
-		return r.fail(state.FetchFailed, err)
+		return r.fail(controllerstatus.FetchFailed, err)
 	}
-	config, err := workflow.ReadConfig(repo)
+	config, err := move.ReadConfig(repo)
 	if err != nil {
-		return r.fail(state.ConfigInvalid, err)
+		return r.fail(controllerstatus.ConfigInvalid, err)
 	}
-	r.helm = cmp.Or(config.Helm, workflow.AutoHelm)
+	r.helm = cmp.Or(config.Helm, move.AutoHelm)
 	return nil
 }
 
-func (r *round) reconcile(ctx context.Context, write workflow.Write) error {
+func (r *round) reconcile(ctx context.Context, write move.Write) error {
 	r.before, _ = r.watch.apps()
-	request := workflow.ReconcileRequest{
+	request := move.ReconcileRequest{
 		Write: write, Options: reconcile.Options{KeepGoing: true}, Helm: r.helm, RootApp: r.RootApp, SkipArtifacts: true, History: r.clone,
 		GitSecret: argocd.ValuesRepo{URL: r.branch.URL, Revision: r.branch.Revision},
 	}
-	result, err := workflow.Reconcile(ctx, r.deps(), request)
+	result, err := move.Reconcile(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return err
 	}
 	r.planned = true
-	r.plannedApps = map[app.ID]state.Lag{}
+	r.plannedApps = map[app.ID]controllerstatus.Lag{}
 	for _, f := range result.Plan.Findings {
 		r.logOnce(slog.LevelWarn, describe(f))
 	}
@@ -177,21 +177,21 @@ func (r *round) reconcile(ctx context.Context, write workflow.Write) error {
 // record notes what the plan has decided for an app.
 func (r *round) record(a reconcile.App, pushed bool) {
 	id, _ := app.Parse(a.App) // A plan has only valid IDs.
-	r.plannedApps[id] = state.Lag{}
+	r.plannedApps[id] = controllerstatus.Lag{}
 	notMoved := a.Action == reconcile.Skipped && has(a.Findings, ruleNotMoved)
 	switch live := r.before[id.Name()]; {
 	case a.Action == reconcile.Blocked, a.Action == reconcile.Skipped && has(a.Findings, ruleOtherRepo):
 		r.hold(a.App, a.Findings)
-		r.plannedApps[id] = state.Lag{Reason: state.Held, Message: "apl-controller holds it back"}
+		r.plannedApps[id] = controllerstatus.Lag{Reason: controllerstatus.Held, Message: "apl-controller holds it back"}
 		return
 	case notMoved && live != nil && live.moved:
 		f := a.Findings[slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == ruleNotMoved })]
-		r.plannedApps[id] = state.Lag{Reason: state.FilesMissing, Message: f.Message, Next: f.Next}
+		r.plannedApps[id] = controllerstatus.Lag{Reason: controllerstatus.FilesMissing, Message: f.Message, Next: f.Next}
 		return
 	case notMoved:
 		r.inline = append(r.inline, id)
 	case len(a.Files) > 0 && !pushed:
-		r.plannedApps[id] = state.Lag{Reason: state.NotPushed, Message: "apl-controller has not pushed what apl-operator wrote"}
+		r.plannedApps[id] = controllerstatus.Lag{Reason: controllerstatus.NotPushed, Message: "apl-controller has not pushed what apl-operator wrote"}
 	case len(a.Files) > 0:
 		r.refresher.names = append(r.refresher.names, id.Name())
 	}
@@ -203,18 +203,18 @@ func (r *round) record(a reconcile.App, pushed bool) {
 
 // collect commits the submissions. It does nothing unless the webhook is installed, which creates their namespace.
 func (r *round) collect(ctx context.Context) error {
-	request := workflow.CollectRequest{Write: r.write(), CatalogNamespace: r.WebhookNamespace, SkipCI: true, Helm: r.helm, Interrupt: r.interruptible}
-	result, err := workflow.Collect(ctx, r.deps(), request)
+	request := move.CollectRequest{Write: r.write(), CatalogNamespace: r.WebhookNamespace, SkipCI: true, Helm: r.helm, Interrupt: r.interruptible}
+	result, err := move.Collect(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return r.unlessNoWebhook("submissions are not collected", err)
 	}
 	for _, s := range result.Plan.Submissions {
 		if id, err := app.Parse(s.App); err == nil && s.Action == collect.Take && result.Pushed != nil {
 			r.refresher.names = append(r.refresher.names, id.Name())
-			r.mayRelease = r.mayRelease || r.plannedApps[id].Reason == state.Held
+			r.mayRelease = r.mayRelease || r.plannedApps[id].Reason == controllerstatus.Held
 		}
 		for _, f := range s.Findings {
-			if f.Rule == workflow.RuleUnchecked {
+			if f.Rule == move.RuleUnchecked {
 				r.logOnce(slog.LevelInfo, "submission of "+describe(f))
 			}
 		}
@@ -225,7 +225,7 @@ func (r *round) collect(ctx context.Context) error {
 
 // unlessNoWebhook returns err, unless it means that the webhook is not installed. In that case it logs the effect once.
 func (r *round) unlessNoWebhook(effect string, err error) error {
-	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, workflow.ErrNoWebhook) {
+	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, move.ErrNoWebhook) {
 		r.logOnce(slog.LevelInfo, effect+": apl-webhook is not installed, or the controller has no rights in its namespaces")
 		return nil
 	}

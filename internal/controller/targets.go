@@ -3,9 +3,9 @@ package controller
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -26,7 +26,7 @@ func (r *round) targets(ctx context.Context) *targets {
 		}
 		found := t.apps[a.id]
 		found.file = r.file(ctx, a.id)
-		if found.file == nil && found.lag.Reason != state.Held && !r.hasValues(ctx, a.id) {
+		if found.file == nil && found.lag.Reason != controllerstatus.Held && !r.hasValues(ctx, a.id) {
 			found.lag = filesMissing(a)
 		}
 		t.apps[a.id] = found
@@ -42,12 +42,12 @@ func (r *round) hasValues(ctx context.Context, id app.ID) bool {
 
 // filesMissing describes an app that reads git, although git has no files for it. The controller does not write them
 // again: the custom values are only in the commits that were lost.
-func filesMissing(a *liveApp) state.Lag {
+func filesMissing(a *liveApp) controllerstatus.Lag {
 	next := "restore the commits that moved it, or roll it back: kubectl apl rollback " + a.id.String() + " --push"
 	if deployed, ok := a.Deployed(); ok && deployed.Commit != "" {
 		next = "in a clone that has the last synced commit: git merge " + phrase.ShellQuote(deployed.Commit) + " && git push"
 	}
-	return state.Lag{Reason: state.FilesMissing, Next: next, Message: "it reads git, but the branch has no files for it, as after a force push"}
+	return controllerstatus.Lag{Reason: controllerstatus.FilesMissing, Next: next, Message: "it reads git, but the branch has no files for it, as after a force push"}
 }
 
 // notFollowed returns the charts that the operator had written before the plan, and that git still lacks after it.

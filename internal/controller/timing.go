@@ -3,7 +3,7 @@ package controller
 import (
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 )
 
 // Timing holds the clock, and the periods that have no flag because they follow from how Argo CD and apl-operator work.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -40,7 +40,7 @@ func (c *controller) followUpgrade(ctx context.Context, apps map[string]*liveApp
 	now := c.Now().UTC().Truncate(time.Second)
 	next := p.upgrade
 	if status.deploying && status.tag != "" && status.tag != next.Tag {
-		next = state.Upgrade{Tag: status.tag, Until: now.Add(c.PauseLimit / 2).Truncate(time.Second)}
+		next = controllerstatus.Upgrade{Tag: status.tag, Until: now.Add(c.PauseLimit / 2).Truncate(time.Second)}
 	}
 	if next.Tag != "" && !next.Written && anyWritten(apps, pause.Chart{Revision: next.Tag}) {
 		next.Written = true
@@ -49,7 +49,7 @@ func (c *controller) followUpgrade(ctx context.Context, apps map[string]*liveApp
 	if next == p.upgrade {
 		return nil
 	}
-	if err := c.updateState(ctx, func(s *state.State) { s.Upgrade = next }); err != nil {
+	if err := c.updateState(ctx, func(s *controllerstatus.State) { s.Upgrade = next }); err != nil {
 		return err
 	}
 	p.upgrade = next
@@ -68,7 +68,7 @@ func anyWritten(apps map[string]*liveApp, chart pause.Chart) bool {
 // upgradeMark returns the pause that the upgrade needs for an app, and reports whether it needs one. The pause outlasts
 // the operator's round, which may end before the commit.
 func (p *pauser) upgradeMark(a *liveApp, now time.Time) (pause.Mark, bool) {
-	mark := pause.Mark{By: state.Name, Chart: pause.Chart{Revision: p.upgrade.Tag}, Until: p.upgrade.Until}
+	mark := pause.Mark{By: controllerstatus.Name, Chart: pause.Chart{Revision: p.upgrade.Tag}, Until: p.upgrade.Until}
 	if !a.moved || a.written == (pause.Chart{}) || mark.Overdue(now) || mark.Ended(a.Application) || pause.Foreign(a.Application) {
 		return pause.Mark{}, false
 	}

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -64,7 +64,7 @@ func (w *watch) handler() handler.Funcs {
 			if liveFieldsDiffer(old, now) {
 				w.store(now)
 			}
-			if old.GetAnnotations()[argo.Suspended] != "" && now.GetAnnotations()[argo.Suspended] == "" {
+			if old.GetAnnotations()[appspec.Suspended] != "" && now.GetAnnotations()[appspec.Suspended] == "" {
 				w.noteResumed(now.GetName())
 				q.Add(reconcile.Request{})
 			}
@@ -132,7 +132,7 @@ func byOperator(before, now *unstructured.Unstructured) bool {
 		return at.After(wasAt) || fields > wasFields
 	}
 	spec := func(a *unstructured.Unstructured) map[string]any {
-		spec := maps.Clone(kube.NestedMap(a.Object, "spec"))
+		spec := maps.Clone(kubefields.NestedMap(a.Object, "spec"))
 		delete(spec, "sources") // the root app writes this field
 		return spec
 	}
@@ -150,7 +150,7 @@ func operatorEntries(a *unstructured.Unstructured) (at time.Time, size int) {
 	return at, size
 }
 
-// observed implements workflow.Deps.Observed.
+// observed implements move.Deps.Observed.
 func (w *watch) observed(name string) *argocd.Application {
 	w.mu.Lock()
 	defer w.mu.Unlock()

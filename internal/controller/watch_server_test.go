@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -49,7 +49,7 @@ func TestWatchKeepsTheOperatorsWrite(t *testing.T) {
 		}
 		w.changed(live, q)
 		seen := w.observed("web").Object()
-		if limit := kube.Nested[json.Number](seen, "spec", "revisionHistoryLimit"); w.writes != step.writes || limit != step.limit {
+		if limit := kubefields.Nested[json.Number](seen, "spec", "revisionHistoryLimit"); w.writes != step.writes || limit != step.limit {
 			t.Errorf("%s: got %d writes and limit %s, want %d and %s", step.reason, w.writes, limit, step.writes, step.limit)
 		}
 		if strings.Contains(fmt.Sprint(seen), "a: ") {

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/clone"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 )
 

@@ -3,9 +3,9 @@ package preview
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // withAssumedVersion returns the report for the reference version of Argo CD. If that has used a feature which the oldest

@@ -3,13 +3,13 @@ package preview
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -31,7 +31,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 
 // clusterObjects returns the objects that are cluster Secrets, or that seem to have the template of one.
 func clusterObjects(texts []manifest.Text) []manifest.Object {
-	return slices.DeleteFunc(assess.ObjectsWith(texts, clustersecret.TypeLabel), func(o manifest.Object) bool {
+	return slices.DeleteFunc(syncrisk.ObjectsWith(texts, clustersecret.TypeLabel), func(o manifest.Object) bool {
 		return o.ID.Group == graph.ArgoGroup || !changeset.ClusterSecret.MatchString(phrase.JSON(o.Tree))
 	})
 }

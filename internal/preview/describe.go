@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -59,7 +59,7 @@ type description struct {
 	// kustomizedLayers holds the layers of helmCharts, whose changes are not among the Values.
 	kustomizedLayers []rendered.Layer
 	// synced is what a sync does to the app, and subjects holds what its findings are about, by their index. Neither is masked.
-	synced   assess.Assessment
+	synced   syncrisk.Assessment
 	subjects map[int]Subject
 	// isUpgradeChecked is true once the overrides have been tried on the new chart.
 	isUpgradeChecked bool
@@ -89,7 +89,7 @@ func (c *description) tryKeys(ctx context.Context) {
 
 // describe fills in the app's entry in the report. Call it after tryKeys. The assumptions are about the APIs of the app's
 // cluster, and synced says what a sync would do to the app's objects.
-func (c *description) describe(ctx context.Context, assumptions []result.Assumption, synced assess.Assessment) {
+func (c *description) describe(ctx context.Context, assumptions []result.Assumption, synced syncrisk.Assessment) {
 	keyFindings := c.Findings // The report lists them after the findings about objects.
 	c.Findings = nil
 	c.synced = synced
@@ -121,7 +121,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.Files = c.changedFiles()
 }
 
-func (c *description) describeObjects(synced assess.Assessment) {
+func (c *description) describeObjects(synced syncrisk.Assessment) {
 	for _, o := range synced.Objects {
 		c.Objects = append(c.Objects, c.mask.Object(o))
 	}
@@ -135,9 +135,9 @@ func (c *description) describeObjects(synced assess.Assessment) {
 	}
 }
 
-// trial returns the loaded release as a blame.App, which the searches render again with keys removed from its values.
-func (c *description) trial(loaded *rendered.Release) blame.App {
-	app := blame.App{Input: loaded.Input}
+// trial returns the loaded release as a cause.App, which the searches render again with keys removed from its values.
+func (c *description) trial(loaded *rendered.Release) cause.App {
+	app := cause.App{Input: loaded.Input}
 	app.Schemas = c.schemas
 	return app
 }

@@ -3,12 +3,12 @@ package preview
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -26,11 +26,11 @@ func (c *description) noteArrival() {
 			f := finding.Finding{Severity: finding.Warning, App: c.Name, File: layer.File, Line: layer.Line(key), Path: c.mask.Hide(c.detector.MaskPath(key).String())}
 			switch {
 			case layer.Field == render.FieldValuesObject && !c.Pair.KeepsNulls() && comesBack(after, key):
-				f.Rule = assess.RuleNullDropped
+				f.Rule = syncrisk.RuleNullDropped
 				f.Message = "the Application is not known to be applied server-side, so it loses this null, and the value stays"
 				f.Next = "move the null to a value file, or apply the Application with ServerSideApply=true"
 			case c.isHelmAssumed && staysUnderHelm4(after, key):
-				f.Rule = assess.RuleNullByHelm
+				f.Rule = syncrisk.RuleNullByHelm
 				f.Message = "Helm 4, which Argo CD has from 3.5 on, drops this null, and the value then stays"
 				f.Next = "set helm: in .apl.yaml to the version that Argo CD runs, or move the null to a value file"
 			default:
@@ -54,7 +54,7 @@ func (c *description) noteUnapplied() {
 		return
 	}
 	c.Findings = append(c.Findings, finding.Finding{
-		Rule: assess.RuleUnapplied, Severity: finding.Info, App: c.Name, File: root.After.File, Line: root.After.Line,
+		Rule: syncrisk.RuleUnapplied, Severity: finding.Info, App: c.Name, File: root.After.File, Line: root.After.Line,
 		Message: "no known app applies this file, so a push alone may change nothing",
 		Next:    "run kubectl apply -f " + phrase.ShellQuote(root.After.File) + ", or pass -f with the app that applies it",
 	})
@@ -87,7 +87,7 @@ func comesBack(r *rendered.Release, key values.Path) bool {
 }
 
 func staysUnderHelm4(r *rendered.Release, key values.Path) bool {
-	other, err := r.Chart.For(helm.V4)
+	other, err := r.Chart.For(helmversion.V4)
 	if err != nil {
 		return false
 	}

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -42,7 +42,7 @@ func (c *description) stateDoubt() {
 	if doubt == "" {
 		return
 	}
-	addTo := func(risks []assess.Risk) {
+	addTo := func(risks []syncrisk.Risk) {
 		for i, r := range risks {
 			if !strings.Contains(r.Condition, doubt) { // A loss has the more exact one already.
 				risks[i].Condition = phrase.Join(", ", result.IfDeployed, r.Condition)
@@ -70,7 +70,7 @@ func (c *description) noteEncryptedChanges() {
 		isEdited := func(was render.EncryptedFile) bool { return was.Name == file.Name && was.Digest != file.Digest }
 		if slices.ContainsFunc(old, isEdited) {
 			c.Result = result.Changed
-			c.Values = append(c.Values, result.Field{Path: "(an encrypted value)", Before: redact.Mask, After: redact.Mask, File: file.Name})
+			c.Values = append(c.Values, result.Field{Path: "(an encrypted value)", Before: urlmask.Mask, After: urlmask.Mask, File: file.Name})
 		}
 	}
 }

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -55,7 +55,7 @@ func (c *description) lineInInlineValues(err error) int {
 	field, _ := values.ParsePath(at.Name) // The name is the path of the field.
 	line := c.After.WrittenLine(field)
 	text, _ := c.After.Side.Tree.ReadFile(c.After.File) // Without the file, the field has no line.
-	if start, _ := yamlblock.At(string(text), line); strings.Contains(start, ": |") {
+	if start, _ := yamltext.At(string(text), line); strings.Contains(start, ": |") {
 		return line + at.Line
 	}
 	return line

@@ -6,13 +6,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/settingschange"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -20,12 +20,12 @@ import (
 
 // platform is what apl-operator does about a change to a values repo.
 type platform struct {
-	*operator.Result
+	*settingschange.Result
 }
 
 // followOperator runs before any app is read, because it lays the files that the operator would write over both sides.
-func followOperator(ctx context.Context, repo *source.Repo, changed *changeset.Changes, core operator.Core) (*platform, error) {
-	followed, err := operator.Follow(ctx, operator.Change{Base: repo.Base.Tree, Work: repo.Work.Tree, Paths: changed.Paths}, core)
+func followOperator(ctx context.Context, repo *source.Repo, changed *changeset.Changes, core settingschange.Core) (*platform, error) {
+	followed, err := settingschange.Follow(ctx, settingschange.Change{Base: repo.Base.Tree, Work: repo.Work.Tree, Paths: changed.Paths}, core)
 	if err != nil {
 		return nil, err
 	}
@@ -93,11 +93,11 @@ func (p *platform) addTo(report *result.Report, pairs []*graph.Pair) {
 }
 
 // unknownRelease returns the entry of a deleted release that is not in git.
-func unknownRelease(d operator.Deletion) result.App {
+func unknownRelease(d settingschange.Deletion) result.App {
 	return result.App{
 		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed,
 		Cause: result.CauseOperator, Reason: "its objects are not in git; pass --helmfile with a clone of apl-core",
-		Risks: []assess.Risk{{Kind: assess.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
+		Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
 	}
 }
 
@@ -146,7 +146,7 @@ func (p *platform) explain(entry *result.App) {
 		at, _ := values.ParsePath(field.Path) // An invalid path is empty.
 		isRevision := len(at) > 0 && at[len(at)-1].Key == "targetRevision"
 		_, isOverlaid := p.Work.Files[field.File]
-		isComputed := isOverlaid || field.File == operator.InlineFile
+		isComputed := isOverlaid || field.File == settingschange.InlineFile
 		if isRevision && file != "" && isComputed {
 			entry.Settings[i].File = file
 			entry.Settings[i].Line = line
@@ -162,7 +162,7 @@ func (p *platform) qualifyRisks(entry *result.App) {
 	}
 	for _, o := range entry.Objects {
 		for i, risk := range o.Risks {
-			if risk.Kind == assess.DataLoss || risk.Kind == assess.Refused || risk.Kind == assess.Immutable {
+			if risk.Kind == syncrisk.DataLoss || risk.Kind == syncrisk.Refused || risk.Kind == syncrisk.Immutable {
 				o.Risks[i].Condition = phrase.Join(", ", risk.Condition, "unless apl-operator's migration prevents it")
 			}
 		}
@@ -175,5 +175,5 @@ func (p *platform) isComputed(file string) bool {
 	valueFile, isValues := place.(layout.Values)
 	_, isOverlaid := p.Work.Files[file]
 	isManaged := isValues && valueFile.Layer == layout.Managed
-	return file == operator.InlineFile || (isOverlaid && isManaged)
+	return file == settingschange.InlineFile || (isOverlaid && isManaged)
 }

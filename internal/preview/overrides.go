@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/upgrade"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -16,25 +16,27 @@ import (
 // and the followed ones that are in conflict.
 func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, before, after *rendered.Release) {
 	managedBefore, customBefore := before.Overrides()
-	a := state.App{Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx)}
+	a := overridestate.App{Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx)}
 	var found []finding.Finding
 	if len(u.Custom.Values) > 0 {
 		found = u.HiddenDefaults(ctx)
 	}
 	if id, err := after.Of.App.ID(); err == nil && after.Managed() > 0 {
 		a.ID = id
-		past := state.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: u.Managed.Values}
+		past := overridestate.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: u.Managed.Values}
 		if c.history != nil {
-			past.History = sync.OnceValue(func() state.Past { return state.NewHistory(c.history(), id, after.Chart.Helm(), u.Managed.Values) })
+			past.History = sync.OnceValue(func() overridestate.Past {
+				return overridestate.NewHistory(c.history(), id, after.Chart.Helm(), u.Managed.Values)
+			})
 		}
 		a.Past = past
-		a.Choices, err = state.Read(a.ID, after.Of.Side.Tree.ReadFile)
+		a.Choices, err = overridestate.Read(a.ID, after.Of.Side.Tree.ReadFile)
 		if err != nil {
-			c.Findings = append(c.Findings, state.Unreadable(a.ID, err))
+			c.Findings = append(c.Findings, overridestate.Unreadable(a.ID, err))
 			return
 		}
 		// One change cannot show whether an older override is stale, which validate reports.
-		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.detector), func(f finding.Finding) bool { return f.Rule == state.RuleUnknown })...)
+		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.detector), func(f finding.Finding) bool { return f.Rule == overridestate.RuleUnknown })...)
 	}
 	for _, f := range found {
 		at, _ := values.ParsePath(f.Path) // A finding has a valid path.

@@ -8,24 +8,24 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/settingschange"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -44,7 +44,7 @@ type Request struct {
 	// Cluster holds what is known of the cluster apart from git. If that lacks the version of Argo CD, the report says
 	// where an older one gives another result.
 	Cluster  facts.Cluster
-	Helm     helm.Major
+	Helm     helmversion.Major
 	Schemas  *schema.Cache
 	Detector *secret.Detector
 	Progress concurrent.Progress
@@ -61,12 +61,12 @@ type Request struct {
 	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
 	// top of the work tree. It may be nil.
 	Ignored func(path string) bool
-	// Worker is the executable that runs Kustomize and Jsonnet; see tools.New.
+	// Worker is the executable that runs Kustomize and Jsonnet; see runner.New.
 	Worker string
 	// Workers holds processes of Worker that are running, and that the caller closes. If it is nil, Run has its own.
-	Workers *tools.Tools
+	Workers *runner.Tools
 	// Core is the clone of --helmfile, or nil.
-	Core operator.Core
+	Core settingschange.Core
 	// History returns the git log of the work tree, or nil. The log tells what an override's author saw. History may be nil.
 	History func() *filelog.Log
 	// Server judges the added and changed objects.
@@ -93,12 +93,12 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 	if request.Workers != nil {
 		return runWith(ctx, repo, request, request.Workers)
 	}
-	workers := tools.New(request.Worker)
+	workers := runner.New(request.Worker)
 	defer workers.Close()
 	return runWith(ctx, repo, request, workers)
 }
 
-func runWith(ctx context.Context, repo *source.Repo, request Request, workers *tools.Tools) (*result.Report, error) {
+func runWith(ctx context.Context, repo *source.Repo, request Request, workers *runner.Tools) (*result.Report, error) {
 	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
@@ -128,7 +128,7 @@ func runWith(ctx context.Context, repo *source.Repo, request Request, workers *t
 }
 
 // compareSides runs steps 3 to 11 of Run, which depend on the version of Argo CD, and returns the report.
-func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Changes, operated *platform, workers *tools.Tools, request Request) (*result.Report, error) {
+func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Changes, operated *platform, workers *runner.Tools, request Request) (*result.Report, error) {
 	// 3. Find the roots, and all that they own.
 	empty := graph.New(repo, changed, request.loader(repo, workers), request.optionsWith(operated))
 	apps, base, work := request.findForests(ctx, empty, request.isComparedUnnamed)
@@ -162,7 +162,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	for _, p := range hit {
 		comparisons = append(comparisons, rendered.Compare(ctx, p))
 		assumptions = append(assumptions, nil)
-		effects = append(effects, assess.Assessment{})
+		effects = append(effects, syncrisk.Assessment{})
 	}
 	relations.Apply(problems, comparisons, effects)
 

@@ -3,7 +3,7 @@ package preview
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -22,14 +22,14 @@ func (c *description) describeDeclaration() {
 	if p.After == nil || c.Result == result.Failed || isListedByOwner {
 		return
 	}
-	for _, r := range assess.RefusalRisks(answer) {
+	for _, r := range syncrisk.RefusalRisks(answer) {
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(p.After.Tree)))
 	}
 	c.noteAnswer(fmt.Sprint(p.After.Tree["kind"], " ", p.After.Name), answer, p.After.Tree)
 }
 
 // describeRelations adds the risks of the Application itself, the notes about its objects, and why some were not judged.
-func (c *description) describeRelations(synced assess.Assessment) {
+func (c *description) describeRelations(synced syncrisk.Assessment) {
 	if err := c.unjudged[c.Pair]; err != nil && c.Result != result.Failed {
 		c.leaveOut(err, result.NotCompared)
 		c.Untouched = false
@@ -69,10 +69,10 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 		c.subjects[len(c.Findings)] = Subject{Object: trees[len(trees)-1], Field: p.At}
 		c.Findings = append(c.Findings, f)
 	}
-	for _, p := range answer.Dropped[:min(len(answer.Dropped), assess.MaxReasons)] {
+	for _, p := range answer.Dropped[:min(len(answer.Dropped), syncrisk.MaxReasons)] {
 		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
 	}
-	for _, p := range answer.Suspect[:min(len(answer.Suspect), assess.MaxReasons)] {
+	for _, p := range answer.Suspect[:min(len(answer.Suspect), syncrisk.MaxReasons)] {
 		note(finding.Finding{Rule: dryrun.RuleSuspect, Severity: finding.Warning, Message: p.Message, Next: p.Next}, p)
 	}
 	if len(answer.Inherited) > 0 {

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 )
 
 // Apps holds the apps of a work tree. They render on demand.
@@ -20,7 +20,7 @@ type Apps struct {
 	// Pairs holds the known Applications and sets, each after its owner, and the other apps that a question has led to.
 	Pairs   []*graph.Pair
 	Map     *assume.Map
-	Workers *tools.Tools
+	Workers *runner.Tools
 }
 
 // FindApps finds the apps of the work tree as Run does. The caller must call Close.
@@ -30,7 +30,7 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 	}
 	request.Parsed = cmp.Or(request.Parsed, &graph.ParsedFiles{})
 	request.argoCD = request.Cluster.ArgoVersion()
-	found := &Apps{Workers: tools.New(request.Worker)}
+	found := &Apps{Workers: runner.New(request.Worker)}
 	empty := graph.New(repo, changeset.New(repo), request.loader(repo, found.Workers), request.options())
 	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
 	found.Map = assume.NewMap(ctx, apps, base, work)
@@ -58,7 +58,7 @@ func errNoApps(repo *source.Repo) error {
 
 // Render renders the apps of the work tree, and sorts them by name. It assumes no APIs. What cannot be rendered is part of
 // the result, not an error.
-func Render(ctx context.Context, repo *source.Repo, request Request, options export.Options) ([]export.App, error) {
+func Render(ctx context.Context, repo *source.Repo, request Request, options output.Options) ([]output.App, error) {
 	request.FetchFor = request.Apps
 	found, err := FindApps(ctx, repo, request)
 	if err != nil {
@@ -74,7 +74,7 @@ func Render(ctx context.Context, repo *source.Repo, request Request, options exp
 	}
 	options.Detector = request.Detector
 	options.Progress = request.Progress
-	rendered, err := export.Apps(ctx, found.Pairs, options)
-	slices.SortStableFunc(rendered, func(a, b export.App) int { return strings.Compare(a.Name, b.Name) })
+	rendered, err := output.Apps(ctx, found.Pairs, options)
+	slices.SortStableFunc(rendered, func(a, b output.App) int { return strings.Compare(a.Name, b.Name) })
 	return rendered, err
 }

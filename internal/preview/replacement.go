@@ -3,15 +3,15 @@ package preview
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 )
 
 // describeReplacements gives the objects whose immutable fields change their steps, or else the cost of replacing them.
-func (c *description) describeReplacements(synced assess.Assessment) {
-	if !slices.ContainsFunc(synced.Objects, assess.Object.NeedsReplacing) {
+func (c *description) describeReplacements(synced syncrisk.Assessment) {
+	if !slices.ContainsFunc(synced.Objects, syncrisk.Object.NeedsReplacing) {
 		return
 	}
-	var steps assess.Steps
+	var steps syncrisk.Steps
 	// A new spec reaches the Application through its owner, which the steps do not wait for. A rollback writes it itself.
 	if c.Pair.SameSpec() || c.isRollback {
 		steps = synced.Steps(c.After.State(), c.isRollback)
@@ -31,7 +31,7 @@ func (c *description) describeReplacements(synced assess.Assessment) {
 }
 
 // showSecret reports whether a step would have to be masked. The steps work only unmasked, and all together.
-func (c *description) showSecret(steps assess.Steps, objects []assess.Object) bool {
+func (c *description) showSecret(steps syncrisk.Steps, objects []syncrisk.Object) bool {
 	commands := slices.Concat(steps.ByObject...)
 	for _, o := range objects {
 		if !o.NeedsReplacing() {

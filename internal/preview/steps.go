@@ -5,14 +5,11 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/resourcefilter"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/resourcefilter"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
@@ -21,10 +18,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-func (r Request) loader(repo *source.Repo, workers *tools.Tools) *render.Loader {
+func (r Request) loader(repo *source.Repo, workers *runner.Tools) *render.Loader {
 	return &render.Loader{
 		ArgoCD: r.argoCD, Helm: r.Helm, KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
 		Kustomize: workers, Kustomizations: &r.Parsed.Kustomizations, Jsonnet: workers,
@@ -161,8 +161,8 @@ func splitHit(pairs []*graph.Pair, problems []relations.Problem) (hit, others []
 	return hit, others
 }
 
-func (r Request) judge(work *source.Tree, definitions dryrun.Definitions, compared []*rendered.Comparison) assess.Judge {
-	j := assess.NewJudge(r.Cluster, r.Server)
+func (r Request) judge(work *source.Tree, definitions dryrun.Definitions, compared []*rendered.Comparison) syncrisk.Judge {
+	j := syncrisk.NewJudge(r.Cluster, r.Server)
 	j.ArgoCD = r.argoCD
 	j.FiltersInGit = sync.OnceValue(func() []resourcefilter.Filter { return resourcefilter.FindAll(work.Paths(), work.ReadFile) })
 	j.Definitions = definitions

@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -88,7 +88,7 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		isSelected[p.Name()] = selection.has(p, request.Apps)
 		return isSelected[p.Name()]
 	}
-	v := &Validation{Apps: &Apps{Workers: tools.New(request.Worker)}}
+	v := &Validation{Apps: &Apps{Workers: runner.New(request.Worker)}}
 	described := map[string]*description{}
 	request.described = func(found *assume.Map, pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
 		if v.Map != nil { // A second comparison is for an older Argo CD.
@@ -236,7 +236,7 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 	for i, o := range a.Objects {
 		plain := c.synced.Objects[i]
 		for j, r := range o.Risks {
-			if r.Kind == assess.Immutable && c.Pair.Before != nil { // Only the preview judges an update.
+			if r.Kind == syncrisk.Immutable && c.Pair.Before != nil { // Only the preview judges an update.
 				continue
 			}
 			subject := Subject{Object: plain.After}
@@ -260,19 +260,19 @@ func notChecked(a result.App, mayLackCharts bool) finding.Finding {
 }
 
 // findingsOf returns the finding for a risk of a new object, or none if the risk is only that of a change.
-func findingsOf(subject string, r assess.Risk) []finding.Finding {
+func findingsOf(subject string, r syncrisk.Risk) []finding.Finding {
 	f := finding.Finding{Rule: ruleAtRisk, Severity: finding.Warning, Next: r.Next}
 	f.Message = phrase.Join(": ", subject, r.Detail, r.Reason)
 	if r.Condition != "" {
 		f.Message += " (" + r.Condition + ")"
 	}
 	switch r.Kind {
-	case assess.Refused, assess.Immutable:
+	case syncrisk.Refused, syncrisk.Immutable:
 		f.Rule = dryrun.RuleRefused
 		if r.FailsSync() || r.Condition == result.IfDeployed {
 			f.Severity = finding.Error
 		}
-	case assess.BrokenReference, assess.PodSecurity, assess.BreakingCRD:
+	case syncrisk.BrokenReference, syncrisk.PodSecurity, syncrisk.BreakingCRD:
 	default:
 		return nil
 	}

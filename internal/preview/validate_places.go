@@ -5,12 +5,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -26,7 +26,7 @@ type Subject struct {
 
 // Is reports whether the subject can be the object of a manifest. Kustomize can add a prefix or a suffix to its name.
 func (s Subject) Is(written map[string]any) bool {
-	return linesearch.MayDeclare(written, kube.NestedString(s.Object, "kind"), kube.NestedString(s.Object, "metadata", "name"))
+	return linesearch.MayDeclare(written, kubefields.NestedString(s.Object, "kind"), kubefields.NestedString(s.Object, "metadata", "name"))
 }
 
 // manifestFinder finds the lines of an app's findings, as kubectl apl why does.

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
@@ -29,7 +29,7 @@ type Judge struct {
 	// more.
 	Budget time.Duration
 	// Helm is the major version, "3" or "4". If empty, each chart uses the version that it was published for.
-	Helm helm.Major
+	Helm helmversion.Major
 }
 
 // Values is the input of Judge.Values: an app's custom values and the context needed to validate them.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -32,9 +32,9 @@ const closed = `{"type":"object","additionalProperties":false,"properties":{"rep
 // TestValuesByHelm has values that only Helm 4 accepts: it drops the chart's null, and merges the second document.
 func TestValuesByHelm(t *testing.T) {
 	for _, tc := range []struct {
-		published, flag helm.Major
+		published, flag helmversion.Major
 		denied          int
-	}{{helm.Auto, helm.Auto, 3}, {helm.V4, helm.Auto, 0}, {helm.Auto, helm.V4, 0}, {helm.V4, helm.V3, 3}} {
+	}{{helmversion.Auto, helmversion.Auto, 3}, {helmversion.V4, helmversion.Auto, 0}, {helmversion.Auto, helmversion.V4, 0}, {helmversion.V4, helmversion.V3, 3}} {
 		s := published(t, "host: null\n", closed)
 		c := s.charts["v1"]
 		c.Helm = tc.published

@@ -3,7 +3,7 @@ package argocd
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 )
 
 // The apiVersion and kind of an Application.
@@ -49,7 +49,7 @@ func (s Source) SameRepo(other Source) bool {
 
 // SameRevision reports whether both sources name the same revision. An empty revision means HEAD.
 func (s Source) SameRevision(other Source) bool {
-	return argo.SameRevision(s.TargetRevision, other.TargetRevision)
+	return appspec.SameRevision(s.TargetRevision, other.TargetRevision)
 }
 
 // Inline returns the sorted names of the source's helm fields that set values on top of its value files. An empty
@@ -78,7 +78,7 @@ func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, 
 
 // Same reports whether r and other are the same repo and revision, compared as Argo CD does.
 func (r ValuesRepo) Same(other ValuesRepo) bool {
-	return sameRepo(r.URL, other.URL) && argo.SameRevision(r.Revision, other.Revision)
+	return sameRepo(r.URL, other.URL) && appspec.SameRevision(r.Revision, other.Revision)
 }
 
 // Records returns the sorted keys of the Application's bookkeeping annotations, such as last-applied, tracking-id and

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -135,7 +135,7 @@ func (a *Application) Rendered() map[string]any {
 	delete(out, "ref")
 	out["repoURL"] = RedactURL(chart.RepoURL)
 	if chart.TargetRevision != "" {
-		out["targetRevision"] = argo.ShortRevision(chart.TargetRevision)
+		out["targetRevision"] = appspec.ShortRevision(chart.TargetRevision)
 	}
 	for _, tree := range []map[string]any{helm, out} {
 		maps.DeleteFunc(tree, func(_ string, v any) bool { return zero(v) })
@@ -171,7 +171,7 @@ func isTransient(annotation string) bool {
 		"argocd.argoproj.io/hydrate-timestamp",
 		"argocd.argoproj.io/deletion-approved",
 		"notified.notifications.argoproj.io",
-		BackupAnnotation, AllowInlineAnnotation, argo.Refreshed,
+		BackupAnnotation, AllowInlineAnnotation, appspec.Refreshed,
 	}, annotation)
 }
 
@@ -182,7 +182,7 @@ func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Fin
 	options, warnings := a.protect()
 	annotations[syncOptions] = options
 	if paths := text(annotations, RefreshPaths); paths != "" {
-		annotations[RefreshPaths] = argo.WatchValueFiles(paths, id)
+		annotations[RefreshPaths] = appspec.WatchValueFiles(paths, id)
 	}
 	metadata["annotations"] = annotations
 	return metadata, warnings

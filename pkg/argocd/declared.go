@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 )
 
 // Declared returns the Application's DeclaredForm. Unlike Build, it adds nothing, not even protective sync options.
@@ -48,10 +48,10 @@ func declaredMeta(live map[string]any) map[string]any {
 		}
 	}
 	annotations := deepcopy.WithoutNulls(child(live, "annotations"))
-	for _, mark := range []string{argo.Paused, argo.Suspended, argo.AwaitsOperator} {
+	for _, mark := range []string{appspec.Paused, appspec.Suspended, appspec.AwaitsOperator} {
 		if _, paused := annotations[mark]; paused { // In git or in a backup, the pause would never end.
 			delete(annotations, mark)
-			delete(annotations, argo.SkipReconcile)
+			delete(annotations, appspec.SkipReconcile)
 		}
 	}
 	maps.DeleteFunc(annotations, func(key string, _ any) bool { return isTransient(key) })

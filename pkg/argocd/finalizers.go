@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // ResourcesFinalizer makes Argo CD delete an Application's resources along with the Application. An optional suffix
@@ -13,7 +13,7 @@ const ResourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
 
 // Finalizers returns metadata.finalizers.
 func (a *Application) Finalizers() []string {
-	return kube.NestedStrings(a.metadata(), "finalizers")
+	return kubefields.NestedStrings(a.metadata(), "finalizers")
 }
 
 // CascadeFinalizers returns the finalizers that cause a cascading delete: ResourcesFinalizer, alone or with any suffix,

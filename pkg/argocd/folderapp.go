@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // FolderApp describes an Application that applies a folder of the values repo. apl-operator creates one for each folder
@@ -84,7 +84,7 @@ const StallOption = respectIgnore
 
 // PolicyOptions returns spec.syncPolicy.syncOptions.
 func (a *Application) PolicyOptions() []string {
-	return kube.NestedStrings(a.spec(), "syncPolicy", "syncOptions")
+	return kubefields.NestedStrings(a.spec(), "syncPolicy", "syncOptions")
 }
 
 // Automation returns a copy of spec.syncPolicy.automated, or nil if it is not set. Automated sync may still be

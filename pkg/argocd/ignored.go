@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -34,7 +34,7 @@ func (a *Application) Ignored() []Ignored {
 }
 
 func ignoredFields(entry map[string]any) Ignored {
-	texts := func(key string) []string { return kube.NestedStrings(entry, key) }
+	texts := func(key string) []string { return kubefields.NestedStrings(entry, key) }
 	return Ignored{Pointers: texts("jsonPointers"), Expressions: texts("jqPathExpressions"), Managers: texts("managedFieldsManagers")}
 }
 

@@ -1,7 +1,7 @@
 package argocd
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -124,5 +124,5 @@ func (a *Application) Moved(form Form) bool {
 		return false
 	}
 	ref, ok := a.valuesRef()
-	return ok && sameRepo(ref.RepoURL, form.ValuesRepoURL) && argo.SameRevision(ref.TargetRevision, form.ValuesRevision)
+	return ok && sameRepo(ref.RepoURL, form.ValuesRepoURL) && appspec.SameRevision(ref.TargetRevision, form.ValuesRevision)
 }

@@ -3,7 +3,7 @@ package argocd
 import (
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // Write is an entry of metadata.managedFields.
@@ -19,7 +19,7 @@ type Write struct {
 func (a *Application) Writes(keys ...string) []Write { return writes(a.object, keys) }
 
 func writes(object map[string]any, keys []string) (out []Write) {
-	for _, e := range kube.Nested[[]any](object, "metadata", "managedFields") {
+	for _, e := range kubefields.Nested[[]any](object, "metadata", "managedFields") {
 		entry, _ := e.(map[string]any)
 		fields, owned := child(entry, "fieldsV1"), true
 		_, status := fields["f:status"]

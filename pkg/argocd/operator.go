@@ -3,7 +3,7 @@ package argocd
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -68,7 +68,7 @@ func WithChart(text []byte, path, revision string) (out []byte, rewritten bool, 
 	}
 	out = text
 	for _, set := range []struct{ key, old, value string }{{"path", chart.Path, path}, {"targetRevision", chart.TargetRevision, revision}} {
-		if set.old == set.value || set.key == "targetRevision" && argo.SameRevision(set.old, set.value) {
+		if set.old == set.value || set.key == "targetRevision" && appspec.SameRevision(set.old, set.value) {
 			continue
 		}
 		var reencoded bool

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -64,12 +64,12 @@ func (l *liveBuilder) distinct(p parameter, seen *pathTree) bool {
 }
 
 // parameter converts p to a Helm assignment and records it. If that is not possible, it adds a blocking finding.
-func (l *liveBuilder) parameter(p parameter, environment argo.Environment, seen *pathTree) {
+func (l *liveBuilder) parameter(p parameter, environment appspec.Environment, seen *pathTree) {
 	value, ok := l.substitute(p, environment)
 	if !ok {
 		return
 	}
-	p.Value = argo.EscapeCommas(value)
+	p.Value = appspec.EscapeCommas(value)
 	if !singleValue(p.Value) {
 		l.block(RuleParameter, p.at, fmt.Sprintf("Helm splits parameter %q into several assignments", p.Name), "move its value into helm.values")
 		return
@@ -80,7 +80,7 @@ func (l *liveBuilder) parameter(p parameter, environment argo.Environment, seen 
 			"move the parameters of this list into helm.values")
 		return
 	}
-	if !p.String && argo.PrintsOtherwise(p.Value) {
+	if !p.String && appspec.PrintsOtherwise(p.Value) {
 		l.block(RuleParameter, p.at,
 			fmt.Sprintf("parameter %q (a million or more) would render in scientific notation from a file", p.Name),
 			"set forceString or move it into helm.values, then check the manifests are unchanged")
@@ -136,8 +136,8 @@ func (s *parameterSet) put(p parameter) {
 }
 
 // environment returns the variables of a source, without the revision.
-func (a *Application) environment(s Source) argo.Environment {
-	return argo.Environment{
+func (a *Application) environment(s Source) appspec.Environment {
+	return appspec.Environment{
 		App: a.Name(), Namespace: a.DestinationNamespace(), Project: a.Project(),
 		RepoURL: s.RepoURL, Path: s.Path, TargetRevision: s.TargetRevision,
 	}
@@ -145,7 +145,7 @@ func (a *Application) environment(s Source) argo.Environment {
 
 // substitute expands the variables in a parameter's value and adds findings for them. It never shows the name of an
 // unknown variable, which may be part of a password that contains $.
-func (l *liveBuilder) substitute(p parameter, environment argo.Environment) (string, bool) {
+func (l *liveBuilder) substitute(p parameter, environment appspec.Environment) (string, bool) {
 	done := environment.Substitute(p.Value)
 	switch {
 	case done.Changing:

@@ -3,7 +3,7 @@ package argocd
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 )
 
 // Project holds the source and sync restrictions of an AppProject.
@@ -42,4 +42,4 @@ func NormalURL(url string) string { return normalURL(url) }
 func SameRepo(a, b string) bool { return sameRepo(a, b) }
 
 // SameRevision reports whether two revision names are equivalent: "" equals HEAD, and refs/heads/x equals x.
-func SameRevision(a, b string) bool { return argo.SameRevision(a, b) }
+func SameRevision(a, b string) bool { return appspec.SameRevision(a, b) }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -113,7 +113,7 @@ func (c *RepoChoice) live(apps []*Application) (ValuesRepo, error) {
 
 // warnOfOther adds the finding as a warning if the given repo differs from the chosen one.
 func (c *RepoChoice) warnOfOther(other ValuesRepo, f finding.Finding) {
-	if other.URL == "" || other.URL == c.URL && argo.SameRevision(other.Revision, c.Revision) {
+	if other.URL == "" || other.URL == c.URL && appspec.SameRevision(other.Revision, c.Revision) {
 		return
 	}
 	f.Rule, f.Severity = RuleRepoDiffers, finding.Warning

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 )
 
 // resolver resolves the helm.valueFiles entries of one source. Its methods return a reason if Argo CD rejects an entry
@@ -16,7 +16,7 @@ type resolver struct {
 	chart       Source
 	multiSource bool // true if the chart source is in spec.sources
 	sources     []Source
-	environment argo.Environment
+	environment appspec.Environment
 	seen        map[string]string // maps a file's repo and path to the entry that names it
 	referred    []Source
 }
@@ -46,7 +46,7 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	case u.Scheme != "":
 		return file, "the value file is a remote URL outside the Application's sources"
 	}
-	file.Path = argo.ValueFilePath(base, name)
+	file.Path = appspec.ValueFilePath(base, name)
 	switch p := file.Path; {
 	case p == "." || raw == "":
 		return file, "the entry is a folder, which Argo CD rejects"
@@ -82,7 +82,7 @@ func (r *resolver) refer(ref string) (source Source, reason string) {
 		}
 	}
 	switch {
-	case !argo.ValidRef(ref) || len(found) == 0:
+	case !appspec.ValidRef(ref) || len(found) == 0:
 		return Source{}, "no source has the entry's ref; Argo CD rejects it or reads the chart's repo"
 	case len(found) > 1:
 		return Source{}, fmt.Sprintf("several sources have the ref %q, which Argo CD rejects", ref)

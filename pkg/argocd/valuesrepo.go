@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -39,7 +39,7 @@ func ValuesRepos(apps []*Application) []ValuesRepo {
 			if !underManifests(s.Path) || s.RepoURL == "" {
 				continue
 			}
-			k := key{normalURL(s.RepoURL), argo.ShortRevision(s.TargetRevision)}
+			k := key{normalURL(s.RepoURL), appspec.ShortRevision(s.TargetRevision)}
 			r, ok := found[k]
 			if !ok {
 				r = &ValuesRepo{URL: s.RepoURL, Revision: revision(s.TargetRevision)}

@@ -3,7 +3,7 @@ package artifact
 import (
 	"bytes"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -16,8 +16,8 @@ type Live func(object map[string]any) (declared map[string]any, left string)
 // should stay out of git, declare sets i.Left instead. Secrets are not changed, so that the check for secret data sees
 // the original object.
 func (p *preparer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
-	injected := kube.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
-	if p.Live == nil || !kube.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {
+	injected := kubefields.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
+	if p.Live == nil || !kubefields.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {
 		return metadata, nil
 	}
 	tree, err := values.DecodeObject("", i.Object.Text)

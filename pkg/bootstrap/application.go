@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -62,11 +62,11 @@ func (f *folderApp) ignoreGeneration(want map[string]any) {
 	var liveList any
 	var managers []argocd.Manager
 	if f.live != nil {
-		liveList = kube.NestedMap(f.live.Object(), "spec")[key]
+		liveList = kubefields.NestedMap(f.live.Object(), "spec")[key]
 		managers = f.live.FieldManagers("spec", "project")
 	}
 	isOnlyOurs := len(managers) == 1 && managers[0].Name == Manager
-	spec := kube.NestedMap(want, "spec")
+	spec := kubefields.NestedMap(want, "spec")
 	switch {
 	case liveList != nil:
 		spec[key] = liveList
@@ -82,14 +82,14 @@ func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
 		d := directories[0]
-		if argocd.SameRepo(d.RepoURL, want.RepoURL) && argo.SameRevision(d.Revision, want.Revision) && d.Path == want.Path && d.Recurse && !d.Filtered() {
+		if argocd.SameRepo(d.RepoURL, want.RepoURL) && appspec.SameRevision(d.Revision, want.Revision) && d.Path == want.Path && d.Recurse && !d.Filtered() {
 			return true
 		}
 	}
 	o.Action = Left
 	own := f.root && f.Name != argocd.RootApp
 	applies := slices.ContainsFunc(directories, func(d argocd.Directory) bool {
-		return argocd.SameRepo(d.RepoURL, want.RepoURL) && argo.SameRevision(d.Revision, want.Revision)
+		return argocd.SameRepo(d.RepoURL, want.RepoURL) && appspec.SameRevision(d.Revision, want.Revision)
 	})
 	if own && applies && f.live.Syncs(layout.ApplicationsDir) {
 		o.Reason = "already syncs " + layout.ApplicationsDir + " with its own spec"
@@ -119,7 +119,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 	spec := want["spec"].(map[string]any)
 	delete(spec, "sources")
 	for _, key := range []string{"source", "sources"} {
-		if value, ok := kube.NestedMap(f.live.Object(), "spec")[key]; ok && value != nil {
+		if value, ok := kubefields.NestedMap(f.live.Object(), "spec")[key]; ok && value != nil {
 			spec[key] = argocd.Copy(map[string]any{key: value})[key]
 		}
 	}

@@ -15,8 +15,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 )
 
 // HelmVersion is the version of the Helm 3 library, which is used unless Chart.For selects Helm 4.
@@ -28,7 +28,7 @@ var ErrNotFound = errors.New("no chart")
 // Chart is a loaded chart with its subcharts. It is immutable, so it can be reused.
 type Chart struct {
 	chart   *chart.Chart
-	major   helm.Major
+	major   helmversion.Major
 	missing error  // the error from fetching dependencies that are not in charts/
 	caveat  string // why Argo CD cannot fetch them
 
@@ -43,7 +43,7 @@ type Chart struct {
 		versions *[]string // a pointer, since Chart was released as a comparable type
 	}
 
-	varied [sdk.Chance + 1]atomic.Bool // which variances its renders have had
+	varied [helmsdk.Chance + 1]atomic.Bool // which variances its renders have had
 
 	validDocuments atomic.Pointer[digests] // the large documents of an earlier render that succeeded
 

@@ -15,8 +15,8 @@ import (
 	"oras.land/oras-go/v2/registry/remote/auth"
 	"oras.land/oras-go/v2/registry/remote/credentials"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 )
 
 // helmConfig holds the paths of Helm's credential files.

@@ -15,8 +15,8 @@ import (
 	"helm.sh/helm/v3/pkg/release"
 	"helm.sh/helm/v3/pkg/releaseutil"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
 )
 
 // largeDocument is the size in bytes from which a chart remembers that a document is valid. Such documents are mostly CRDs,

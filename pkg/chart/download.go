@@ -14,8 +14,8 @@ import (
 	"oras.land/oras-go/v2/registry/remote/errcode"
 	"oras.land/oras-go/v2/registry/remote/retry"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 )
 
 // maxDownload is the size limit of a package in bytes. The largest platform charts have about 1 MB.

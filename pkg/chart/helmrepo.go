@@ -10,7 +10,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/repo"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
 // maxIndex is the size limit of a Helm repository's index in bytes. Large indexes have about 20 MB.

@@ -21,7 +21,7 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -42,7 +42,7 @@ func TestTriplesAgreeWithEachHelm(t *testing.T) {
 				over = values.Merge(base, over)
 			}
 			managed, live := drawText(t, base), drawText(t, over)
-			checkTriple(t, helm.V3, files, managed, live, func(texts ...[]byte) (map[string]any, error) {
+			checkTriple(t, helmversion.V3, files, managed, live, func(texts ...[]byte) (map[string]any, error) {
 				var options clivalues.Options
 				for i, text := range texts {
 					options.ValueFiles = append(options.ValueFiles, filepath.Join(dir, string(rune('a'+i))))
@@ -50,7 +50,7 @@ func TestTriplesAgreeWithEachHelm(t *testing.T) {
 				}
 				return helm3(load3(files), fixture.Must(options.MergeValues(nil)))
 			})
-			checkTriple(t, helm.V4, files, managed, live, func(texts ...[]byte) (user map[string]any, err error) {
+			checkTriple(t, helmversion.V4, files, managed, live, func(texts ...[]byte) (user map[string]any, err error) {
 				for _, text := range texts {
 					user = loader4.MergeMaps(user, fixture.Must(loader4.LoadValues(bytes.NewReader(text))))
 				}
@@ -68,7 +68,7 @@ func TestTriplesAgreeWithEachHelm(t *testing.T) {
 	})
 }
 
-func checkTriple(t *rapid.T, major helm.Major, files map[string][]byte, managedText, liveText []byte,
+func checkTriple(t *rapid.T, major helmversion.Major, files map[string][]byte, managedText, liveText []byte,
 	library func(...[]byte) (map[string]any, error),
 ) {
 	c := fixture.Must((&Chart{chart: load3(files)}).For(major))

@@ -6,20 +6,20 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 )
 
 // Interface is the part of a chart that is needed to validate values; it omits the templates. It can be stored as JSON
 // and turned back into a Chart with FromInterface.
 type Interface struct {
-	Name         string         `json:"name"`
-	Version      string         `json:"version"`
-	Library      bool           `json:"library,omitempty"` // true for a library chart
-	Values       map[string]any `json:"values"`            // numbers are float64, as Helm reads them
-	Schema       []byte         `json:"schema"`            // nil if the chart has no schema
-	Dependencies []Dependency   `json:"dependencies,omitempty"`
-	Subcharts    []Interface    `json:"subcharts,omitempty"`
-	Helm         helm.Major     `json:"helm,omitempty"` // "4" for Helm 4, else ""; not set in subcharts
+	Name         string            `json:"name"`
+	Version      string            `json:"version"`
+	Library      bool              `json:"library,omitempty"` // true for a library chart
+	Values       map[string]any    `json:"values"`            // numbers are float64, as Helm reads them
+	Schema       []byte            `json:"schema"`            // nil if the chart has no schema
+	Dependencies []Dependency      `json:"dependencies,omitempty"`
+	Subcharts    []Interface       `json:"subcharts,omitempty"`
+	Helm         helmversion.Major `json:"helm,omitempty"` // "4" for Helm 4, else ""; not set in subcharts
 }
 
 // Dependency is an entry of the dependencies in Chart.yaml.

@@ -12,7 +12,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 )
 
 // maxValueFile is the size limit of a value file in bytes.
@@ -42,10 +42,10 @@ func (l *Located) Dir() string { return filepath.Join(l.root, filepath.FromSlash
 // Load loads the chart with Helm's loader, which handles .helmignore, requirements.yaml and packaged subcharts. It
 // returns Helm's error for an invalid chart. Dependencies that are not in charts/ are fetched; see Chart.Incomplete.
 // The fetch uses the context that was passed to the Store when the chart was located.
-func (l *Located) Load() (*Chart, error) { return l.LoadFor(helm.V3) }
+func (l *Located) Load() (*Chart, error) { return l.LoadFor(helmversion.V3) }
 
 // LoadFor calls Load and then Chart.For.
-func (l *Located) LoadFor(major helm.Major) (*Chart, error) {
+func (l *Located) LoadFor(major helmversion.Major) (*Chart, error) {
 	c, err := load(l.Dir(), l.origin)
 	if err != nil {
 		return nil, err

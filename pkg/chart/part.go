@@ -6,8 +6,8 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 )
 
 // Helm spends most of its coalescing time copying values, and copies a chart's defaults several times. A subtree that
@@ -83,7 +83,7 @@ func (s *pruner) prepare(c *chart.Chart) {
 type stash []any
 
 // prune returns pruned copies of the chart and the user values, and the stash that restores them.
-func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map[string]any, *stash) {
+func (s *pruner) prune(user map[string]any, major helmversion.Major) (*chart.Chart, map[string]any, *stash) {
 	own, h := clone(s.chart), &stash{}
 	if s.disabled {
 		return own, user, h
@@ -93,7 +93,7 @@ func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map
 }
 
 // pruneClone prunes the defaults in a clone of the chart, where that cannot change Helm's result.
-func (s *pruner) pruneClone(h *stash, own *chart.Chart, user map[string]any, major helm.Major) {
+func (s *pruner) pruneClone(h *stash, own *chart.Chart, user map[string]any, major helmversion.Major) {
 	if !s.disabled && !major.Is4() { // Helm 4 drops nulls at any depth, so it must see all defaults.
 		s.pruneChart(h, own, []map[string]any{user})
 	}

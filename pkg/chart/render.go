@@ -12,10 +12,10 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 )
 
 // maxRenderTime matches the 60 seconds that Argo CD gives its repo server.
@@ -38,7 +38,7 @@ type Rendering struct {
 	// Known holds documents from an earlier Render. Identical documents are not parsed again.
 	Known []Document
 	// Engine replaces functions of the templates, and keeps parsed ones. Only this module can set it.
-	Engine engine.Options
+	Engine helmengine.Options
 }
 
 // Document is one rendered document.
@@ -106,7 +106,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 			return nil, fmt.Errorf("%w: %w", ErrRender, redactSchemaError(err.Error()))
 		}
 	}
-	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Engine: in.Engine}
+	release := helmsdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Engine: in.Engine}
 	rendered, err := c.library().Render(ctx, own, coalesced, release)
 	switch {
 	case ctx.Err() != nil:

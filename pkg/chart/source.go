@@ -6,9 +6,9 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 )
 
 // Errors of Locate, in addition to ErrNotFound. After any of them, callers must not report the chart as checked.
@@ -116,5 +116,5 @@ func redacted(text string) string {
 		}
 		return u.String()
 	}
-	return redact.URL(text)
+	return urlmask.URL(text)
 }

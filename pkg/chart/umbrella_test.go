@@ -10,7 +10,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"pgregory.net/rapid"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 )
 
 // drawUmbrella returns a function that builds a chart whose two subcharts have dependencies, and that imports no values.
@@ -52,7 +52,7 @@ func TestUmbrellaOfAnyChart(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		build, user := drawUmbrella(t), drawMap(t)
-		umbrella := &Chart{chart: build(), major: rapid.SampledFrom([]helm.Major{helm.V3, helm.V4}).Draw(t, "helm")}
+		umbrella := &Chart{chart: build(), major: rapid.SampledFrom([]helmversion.Major{helmversion.V3, helmversion.V4}).Draw(t, "helm")}
 		if !umbrella.pruner().isUmbrella {
 			t.Skip("two subcharts have one alias")
 		}

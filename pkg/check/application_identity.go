@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -54,7 +54,7 @@ func readsCustom(a *argocd.Application) bool {
 func valueFileEntries(a *argocd.Application) []string {
 	var out []string
 	for _, helm := range helmOptions(a) {
-		out = append(out, kube.NestedStrings(helm, "valueFiles")...)
+		out = append(out, kubefields.NestedStrings(helm, "valueFiles")...)
 	}
 	return out
 }

@@ -3,7 +3,7 @@ package check
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"

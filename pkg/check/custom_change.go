@@ -3,9 +3,9 @@ package check
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -21,10 +21,10 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 	}
 	check := c.newCheck(a.ID, a.Application)
 	cluster := facts.Cluster{KubeVersion: g.KubeVersion, APIVersions: facts.Behind(g.Server).APIVersions}
-	edited := blame.NewApp(a, loaded, cluster)
+	edited := cause.NewApp(a, loaded, cluster)
 	a.Custom = before // a is a copy, so the caller keeps the edited values.
-	old := blame.NewApp(a, loaded, cluster)
-	result, err := blame.Checker(g).CheckChange(ctx, old, edited)
+	old := cause.NewApp(a, loaded, cluster)
+	result, err := cause.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {
 		_, errBefore := old.Try(ctx)
 		wasAlreadyBroken := errBefore != nil && ctx.Err() == nil

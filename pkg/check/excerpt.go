@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -62,7 +62,7 @@ func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 func (s *redactions) cutAtSuspect(line string) string {
 	for _, suspect := range s.suspects {
 		if before, _, found := strings.Cut(line, suspect); found {
-			line = before[:strings.LastIndexAny(before, " \t[{")+1] + redact.Mask
+			line = before[:strings.LastIndexAny(before, " \t[{")+1] + urlmask.Mask
 		}
 	}
 	return line
@@ -155,7 +155,7 @@ func (e *Excerpts) mask(line int, text string) string {
 		if strings.TrimSpace(text[len(shown):]) == "" {
 			return text
 		}
-		return shown + redact.Mask
+		return shown + urlmask.Mask
 	}
 	switch {
 	case e.masked.texts[strings.TrimSpace(text)], e.continues(text): // inside a multi-line secret: no key to show

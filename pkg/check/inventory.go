@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -57,7 +57,7 @@ func (u *unit) files() []string {
 	return list
 }
 
-func (u *unit) overridesFile() string { return platform.OverridesFile(u.id) }
+func (u *unit) overridesFile() string { return appflags.OverridesFile(u.id) }
 
 // valueFile returns the custom file if it exists, and otherwise the managed file.
 func (u *unit) valueFile() string {
@@ -101,7 +101,7 @@ func (r *run) readInventory(ctx context.Context) error {
 		place, _ := layout.Parse(file.Path)
 		_, object := place.(layout.Object)
 		v, value := place.(layout.Values)
-		overridden, isOverrides := platform.OverridesOf(file.Path)
+		overridden, isOverrides := appflags.OverridesOf(file.Path)
 		setting := strings.HasPrefix(file.Path, "env/settings/") || strings.HasPrefix(file.Path, layout.AppsDir+"/")
 		switch {
 		case !setting && !strings.HasPrefix(file.Path, layout.ValuesDir+"/") && !strings.HasPrefix(file.Path, layout.ManifestsDir+"/"):

@@ -8,8 +8,8 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -112,12 +112,12 @@ func (m *manifestReader) parameters() bool {
 	return true
 }
 
-// skipped reports whether the file contains argo.SkipMarker, and adds a finding if so.
+// skipped reports whether the file contains appspec.SkipMarker, and adds a finding if so.
 func (m *manifestReader) skipped() bool {
-	if !bytes.Contains(m.text, []byte(argo.SkipMarker)) {
+	if !bytes.Contains(m.text, []byte(appspec.SkipMarker)) {
 		return false
 	}
-	m.fault(RuleStray, finding.Info, position{}, argo.SkipMarker+" makes Argo CD skip this file", "")
+	m.fault(RuleStray, finding.Info, position{}, appspec.SkipMarker+" makes Argo CD skip this file", "")
 	m.applied, m.silent = false, true
 	return true
 }

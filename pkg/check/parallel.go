@@ -4,7 +4,7 @@ import (
 	"context"
 	"runtime"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 )
 
 // parallel calls the do function for each index from 0 to n-1, at most GOMAXPROCS at a time, and waits. If ctx ends, it

@@ -1,10 +1,10 @@
 package check
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
@@ -99,9 +99,9 @@ func Rules() []finding.Rule {
 		{ID: RuleArtifactSecret, Severity: e, Summary: "a manifest contains a plaintext secret"},
 		{ID: RuleChart, Severity: e, Summary: "the chart is not available, so values are not validated"},
 		{ID: ruleDependencies, Severity: e, Summary: "Argo CD cannot build the chart's dependencies, or picks them at random"},
-		{ID: blame.RuleChart, Severity: i, Summary: "a rendered object has a problem also without the custom values"},
-		{ID: state.RuleStale, Severity: w, Summary: "an override hides a change of the platform"},
-		{ID: state.RuleDead, Severity: w, Summary: "the chart does not read an override"},
+		{ID: cause.RuleChart, Severity: i, Summary: "a rendered object has a problem also without the custom values"},
+		{ID: overridestate.RuleStale, Severity: w, Summary: "an override hides a change of the platform"},
+		{ID: overridestate.RuleDead, Severity: w, Summary: "the chart does not read an override"},
 		{ID: RuleDuplicate, Severity: e, Summary: "a resource is defined twice"},
 		{ID: RuleException, Severity: w, Summary: "an exception in .apl.yaml is unused"},
 		{ID: RuleCase, Severity: e, Summary: "two paths differ only in case"},
@@ -116,12 +116,12 @@ func Rules() []finding.Rule {
 		{ID: dryrun.RuleSuspect, Severity: w, Summary: "an object may not arrive as it is written"},
 		{ID: RuleOrphanApplication, Severity: w, Summary: "an Application's app is not installed by the platform"},
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},
-		{ID: state.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},
-		{ID: state.RuleIdle, Severity: i, Summary: "an override reaches no object"},
-		{ID: state.RuleRedundant, Severity: i, Summary: "an override repeats the chart's default"},
-		{ID: state.RuleReverted, Severity: w, Summary: "apl-operator reverts an override in every round"},
-		{ID: state.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},
-		{ID: state.RuleParse, Severity: e, Summary: "overrides.yaml is invalid"},
+		{ID: overridestate.RuleConflict, Severity: w, Summary: "a followed edit no longer fits the managed value"},
+		{ID: overridestate.RuleIdle, Severity: i, Summary: "an override reaches no object"},
+		{ID: overridestate.RuleRedundant, Severity: i, Summary: "an override repeats the chart's default"},
+		{ID: overridestate.RuleReverted, Severity: w, Summary: "apl-operator reverts an override in every round"},
+		{ID: overridestate.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},
+		{ID: overridestate.RuleParse, Severity: e, Summary: "overrides.yaml is invalid"},
 		{ID: RuleOwnedTwice, Severity: e, Summary: "two Applications manage the same resources"},
 		{ID: RuleSchemaMissing, Severity: i, Summary: "the chart has no schema"},
 		{ID: RuleSchemaUnchecked, Severity: w, Summary: "part of the chart's schema was skipped"},
@@ -133,9 +133,9 @@ func Rules() []finding.Rule {
 		{ID: RuleUnknownKey, Severity: w, Summary: "a key is unknown to the chart"},
 		{ID: RuleFileMissing, Severity: e, Summary: "an Application lists a value file that does not exist"},
 		{ID: RuleOrder, Severity: e, Summary: "valueFiles is not exactly the managed file, then the custom file"},
-		{ID: blame.RuleDropped, Severity: w, Summary: "a custom value renders a field that the API server does not know"},
+		{ID: cause.RuleDropped, Severity: w, Summary: "a custom value renders a field that the API server does not know"},
 		{ID: RuleParse, Severity: e, Summary: "Helm cannot parse a value file, or misreads it"},
-		{ID: blame.RuleRefused, Severity: e, Summary: "a custom value makes the API server refuse an object"},
+		{ID: cause.RuleRefused, Severity: e, Summary: "a custom value makes the API server refuse an object"},
 		{ID: ruleRender, Severity: e, Summary: "the chart does not render with the values"},
 		{ID: RuleSchema, Severity: e, Summary: "the values do not match the chart's schema"},
 		{ID: RuleSecret, Severity: e, Summary: "a value file contains a plaintext secret"},

@@ -8,10 +8,10 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/severity"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -58,7 +58,7 @@ type run struct {
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
 	rendered atomic.Int64
 
-	checker     blame.Checker // its Server may be nil
+	checker     cause.Checker // its Server may be nil
 	counts      gate.Counts
 	countsMutex sync.Mutex
 

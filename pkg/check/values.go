@@ -5,9 +5,9 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -29,7 +29,7 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 		c.shadows(managed, custom)
 		c.chart(ctx, managed, custom)
 		c.overrides(ctx, managed, custom)
-		if r.in.Config.Helm == helm.Both {
+		if r.in.Config.Helm == helmversion.Both {
 			at := finding.Finding{App: u.id.String(), File: layout.ApplicationFile(u.id)}
 			c.findings = append(c.findings, helmdiff.Keys(at, c.loaded, c.files, r.in.Detector)...)
 		}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"

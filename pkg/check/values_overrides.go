@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -18,9 +18,9 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 	if !c.unit.overrides { // A link is reported as a stray file.
 		repo.Read = func(string) ([]byte, error) { return nil, nil }
 	}
-	a, err := state.Load(repo, apps.App{ID: c.unit.id, Managed: managed, Custom: custom}, c.run.in.History)
+	a, err := overridestate.Load(repo, apps.App{ID: c.unit.id, Managed: managed, Custom: custom}, c.run.in.History)
 	if err != nil {
-		c.findings = append(c.findings, state.Unreadable(c.unit.id, err))
+		c.findings = append(c.findings, overridestate.Unreadable(c.unit.id, err))
 		c.findings = append(c.findings, c.run.scanUnused(RuleSecret, c.unit.overridesFile())...)
 		return
 	}
@@ -29,14 +29,14 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 		return
 	}
 	if c.loaded != nil {
-		a.Chart = &state.Chart{Unread: c.unread(ctx, managed, custom)}
+		a.Chart = &overridestate.Chart{Unread: c.unread(ctx, managed, custom)}
 		a.Chart.Without = sync.OnceValue(func() map[string]any {
 			without, _, _ := c.loaded.Judged(managed.Values) // The check of the schema reports this error.
 			return without
 		})
 		a.Trace = c.tracer(ctx, managed, custom)
 		if a.Trace != nil { // The app is rendered.
-			a.FindIdle = func(keys []values.Path) []state.IdleKey { return c.app(managed, custom).Idle(ctx, keys) }
+			a.FindIdle = func(keys []values.Path) []overridestate.IdleKey { return c.app(managed, custom).Idle(ctx, keys) }
 		}
 	}
 	found := a.Findings(ctx, c.run.in.Detector)

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -15,8 +15,8 @@ import (
 )
 
 // newChecker returns a checker that knows the CRDs of the whole repo, even if the run checks only some apps.
-func (r *run) newChecker() blame.Checker {
-	repo := &blame.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
+func (r *run) newChecker() cause.Checker {
+	repo := &cause.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
 	for _, file := range r.in.Files {
 		if !file.Irregular {
 			repo.Files.Files = append(repo.Files.Files, file.Path)
@@ -41,9 +41,9 @@ func (r *run) count(objects gate.Counts) {
 }
 
 // app returns the app as Argo CD renders it.
-func (c *valueCheck) app(managed, custom *values.Document) blame.App {
+func (c *valueCheck) app(managed, custom *values.Document) cause.App {
 	a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
-	return blame.NewApp(a, c.loaded, c.run.renderedFor())
+	return cause.NewApp(a, c.loaded, c.run.renderedFor())
 }
 
 // renders reports whether the check should render the app. It skips an app whose render could fail for a reason that
@@ -64,7 +64,7 @@ func renderable(source argocd.Source, loaded *chart.Chart) bool {
 // for which the API server would refuse an object.
 func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, custom *values.Document) {
 	c.run.rendered.Add(1)
-	result := blame.Result{App: c.app(managed, custom)}
+	result := cause.Result{App: c.app(managed, custom)}
 	var err error
 	if c.run.checker.Server == nil {
 		result.App.Input, err = result.App.Try(ctx)
@@ -82,7 +82,7 @@ func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, 
 
 // renderFailed adds a finding for the render error err. If no custom key is to blame, the finding points to the chart's
 // source in the Application.
-func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a blame.App, err error) {
+func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a cause.App, err error) {
 	f, key := a.Failure(ctx, err, c.run.safePath)
 	if key == nil {
 		at := c.atChart(source)
@@ -95,7 +95,7 @@ func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a b
 
 // objects adds findings for the problems of rendered objects. If the custom file does not cause a problem, the finding
 // points to the chart's source in the Application.
-func (c *valueCheck) objects(source argocd.Source, result blame.Result, problems []blame.Problem) {
+func (c *valueCheck) objects(source argocd.Source, result cause.Result, problems []cause.Problem) {
 	for _, f := range result.Findings(problems, c.run.in.Detector) {
 		if f.File == "" {
 			at := c.atChart(source)

@@ -3,8 +3,8 @@ package check
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -32,7 +32,7 @@ func (l *keyFindings) types(tree map[string]any, at known, parent values.Path) {
 		case got == want:
 			m, _ := value.(map[string]any)
 			l.types(m, below, path)
-		case !described && !isEmpty(def) && !kube.BothQuantities(path, value, def) && !l.check.refused[path.String()]:
+		case !described && !isEmpty(def) && !kubefields.BothQuantities(path, value, def) && !l.check.refused[path.String()]:
 			l.addKey(path, fmt.Sprintf("%s, but the chart's default is %s", got, want),
 				"use "+want+", unless the chart accepts both")
 		}

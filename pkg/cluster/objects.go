@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 )
 
 // Objects lists the objects of any kind in the server's preferred version, and otherwise works like the Applications

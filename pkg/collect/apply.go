@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -23,9 +23,9 @@ const RuleChanged = "submission-changed"
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, and set Commit.
 func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
-	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep})
+	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep})
 	p.Commit = r.Commit
-	return git.Failure(err)
+	return commit.Failure(err)
 }
 
 // Message returns the commit message, which lists each app and its submitter.
@@ -51,7 +51,7 @@ func (p *Plan) Message() string {
 //
 // Deprecated: Use gitrepo.Repo.Push.
 func (p *Plan) Push(ctx context.Context, repo Repo) error {
-	r := git.Result{Commit: p.Commit}
+	r := commit.Result{Commit: p.Commit}
 	err := r.Push(ctx, repo)
 	if r.Pushed != nil {
 		p.Commit, p.Pushed = r.Commit, migrate.NewPushed(*r.Pushed)

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -106,8 +106,8 @@ func (s *Submission) refuseReverted(in Input, customInGit []byte) {
 	managedInGit, _, _ := in.Repo.HeadFile(layout.ManagedFile(s.id))
 	managed, _ := in.Config.Helm.Parse("", managedInGit)
 	before, _ := in.Config.Helm.Parse("", customInGit)
-	a := state.App{ID: s.id, Managed: managed, Custom: submitted}
-	for _, f := range a.NewlyReverted(state.App{Managed: managed, Custom: before}, in.Config, in.Judge.Detector) {
+	a := overridestate.App{ID: s.id, Managed: managed, Custom: submitted}
+	for _, f := range a.NewlyReverted(overridestate.App{Managed: managed, Custom: before}, in.Config, in.Judge.Detector) {
 		if f.Severity == finding.Error {
 			s.refuse(f)
 			continue

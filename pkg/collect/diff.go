@@ -5,7 +5,7 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -62,7 +62,7 @@ func maskedLines(text string, detector *secret.Detector) []string {
 	for i := range lines {
 		line, ok := excerpts.Line(finding.Finding{Rule: RuleConflict, File: name, Line: i + 1})
 		if !ok {
-			line = redact.Mask
+			line = urlmask.Mask
 		}
 		lines[i] = finding.Visible(line)
 	}

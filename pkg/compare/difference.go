@@ -1,7 +1,7 @@
 package compare
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

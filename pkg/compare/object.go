@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -65,7 +65,7 @@ func (c *Comparer) object(id manifest.ID, live, repo map[string]any, ofApp func(
 // most objects do after an upgrade. Pod template labels do not qualify, because changing them restarts the pods.
 func (o *Object) Relabelled() bool {
 	return o.Change == Changed && !slices.ContainsFunc(o.Differences, func(d Difference) bool {
-		return !helm.VersionLabel(d.At)
+		return !helmversion.VersionLabel(d.At)
 	})
 }
 

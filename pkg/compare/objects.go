@@ -7,12 +7,12 @@ import (
 	"maps"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -145,7 +145,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	if !o.ServerSide {
 		return predicted()
 	}
-	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: argo.FieldManager, DryRun: true}, true)
+	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: appspec.FieldManager, DryRun: true}, true)
 	if errors.Is(err, cluster.ErrRefused) {
 		if object, _ := predicted(); object != nil && object.answer.Refused() {
 			return object, nil // The answer explains why the dry run failed, without quoting a value.

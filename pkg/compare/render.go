@@ -6,9 +6,9 @@ import (
 	"slices"
 	"text/template"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"

@@ -4,9 +4,9 @@ import (
 	"context"
 	"math"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

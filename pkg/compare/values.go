@@ -8,8 +8,8 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -47,7 +47,7 @@ type Comparer struct {
 	// Charts finds value files outside the values repo. It is nil if no charts are available.
 	Charts live.Charts
 	// Helm is the major version of Helm used to parse values and render charts. The default is 3.
-	Helm helm.Major
+	Helm helmversion.Major
 }
 
 // Values is the result of comparing the values of one app.

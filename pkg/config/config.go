@@ -4,7 +4,7 @@
 package config
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -20,7 +20,7 @@ type Config struct {
 	// Inputs are the defaults for flags, by their key under inputs. Further tenants repos are tenants[1] and so on.
 	Inputs map[string]Input
 	// Helm is the major version of Helm that reads values and renders charts: "3" or "4". The default, "", acts as "3".
-	Helm helm.Major
+	Helm helmversion.Major
 	// PreviewIgnore holds patterns in the syntax of .gitignore, for files that a preview does not list as unowned.
 	PreviewIgnore []string
 	// PreviewHide holds the changes that a preview only counts, in file order.

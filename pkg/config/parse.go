@@ -9,8 +9,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -72,7 +72,7 @@ func (r *reader) file(root *yaml.Node) {
 	}
 	if n := entries["helm"]; n != nil && !isNull(n) {
 		var err error
-		if r.config.Helm, err = helm.ParseMajor(n.Value); err != nil || n.Kind != yaml.ScalarNode {
+		if r.config.Helm, err = helmversion.ParseMajor(n.Value); err != nil || n.Kind != yaml.ScalarNode {
 			r.problem(n, "unknown Helm version", "use auto, 3 or 4")
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -214,11 +214,11 @@ func (d *defaults) inSchema(f *chartInterface, path values.Path) bool {
 func (d *defaults) changed(path values.Path, old, now any) {
 	c := Change{Path: d.before.maskedPath(path), Kind: Default, Old: d.show(path, old), New: d.show(path, now)}
 	c.Text = fmt.Sprintf("default changed from %s to %s", c.Old, c.New)
-	if c.Old == redact.Mask {
+	if c.Old == urlmask.Mask {
 		c.Text = "default changed (hidden, may be a secret)"
 	}
 	is, was := kindOf(now), kindOf(old)
-	if is != was && old != nil && now != nil && d.after.schemas[d.part.String()] == nil && !kube.BothQuantities(path, old, now) {
+	if is != was && old != nil && now != nil && d.after.schemas[d.part.String()] == nil && !kubefields.BothQuantities(path, old, now) {
 		c.Kind, c.Breaking, c.Unknown = Retyped, true, true
 		c.Text += fmt.Sprintf(", now a %s instead of a %s; may break existing values", is, was)
 		if d.allChecked() && !d.usage.setsOtherType(path, now) {
@@ -231,10 +231,10 @@ func (d *defaults) changed(path values.Path, old, now any) {
 // show formats and shortens a default value. It masks the value if it is a secret in the old or the new chart.
 func (d *defaults) show(path values.Path, v any) string {
 	if d.before.secretAt(path) || d.after.secretAt(path) {
-		return redact.Mask
+		return urlmask.Mask
 	}
 	if text, ok := v.(string); ok && len(d.before.secrets.ScanText(text)) > 0 {
-		return redact.Mask
+		return urlmask.Mask
 	}
 	return phrase.Value(v)
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -74,7 +74,7 @@ func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) boo
 			return false
 		case kindOf(is) == kindOf(mine):
 			continue
-		case kindOf(was) != kindOf(mine) || u.after.hasSchema(at) || kube.BothQuantities(at, mine, is):
+		case kindOf(was) != kindOf(mine) || u.after.hasSchema(at) || kubefields.BothQuantities(at, mine, is):
 			return false
 		case !reported[at.String()]:
 			reported[at.String()] = true

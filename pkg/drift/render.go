@@ -7,15 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // trial returns the app on one of the charts. It skips the schema, which checkSchemas has applied.
-func (u *appCheck) trial(s Source) blame.App {
-	a := blame.App{Below: u.managed.Values, Custom: u.custom, Application: u.app.application}
+func (u *appCheck) trial(s Source) cause.App {
+	a := cause.App{Below: u.managed.Values, Custom: u.custom, Application: u.app.application}
 	a.Chart = s.Chart
 	a.Rendering = *u.app.Rendering
 	a.Values = values.Merge(u.managed.Values, u.custom.Values)

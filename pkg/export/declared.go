@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -16,7 +16,7 @@ import (
 // issued for a project, and fields of built-in kinds that the cluster assigned.
 func Declared(object map[string]any, tracking Tracking) map[string]any {
 	out := argocd.DeclaredForm(object)
-	metadata := kube.NestedMap(out, "metadata")
+	metadata := kubefields.NestedMap(out, "metadata")
 	if list, ok := metadata["finalizers"].([]any); ok {
 		if list = declaredFinalizers(object, list); len(list) > 0 {
 			metadata["finalizers"] = list
@@ -39,7 +39,9 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 }
 
 // served reports whether the object was read from an API server. All fields of other objects count as set by the user.
-func served(object map[string]any) bool { return kube.FromCluster(kube.NestedMap(object, "metadata")) }
+func served(object map[string]any) bool {
+	return kubefields.FromCluster(kubefields.NestedMap(object, "metadata"))
+}
 
 // declaredFinalizers keeps only the finalizers that were applied, according to the last-applied annotation or
 // managedFields. Argo CD's resources finalizer is always kept on Argo CD objects, because Argo CD never adds it itself.
@@ -48,7 +50,7 @@ func declaredFinalizers(object map[string]any, list []any) []any {
 	if !served(object) {
 		return list
 	}
-	declared, _ := kube.NestedMap(lastApplied(object), "metadata")["finalizers"].([]any)
+	declared, _ := kubefields.NestedMap(lastApplied(object), "metadata")["finalizers"].([]any)
 	return slices.DeleteFunc(slices.Clone(list), func(finalizer any) bool {
 		name, _ := finalizer.(string)
 		switch {
@@ -58,7 +60,7 @@ func declaredFinalizers(object map[string]any, list []any) []any {
 			return false
 		}
 		return !managedBy(object, func(manager map[string]any) bool {
-			_, owns := kube.NestedMap(manager, "fieldsV1", "f:metadata", "f:finalizers")[`v:"`+name+`"`]
+			_, owns := kubefields.NestedMap(manager, "fieldsV1", "f:metadata", "f:finalizers")[`v:"`+name+`"`]
 			return owns && text(manager, "operation") == "Apply"
 		})
 	})
@@ -98,7 +100,7 @@ func cleanMetadata(template any) {
 	}
 	for _, item := range list {
 		object, _ := item.(map[string]any)
-		metadata := kube.NestedMap(object, "metadata")
+		metadata := kubefields.NestedMap(object, "metadata")
 		if value, there := metadata["creationTimestamp"]; there && value == nil {
 			delete(metadata, "creationTimestamp")
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -118,8 +118,8 @@ func skipProject(o object) string {
 }
 
 func skipApplicationSet(o object) string {
-	made := kube.NestedMap(o.tree, "spec", "template", "spec")
-	for _, name := range []string{o.id.Name, text(made, "project"), text(kube.NestedMap(made, "destination"), "namespace")} {
+	made := kubefields.NestedMap(o.tree, "spec", "template", "spec")
+	for _, name := range []string{o.id.Name, text(made, "project"), text(kubefields.NestedMap(made, "destination"), "namespace")} {
 		if app.IsTeam(name) {
 			return "generates Applications for " + name
 		}
@@ -138,13 +138,13 @@ func isTalosCluster(o object, s Selection) bool {
 
 // ofTalosCluster reports whether o refers to the selected TalosCluster and is in the same namespace.
 func ofTalosCluster(o object, s Selection) bool {
-	return text(kube.NestedMap(o.tree, "spec", "clusterRef"), "name") == s.TalosCluster && o.id.Namespace == s.Namespace
+	return text(kubefields.NestedMap(o.tree, "spec", "clusterRef"), "name") == s.TalosCluster && o.id.Namespace == s.Namespace
 }
 
 // skipTalosMachine skips unapproved machines: Ichor discovered them, but no user declared them. See
 // TalosMachineSpec.IsApproved in Ichor.
 func skipTalosMachine(o object) string {
-	if text(kube.NestedMap(o.tree, "spec"), "approvalState") != "approved" {
+	if text(kubefields.NestedMap(o.tree, "spec"), "approvalState") != "approved" {
 		return "not approved"
 	}
 	return ""

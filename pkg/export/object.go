@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -21,7 +21,7 @@ type object struct {
 }
 
 func newObject(kind Kind, tree map[string]any) (object, error) {
-	metadata := kube.NestedMap(tree, "metadata")
+	metadata := kubefields.NestedMap(tree, "metadata")
 	o := object{kind: kind, tree: tree, id: layout.ObjectID{Group: kind.Group, Kind: kind.Kind, Namespace: text(metadata, "namespace"), Name: text(metadata, "name")}}
 	group, _, _ := strings.Cut(text(tree, "apiVersion"), "/")
 	if group != kind.Group || text(tree, "kind") != kind.Kind || o.id.Name == "" {
@@ -64,7 +64,7 @@ func (o object) skipReason() string {
 // Undeclared returns the reason why an object of any kind does not belong in git: it is being deleted, or a controller
 // created it and would recreate it. It returns "" for all other objects.
 func Undeclared(object map[string]any) string {
-	metadata := kube.NestedMap(object, "metadata")
+	metadata := kubefields.NestedMap(object, "metadata")
 	if text(metadata, "deletionTimestamp") != "" {
 		return "being deleted"
 	}
@@ -75,7 +75,7 @@ func Undeclared(object map[string]any) string {
 			return fmt.Sprintf("created by %s %s", text(reference, "kind"), text(reference, "name"))
 		}
 	}
-	if text(kube.NestedMap(metadata, "labels"), apps.OwnerLabel) != "" { // a label, because owner references cannot cross namespaces
+	if text(kubefields.NestedMap(metadata, "labels"), apps.OwnerLabel) != "" { // a label, because owner references cannot cross namespaces
 		return "created by apl-webhook"
 	}
 	return createdByCluster(object)
@@ -85,7 +85,7 @@ func Undeclared(object map[string]any) string {
 // skip such an object, or "". A copy in git would conflict with the controller and be wrong in other clusters. With a
 // copied kube-root-ca.crt, for example, pods would not trust the API server.
 func createdByCluster(object map[string]any) string {
-	metadata := kube.NestedMap(object, "metadata")
+	metadata := kubefields.NestedMap(object, "metadata")
 	switch text(object, "apiVersion") + " " + text(object, "kind") + " " + text(metadata, "name") {
 	case "v1 ConfigMap kube-root-ca.crt":
 		return "created by Kubernetes in each namespace"
@@ -100,7 +100,7 @@ func createdByCluster(object map[string]any) string {
 			return "created by Kubernetes"
 		}
 	}
-	annotations := kube.NestedMap(metadata, "annotations")
+	annotations := kubefields.NestedMap(metadata, "annotations")
 	switch {
 	case text(object, "kind") == "Endpoints" && text(annotations, "endpoints.kubernetes.io/last-change-trigger-time") != "":
 		return "created by Kubernetes for a Service"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -144,7 +144,7 @@ func (p *planner) readTracking(ctx context.Context, objects []object) error {
 		}
 	}
 	labelled := func(o object) bool {
-		return text(kube.NestedMap(o.tree, "metadata", "labels"), declared.LabelKey) != ""
+		return text(kubefields.NestedMap(o.tree, "metadata", "labels"), declared.LabelKey) != ""
 	}
 	if p.tracking.Applications != nil || !slices.ContainsFunc(objects, labelled) {
 		return nil
@@ -155,7 +155,7 @@ func (p *planner) readTracking(ctx context.Context, objects []object) error {
 	}
 	p.tracking.Applications = []string{}
 	for _, a := range apps {
-		p.tracking.Applications = append(p.tracking.Applications, text(kube.NestedMap(a, "metadata"), "name"))
+		p.tracking.Applications = append(p.tracking.Applications, text(kubefields.NestedMap(a, "metadata"), "name"))
 	}
 	return err
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -25,15 +25,15 @@ func (t Tracking) owners(object map[string]any) []string {
 		return nil
 	}
 	var out []string
-	metadata := kube.NestedMap(object, "metadata")
+	metadata := kubefields.NestedMap(object, "metadata")
 	if t.ArgoCD.Method != argocd.ByLabel {
-		name, what, _ := strings.Cut(text(kube.NestedMap(metadata, "annotations"), argocd.TrackingID), ":")
+		name, what, _ := strings.Cut(text(kubefields.NestedMap(metadata, "annotations"), argocd.TrackingID), ":")
 		if name != "" && what == trackingSuffix(object) {
 			out = append(out, name)
 		}
 	}
 	if t.ArgoCD.Method == argocd.ByLabel || t.ArgoCD.Method == "" {
-		if name := t.applicationFor(text(kube.NestedMap(metadata, "labels"), t.ArgoCD.LabelKey)); name != "" && !slices.Contains(out, name) {
+		if name := t.applicationFor(text(kubefields.NestedMap(metadata, "labels"), t.ArgoCD.LabelKey)); name != "" && !slices.Contains(out, name) {
 			out = append(out, name)
 		}
 	}
@@ -59,7 +59,7 @@ func trackingSuffix(object map[string]any) string {
 	if !grouped {
 		group = ""
 	}
-	metadata := kube.NestedMap(object, "metadata")
+	metadata := kubefields.NestedMap(object, "metadata")
 	return fmt.Sprintf("%s/%s:%s/%s", group, text(object, "kind"), text(metadata, "namespace"), text(metadata, "name"))
 }
 
@@ -69,7 +69,7 @@ func (t Tracking) label(object map[string]any) (key string, names bool) {
 	if t.ArgoCD == nil || t.ArgoCD.Method == argocd.ByAnnotation && t.ArgoCD.LabelKey == argocd.DefaultInstanceLabel {
 		return "", false
 	}
-	value := text(kube.NestedMap(object, "metadata", "labels"), t.ArgoCD.LabelKey)
+	value := text(kubefields.NestedMap(object, "metadata", "labels"), t.ArgoCD.LabelKey)
 	return t.ArgoCD.LabelKey, slices.ContainsFunc(t.owners(object), func(owner string) bool { return argocd.LabelNames(value, owner) })
 }
 

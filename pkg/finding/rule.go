@@ -1,6 +1,6 @@
 package finding
 
-import "github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+import "github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 
 // Rule describes a check. Severity is the default severity of its findings, which .apl.yaml can override. Summary
 // describes in one sentence the problem that the rule detects.

@@ -9,7 +9,7 @@ import (
 	"io"
 	"strings"
 
-	ruletexts "github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	ruletexts "github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 )
 
 // toolName is the name that GitHub shows with each alert.

@@ -19,7 +19,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 )
 
 // withGoGit commits without a git binary. go-git's own Commit would include all staged changes and ignore git's locks.

@@ -15,11 +15,11 @@ import (
 
 	gogit "github.com/go-git/go-git/v5"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 )
 
 const (
@@ -121,7 +121,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	}
 	r.objects = openObjects(gitDir)
 	r.git = r.git.WithEnv("GIT_DIR=" + gitDir)
-	r.git.Secrets = redact.GitCredentials("url", address)
+	r.git.Secrets = urlmask.GitCredentials("url", address)
 	if err := r.loadConfig(ctx, ""); err != nil {
 		return err
 	}

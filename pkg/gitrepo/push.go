@@ -15,7 +15,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/transport"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
 )
 
 const (

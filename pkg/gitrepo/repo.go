@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
@@ -178,7 +178,7 @@ func (r *Repo) loadConfig(ctx context.Context, branch string, files ...string) e
 		r.config, err = gitconfig.Load(r.env, r.gitDir, branch, files...)
 	}
 	for _, e := range r.config {
-		r.git.Secrets = append(r.git.Secrets, redact.GitCredentials(e.Key, e.Value)...)
+		r.git.Secrets = append(r.git.Secrets, urlmask.GitCredentials(e.Key, e.Value)...)
 	}
 	return err
 }
@@ -190,4 +190,4 @@ func (r *Repo) Root() string { return r.root }
 func (r *Repo) Prefix() string { return r.prefix }
 
 // RedactURL masks the credentials of all URLs in text.
-func RedactURL(text string) string { return redact.Text(text) }
+func RedactURL(text string) string { return urlmask.Text(text) }

@@ -17,7 +17,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
 )
 
 // Azure DevOps refuses a client without multi_ack, which go-git hides from every server's offer. go-git sends all its

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 )
 
 // tempName matches the files that writer.put has not renamed yet.

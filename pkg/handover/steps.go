@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -30,7 +30,7 @@ func (p *Plan) pendingSteps(a *App) (list []step) {
 	if len(unprotected) > 0 {
 		add(Mark, "set Prune=false,Delete=false on "+shortList(phrase.Strings(unprotected)), p.mark(unprotected))
 	}
-	policy := kube.NestedMap(a.live.Object(), "spec", "syncPolicy")
+	policy := kubefields.NestedMap(a.live.Object(), "spec", "syncPolicy")
 	if automated := policy["automated"]; automated != nil { // even with enabled: false, which older Argo CD ignores
 		add(Hold, "remove spec.syncPolicy.automated", steps.Patch(p.in.Cluster, a.live,
 			cluster.Test(automated, "spec", "syncPolicy", "automated"), cluster.Remove("spec", "syncPolicy", "automated")))

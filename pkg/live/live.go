@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -51,7 +51,7 @@ type Reader struct {
 	// the file is certainly missing.
 	File func(ctx context.Context, f argocd.ValueFile) (data []byte, from string, err error)
 	// Helm is the major version of Helm whose parser is used. Empty means Helm 3.
-	Helm helm.Major
+	Helm helmversion.Major
 	// Releases is nil when there is no cluster.
 	Releases Releases
 	// Chart loads the chart of a git source, to compare it with the Helm release. It may be nil or return nil.

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 const crdGroup = "apiextensions.k8s.io"
@@ -81,7 +81,7 @@ func trimEqualSchemas(before, after map[string]any) {
 		return
 	}
 	for i := range a {
-		trimEqualProperties(kube.NestedMap(a[i], "schema", "openAPIV3Schema"), kube.NestedMap(b[i], "schema", "openAPIV3Schema"))
+		trimEqualProperties(kubefields.NestedMap(a[i], "schema", "openAPIV3Schema"), kubefields.NestedMap(b[i], "schema", "openAPIV3Schema"))
 	}
 }
 
@@ -89,14 +89,14 @@ func trimEqualProperties(before, after map[string]any) {
 	if before == nil || after == nil {
 		return
 	}
-	a, b := kube.NestedMap(before, "properties"), kube.NestedMap(after, "properties")
+	a, b := kubefields.NestedMap(before, "properties"), kubefields.NestedMap(after, "properties")
 	for name := range a {
-		x, y := kube.NestedMap(a, name), kube.NestedMap(b, name)
+		x, y := kubefields.NestedMap(a, name), kubefields.NestedMap(b, name)
 		if x != nil && reflect.DeepEqual(x, y) {
 			clear(x)
 			clear(y)
 		}
 		trimEqualProperties(x, y)
 	}
-	trimEqualProperties(kube.NestedMap(before, "items"), kube.NestedMap(after, "items"))
+	trimEqualProperties(kubefields.NestedMap(before, "items"), kubefields.NestedMap(after, "items"))
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 )
 
 const thing = "apiVersion: example.test/v1\nkind: Thing\nmetadata: {name: a}\n"

@@ -7,8 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 )
 
 // appliedServerSide returns the fields of a live object that only Argo CD owns. A server-side apply that omits such a
@@ -21,7 +21,7 @@ func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	for _, m := range managers {
 		manager, _ := m.(map[string]any)
 		fields, _ := manager["fieldsV1"].(map[string]any)
-		if manager["manager"] == argo.FieldManager && manager["operation"] == "Apply" {
+		if manager["manager"] == appspec.FieldManager && manager["operation"] == "Apply" {
 			own = fields
 		} else {
 			others = append(others, fields)

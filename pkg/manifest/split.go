@@ -11,7 +11,7 @@ import (
 	kubeyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
 )
 
 // sniffedBytes is how far the decoder looks for the brace that makes a text JSON, as in kubectl and Argo CD.

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -37,7 +37,7 @@ var ErrHeld = errors.New("apps are blocked")
 //
 // Deprecated: Pass Changes to gitrepo.Repo.Check.
 func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
-	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
+	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
 	p.Git = r.Git
 	return err
 }
@@ -51,7 +51,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	if p.Held() {
 		return ErrHeld
 	}
-	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
+	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
 	p.Commit, p.Git = r.Commit, r.Git
 	return err
 }

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -126,7 +126,7 @@ func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 		managed, isSet := values.Lookup(base, leaf.Path)
 		o := Override{Path: path.String(), Managed: phrase.JSON(managed), Custom: phrase.JSON(leaf.Value)}
 		if masker().Covers(leaf.Path, managed, leaf.Value) {
-			o.Managed, o.Custom = redact.Mask, redact.Mask
+			o.Managed, o.Custom = urlmask.Mask, urlmask.Mask
 		}
 		if !isSet {
 			o.Managed = ""
@@ -196,7 +196,7 @@ func differsOnlyInDefaults(existing, want []byte) bool {
 	was, _ := values.DecodeObject("", existing) // nil if invalid
 	is, _ := values.DecodeObject("", want)      // nil if invalid
 	remarshaled, err := values.Marshal(was)
-	return err == nil && charset.SameText(remarshaled, existing) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
+	return err == nil && charset.SameText(remarshaled, existing) && values.Equal(appspec.NormalizeSpec(was), appspec.NormalizeSpec(is))
 }
 
 // warnOfEdits warns that the existing Application file will be overwritten, and lists the paths that differ. The

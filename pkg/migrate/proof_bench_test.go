@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
@@ -32,12 +32,12 @@ func BenchmarkProofPlatform(b *testing.B) { benchmarkProof(b, platform, platform
 // benchmarkProof times the whole plan with its proof, and helm template for the live values and for the two files of each
 // app that the proof renders; the best of each is compared.
 func benchmarkProof(b *testing.B, recorded recording, charts string) {
-	for _, major := range []helm.Major{helm.V3, helm.V4} {
+	for _, major := range []helmversion.Major{helmversion.V3, helmversion.V4} {
 		b.Run("Helm"+string(major), func(b *testing.B) { benchmarkProofWith(b, major, recorded, charts) })
 	}
 }
 
-func benchmarkProofWith(b *testing.B, major helm.Major, recorded recording, charts string) {
+func benchmarkProofWith(b *testing.B, major helmversion.Major, recorded recording, charts string) {
 	binary := helmBinary(b, major)
 	options := migrate.Options{Verify: migrate.VerifyManifests, KeepGoing: true, AcceptAll: true}
 	plan := func() *migrate.Plan {
@@ -109,7 +109,7 @@ func templates(b *testing.B, recorded recording, charts string, plan *migrate.Pl
 }
 
 // helmBinary builds helm at the version of the library, once for a test run.
-func helmBinary(b *testing.B, major helm.Major) string {
+func helmBinary(b *testing.B, major helmversion.Major) string {
 	b.Helper()
 	dir := b.TempDir()
 	cmd := exec.CommandContext(b.Context(), "go", "install", "helm.sh/helm/v"+string(major)+"/cmd/helm@"+major.Version())

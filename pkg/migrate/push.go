@@ -3,7 +3,7 @@ package migrate
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -35,7 +35,7 @@ func (p *Plan) Push(ctx context.Context, repo Repo) error {
 	if p.Held() {
 		return ErrHeld
 	}
-	r := git.Result{Commit: p.Commit}
+	r := commit.Result{Commit: p.Commit}
 	err := r.Push(ctx, repo, layout.SettingsFile)
 	if r.Pushed != nil {
 		p.Commit, p.Pushed = r.Commit, NewPushed(*r.Pushed)

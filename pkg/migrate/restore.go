@@ -6,9 +6,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -92,8 +92,8 @@ func (d *decision) restoreOverrides(kept *values.Document, liveOverrides map[str
 		masked := d.detector.MaskPath(at)
 		difference := ProofDifference{Change: string(manifest.Changed), Path: masked.String(), Before: phrase.Value(was), After: phrase.Value(is)}
 		if masker().Covers(at, was, is) {
-			difference.Before = redact.Mask
-			difference.After = redact.Mask
+			difference.Before = urlmask.Mask
+			difference.After = urlmask.Mask
 		}
 		if !wasSet {
 			difference.Change = string(manifest.Added)

@@ -7,9 +7,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -107,7 +107,7 @@ func (d *decision) listIntroduced(effect Effect, inexpressible []values.Path) {
 		path := d.detector.MaskPath(leaf.Path)
 		i := Introduced{Path: path.String(), Value: phrase.Value(leaf.Value), Effect: effect}
 		if masker().Covers(leaf.Path, leaf.Value) {
-			i.Value = redact.Mask
+			i.Value = urlmask.Mask
 		}
 		if slices.ContainsFunc(inexpressible, func(p values.Path) bool { return p.Compare(leaf.Path) == 0 }) {
 			i.Effect = Inexpressible

@@ -3,8 +3,8 @@ package origin
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -62,7 +62,7 @@ func (m *masker) masked(path values.Path) values.Path {
 	for i, step := range path {
 		if m.texts.In(step.Key) && len(mask.Tokens(step.Key)) > 0 {
 			out = slices.Clone(out)
-			out[i].Key = redact.Mask
+			out[i].Key = urlmask.Mask
 		}
 	}
 	return out
@@ -102,17 +102,17 @@ func (m *masker) value(leaf, n int) any {
 	at := m.scanned(m.leaves[leaf].Path)
 	for _, generation := range []int{0, n} { // if the winning value is a secret, mask overridden ones too
 		if m.hits[generation].At(at) {
-			return redact.Mask
+			return urlmask.Mask
 		}
 		for _, hit := range m.hits[generation].Below(at) {
 			if generation != n {
-				return redact.Mask
+				return urlmask.Mask
 			}
 			v = maskAt(v, hit[len(at):]) // safe: v is a copy
 		}
 	}
 	if v != nil && m.hasSecretText(at, v) {
-		return redact.Mask
+		return urlmask.Mask
 	}
 	return v
 }
@@ -128,7 +128,7 @@ func (m *masker) hasSecretText(at values.Path, v any) bool {
 // maskAt masks the value at a path in v, in place. If the path does not exist, it masks the deepest existing parent.
 func maskAt(v any, at values.Path) any {
 	if len(at) == 0 {
-		return redact.Mask
+		return urlmask.Mask
 	}
 	switch x := v.(type) {
 	case []any:
@@ -142,5 +142,5 @@ func maskAt(v any, at values.Path) any {
 			return x
 		}
 	}
-	return redact.Mask
+	return urlmask.Mask
 }

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -46,7 +46,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	}
 	k := behaviorOf(m, " (ignored while spec.sources is set)")
 	severity, next := k.severity, k.next
-	if m.Name == argo.FieldManager {
+	if m.Name == appspec.FieldManager {
 		if parents := c.parents(apps); parents != "" {
 			next = "owned by " + parents + ": " + next
 		}
@@ -128,7 +128,7 @@ func behaviorOf(m argocd.Manager, keep string) behavior {
 			"replace the applied file with the one in the values repo, or delete it"}},
 		{[]string{"kubectl-edit", "kubectl-patch", "kubectl-replace", "kubectl-create", "argocd-server", "argocd-application-controller", "kubectl-apl", "kubectl-apl-handoff"},
 			behavior{finding.Info, oneTimeChange, ""}},
-		{[]string{argo.FieldManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
+		{[]string{appspec.FieldManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
 			"remove it from that Application, or pass that Application as --root-app"}},
 		{[]string{"argocd-applicationset-controller"},
 			behavior{finding.Warning, "an ApplicationSet regenerates it", "change its template"}},

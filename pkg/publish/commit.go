@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -30,7 +30,7 @@ var ErrRefused = errors.New("the plan has errors")
 //
 // Deprecated: Pass Changes to gitrepo.Repo.Check.
 func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
-	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
+	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
 	p.Git = r.Git
 	return err
 }
@@ -44,7 +44,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	if p.Refused() {
 		return ErrRefused
 	}
-	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
+	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
 	p.Commit, p.Git = r.Commit, r.Git
 	return err
 }

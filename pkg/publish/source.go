@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -93,9 +93,9 @@ type Renderer struct {
 	KubeVersion string
 	APIVersions []string
 	// Helm is the major version of Helm used for rendering. The default is 3.
-	Helm helm.Major
+	Helm helmversion.Major
 	// Engine is as in chart.Rendering.
-	Engine engine.Options
+	Engine helmengine.Options
 	// Progress, if not nil, is called before each release is rendered.
 	Progress func(what string, done, all int)
 }

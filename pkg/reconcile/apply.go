@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -34,7 +34,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	if p.Held() {
 		return ErrHeld
 	}
-	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
+	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
 	p.Commit, p.Git = r.Commit, r.Git
 	return err
 }

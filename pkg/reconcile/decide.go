@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -246,7 +246,7 @@ func (d *decision) planChart() error {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
 	}
-	if !argo.SameRevision(source.TargetRevision, d.version) {
+	if !appspec.SameRevision(source.TargetRevision, d.version) {
 		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.version})...)
 	}
 	if rewritten {
@@ -254,7 +254,7 @@ func (d *decision) planChart() error {
 			Message: "the file is rewritten and loses its comments"})
 	}
 	reason := reasonChart
-	if d.version == "" || source.Path == d.chartPath() && argo.SameRevision(source.TargetRevision, d.version) {
+	if d.version == "" || source.Path == d.chartPath() && appspec.SameRevision(source.TargetRevision, d.version) {
 		reason = reasonFields
 	}
 	if err := d.planApplicationFile(text, reason); err != nil {

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -49,7 +49,7 @@ func changesMeaning(application map[string]any, leaf values.Leaf) bool {
 	}
 	edited := argocd.Copy(application)
 	values.Put(edited, leaf.Path, leaf.Value)
-	return !values.Equal(argo.NormalizeSpec(application), argo.NormalizeSpec(edited))
+	return !values.Equal(appspec.NormalizeSpec(application), appspec.NormalizeSpec(edited))
 }
 
 // updated returns an Application file with the platform's chart and the operator's other fields. If it cannot edit the

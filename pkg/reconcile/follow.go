@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -22,7 +22,7 @@ const ruleUncommitted = "override-uncommitted"
 // run which was killed between two writes gets the same result again.
 type follower struct {
 	*decision
-	app state.App
+	app overridestate.App
 	// customText is the custom file with the plan's changes so far, and choicesText is overrides.yaml.
 	customText, choicesText []byte
 	// refusals holds, by key, why a check has refused the new override.
@@ -58,13 +58,13 @@ func (d *decision) followOverrides(ctx context.Context) error {
 
 // read reports false if there is nothing to follow or report.
 func (f *follower) read() (ok bool, err error) {
-	f.choicesText, _, err = f.readCommitted(platform.OverridesFile(f.id))
+	f.choicesText, _, err = f.readCommitted(appflags.OverridesFile(f.id))
 	if err != nil {
 		return false, err
 	}
-	choices, err := state.Parse(f.id, f.choicesText)
+	choices, err := overridestate.Parse(f.id, f.choicesText)
 	if err != nil {
-		f.add(state.Unreadable(f.id, err))
+		f.add(overridestate.Unreadable(f.id, err))
 		return false, nil
 	}
 	file := layout.CustomFile(f.id)
@@ -85,8 +85,8 @@ func (f *follower) read() (ok bool, err error) {
 	}
 	managed, _ := f.in.Config.Helm.Parse(layout.ManagedFile(f.id), text) // A broken file is replaced, and was never applied.
 	managed = cmp.Or(managed, f.managed)
-	past := state.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
-	f.app = state.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: past}
+	past := overridestate.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
+	f.app = overridestate.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: past}
 	return true, nil
 }
 
@@ -111,7 +111,7 @@ func (f *follower) planCustomFile(ctx context.Context, updates []values.Leaf) er
 				return err
 			}
 			if refusal != "" {
-				f.refusals[state.ShownKey(f.detector, update.Path).String()] = refusal
+				f.refusals[overridestate.ShownKey(f.detector, update.Path).String()] = refusal
 				continue
 			}
 			text = edited
@@ -131,7 +131,7 @@ func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf)
 	if _, _, err := f.in.Repo.ReadFile(file); errors.Is(err, gitrepo.ErrUnsafePath) {
 		return nil, "the custom file is a symbolic link", nil
 	}
-	edited, err = state.Rewrite(file, text, updates...)
+	edited, err = overridestate.Rewrite(file, text, updates...)
 	if err != nil {
 		return nil, err.Error(), nil //nolint:nilerr // The rest of the update goes on.
 	}
@@ -157,7 +157,7 @@ func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf)
 }
 
 // planChoices records the edits that were made by hand or by a submission.
-func (f *follower) planChoices(choices state.Choices) error {
+func (f *follower) planChoices(choices overridestate.Choices) error {
 	text, err := choices.Update(f.app.Choices, f.choicesText)
 	if err != nil || charset.SameText(text, f.choicesText) {
 		return err
@@ -166,7 +166,7 @@ func (f *follower) planChoices(choices state.Choices) error {
 	for _, found := range f.app.Secrets(f.detector) {
 		f.add(found)
 	}
-	return f.replace(platform.OverridesFile(f.id), f.choicesText, text)
+	return f.replace(appflags.OverridesFile(f.id), f.choicesText, text)
 }
 
 // replace plans a new text for a file, or its deletion if that is nil. It blocks the app if the work tree has a third text.
@@ -201,7 +201,7 @@ func (f *follower) report(ctx context.Context) {
 	f.hidden = slices.DeleteFunc(f.hidden, func(h hiddenValue) bool { return f.app.Choices.Answers(h.Path, f.managed.Values) })
 	f.app.Managed = f.managed
 	for _, found := range f.app.Findings(ctx, f.detector) {
-		isReported := slices.ContainsFunc(f.hidden, func(h hiddenValue) bool { return state.ShownKey(f.detector, h.Path).String() == found.Path })
+		isReported := slices.ContainsFunc(f.hidden, func(h hiddenValue) bool { return overridestate.ShownKey(f.detector, h.Path).String() == found.Path })
 		if refusal := f.refusals[found.Path]; refusal != "" {
 			found.Message = "the override keeps its last value, because the followed one is refused: " + refusal
 		}

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -92,9 +92,9 @@ func (d *decision) removeStaleCopies(ctx context.Context) error {
 
 func (d *decision) reportHidden() {
 	for _, h := range d.hidden {
-		path := state.ShownKey(d.detector, h.Path).String()
+		path := overridestate.ShownKey(d.detector, h.Path).String()
 		line, column := d.custom.Position(h.Path)
-		d.add(finding.Finding{Rule: state.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
+		d.add(finding.Finding{Rule: overridestate.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
 			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
 	}
 }

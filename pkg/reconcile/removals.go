@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -18,11 +18,11 @@ import (
 // withoutRemoved returns the computed values without the keys that the app's committed overrides file lists as removed.
 // These are the values for the managed file.
 func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, error) {
-	text, _, err := d.readCommitted(platform.OverridesFile(d.id))
+	text, _, err := d.readCommitted(appflags.OverridesFile(d.id))
 	if err != nil {
 		return nil, err
 	}
-	choices, _ := state.Parse(d.id, text) // followOverrides holds the app if the file is invalid.
+	choices, _ := overridestate.Parse(d.id, text) // followOverrides holds the app if the file is invalid.
 	if len(choices.Removed()) == 0 {
 		return computed, nil
 	}
@@ -37,7 +37,7 @@ func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, 
 // has two forms: a key with a chart default needs a null in the custom file, and any other key is left out of the
 // managed file. If the new chart gains or loses the default for a key, changeForms switches to the other form and plans
 // the edit of the custom file.
-func (f *follower) changeForms(ctx context.Context, choices state.Choices) (state.Choices, error) {
+func (f *follower) changeForms(ctx context.Context, choices overridestate.Choices) (overridestate.Choices, error) {
 	nulls := slices.DeleteFunc(values.Leaves(f.app.Custom.Values, nil), func(leaf values.Leaf) bool { return leaf.Value != nil })
 	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
 	mayLoseDefault := len(nulls) > 0 && f.plannedChange(layout.ApplicationFile(f.id)) >= 0
@@ -58,12 +58,12 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 	userValues := values.Merge(f.managed.Values, f.app.Custom.Values)
 	// A left-out key that has gained a chart default now needs a null.
 	for _, key := range choices.Removed() {
-		isInCustom := !merge.IsAbsent(tree.At(f.app.Custom.Values, key))
-		if isInCustom || state.FormFor(key, userValues, after.Effective) != state.ByNull {
+		isInCustom := !treediff.IsAbsent(tree.At(f.app.Custom.Values, key))
+		if isInCustom || overridestate.FormFor(key, userValues, after.Effective) != overridestate.ByNull {
 			continue
 		}
 		// If the null cannot be written, the removal stays as it is, and is in conflict.
-		if edited, err := state.Rewrite(file, text, values.Leaf{Path: key}); err == nil {
+		if edited, err := overridestate.Rewrite(file, text, values.Leaf{Path: key}); err == nil {
 			text = edited
 			choices = choices.Restoring(key)
 		}
@@ -94,8 +94,8 @@ func (f *follower) changeForms(ctx context.Context, choices state.Choices) (stat
 // old chart. The new chart has no such default, so Helm passes the null on to the templates.
 func (f *follower) losesDefault(key values.Path, userValues map[string]any, before, after *chart.Chart) bool {
 	// FormFor tells how to remove a key: by a null, or by leaving it out of the managed file.
-	neededNull := before != nil && state.FormFor(key, userValues, before.Effective) == state.ByNull
-	if !neededNull || state.FormFor(key, userValues, after.Effective) != state.ByOmission {
+	neededNull := before != nil && overridestate.FormFor(key, userValues, before.Effective) == overridestate.ByNull
+	if !neededNull || overridestate.FormFor(key, userValues, after.Effective) != overridestate.ByOmission {
 		return false
 	}
 	withoutCustom, _ := after.Effective(f.managed.Values) // FormFor has already coalesced these values.
@@ -108,7 +108,7 @@ func (f *follower) losesDefault(key values.Path, userValues map[string]any, befo
 
 // planRemovals updates the planned managed file so that it leaves out exactly the keys in choices.Removed(). It does
 // nothing if the app already had the same removals.
-func (f *follower) planRemovals(choices state.Choices) error {
+func (f *follower) planRemovals(choices overridestate.Choices) error {
 	if slices.EqualFunc(choices.Removed(), f.app.Choices.Removed(), slices.Equal) {
 		return nil
 	}

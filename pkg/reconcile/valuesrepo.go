@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -85,7 +85,7 @@ func (p *planner) withValuesRepo(text []byte) ([]byte, error) {
 		url, _ := source["repoURL"].(string)
 		revision, _ := source["targetRevision"].(string)
 		sameRepo := argocd.SameRepo(url, repo.URL)
-		sameRevision := argo.SameRevision(revision, repo.Revision)
+		sameRevision := appspec.SameRevision(revision, repo.Revision)
 		if repo.URL == "" || source["ref"] != layout.ValuesRef {
 			conflict = conflict || sameRepo && !sameRevision
 			continue

@@ -11,7 +11,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/procgroup"
 )
 
 const (

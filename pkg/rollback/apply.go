@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -58,10 +58,10 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *
 		return nil
 	}
 	message := p.commitMessage(restoredSubject+restoredBody, p.changes)
-	r, err := git.Apply(ctx, p.in.Repo, git.Plan{Changes: p.changes, Message: message, NoCommit: p.options.WorkTree})
+	r, err := commit.Apply(ctx, p.in.Repo, commit.Plan{Changes: p.changes, Message: message, NoCommit: p.options.WorkTree})
 	p.Commit = r.Commit
 	p.setNext()
-	return git.Failure(err)
+	return commit.Failure(err)
 }
 
 // serverDryRun sends each pending step as a server-side dry run. No step sees the effect of an earlier one.

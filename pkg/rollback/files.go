@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -16,7 +16,7 @@ import (
 
 // paths returns the app's files, in the order in which to remove them.
 func (a *App) paths() []string {
-	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), platform.OverridesFile(a.id)}
+	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), appflags.OverridesFile(a.id)}
 }
 
 func (a *App) valueFiles() []string {
@@ -94,7 +94,7 @@ func (p *Plan) fileExists(path string) (bool, error) {
 // Check returns an error if the files cannot be removed from the repo. Carry calls it before the first write to the
 // cluster, so that such a problem does not stop a rollback halfway.
 func (p *Plan) Check(ctx context.Context) error {
-	_, err := git.Apply(ctx, p.in.Repo, git.Plan{Changes: p.changes, DryRun: true, NoCommit: p.options.WorkTree})
+	_, err := commit.Apply(ctx, p.in.Repo, commit.Plan{Changes: p.changes, DryRun: true, NoCommit: p.options.WorkTree})
 	return err
 }
 

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -55,15 +55,15 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 
 // push commits the changes, pushes the branch, and waits for the root app. It pushes even if nothing changed.
 func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
-	plan := git.Plan{Changes: changes, Message: p.commitMessage(format, changes), Push: true}
+	plan := commit.Plan{Changes: changes, Message: p.commitMessage(format, changes), Push: true}
 	for i := range p.Apps { // the push must fail if the remote changed these files
 		plan.Inputs = append(plan.Inputs, p.Apps[i].paths()...)
 	}
-	r, err := git.Apply(ctx, p.in.Repo, plan)
+	r, err := commit.Apply(ctx, p.in.Repo, plan)
 	if r.Commit != "" {
 		p.Commit = r.Commit
 	}
-	if err = git.Failure(err); err != nil {
+	if err = commit.Failure(err); err != nil {
 		return err
 	}
 	return p.in.Await(ctx, p.RootApp, *r.Pushed)

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -87,11 +87,11 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 // applying the backup as that manager would delete both fields, and with them Argo CD's history.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
 	for i, entry := range managedFields(live) {
-		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
+		if kubefields.NestedString(entry, "manager") != t.owner.Name || kubefields.NestedString(entry, "operation") != operationApply || kubefields.NestedString(entry, "subresource") != "" {
 			continue
 		}
 		for _, field := range []string{"f:operation", "f:status"} {
-			if owned, ok := kube.NestedMap(entry, "fieldsV1")[field]; ok {
+			if owned, ok := kubefields.NestedMap(entry, "fieldsV1")[field]; ok {
 				at := []string{"metadata", "managedFields", strconv.Itoa(i), "fieldsV1", field}
 				operations = append(operations, cluster.Test(owned, at...), cluster.Remove(at...))
 			}
@@ -121,15 +121,15 @@ func releaseText(annotations []string, label, labelKey, by string, live *argocd.
 // hasBackupFields reports whether the live Application has every field of the backup. It ignores extra fields and the
 // sync options annotation.
 func (t target) hasBackupFields(live *argocd.Application) bool {
-	meta, was := kube.NestedMap(live.Object(), "metadata"), argocd.Copy(kube.NestedMap(t.plain, "metadata"))
-	delete(kube.NestedMap(was, "annotations"), argocd.SyncOptionsAnnotation)
+	meta, was := kubefields.NestedMap(live.Object(), "metadata"), argocd.Copy(kubefields.NestedMap(t.plain, "metadata"))
+	delete(kubefields.NestedMap(was, "annotations"), argocd.SyncOptionsAnnotation)
 	for _, f := range t.app.Finalizers() {
 		if !slices.Contains(live.Finalizers(), f) {
 			return false
 		}
 	}
-	return covers(normalizedSpec(live), normalizedSpec(t.app)) && covers(kube.NestedMap(meta, "labels"), kube.NestedMap(was, "labels")) &&
-		covers(kube.NestedMap(meta, "annotations"), kube.NestedMap(was, "annotations"))
+	return covers(normalizedSpec(live), normalizedSpec(t.app)) && covers(kubefields.NestedMap(meta, "labels"), kubefields.NestedMap(was, "labels")) &&
+		covers(kubefields.NestedMap(meta, "annotations"), kubefields.NestedMap(was, "annotations"))
 }
 
 // covers reports whether two values are equal, ignoring map keys that only the first value has.
@@ -166,7 +166,7 @@ func (t target) inline(live *argocd.Application, tree map[string]any) steps.Writ
 // overwrite a concurrent change. A dry run omits the resourceVersion, which would only conflict with status updates.
 func (t target) apply(ctx context.Context, live *argocd.Application, tree map[string]any, dryRun bool) (*argocd.Application, error) {
 	object := argocd.Copy(tree)
-	meta := kube.NestedMap(object, "metadata")
+	meta := kubefields.NestedMap(object, "metadata")
 	meta["uid"] = live.UID()
 	if !dryRun {
 		meta["resourceVersion"] = live.ResourceVersion()
@@ -189,11 +189,11 @@ func (t target) additions(live *argocd.Application, tree map[string]any) []clust
 			}
 		}
 	}
-	set(spec(live), kube.NestedMap(tree, "spec"), "spec")
-	meta, want := kube.NestedMap(live.Object(), "metadata"), kube.NestedMap(tree, "metadata")
+	set(spec(live), kubefields.NestedMap(tree, "spec"), "spec")
+	meta, want := kubefields.NestedMap(live.Object(), "metadata"), kubefields.NestedMap(tree, "metadata")
 	for _, kind := range []string{"labels", "annotations"} {
-		if kube.NestedMap(want, kind) != nil {
-			set(kube.NestedMap(meta, kind), kube.NestedMap(want, kind), "metadata", kind)
+		if kubefields.NestedMap(want, kind) != nil {
+			set(kubefields.NestedMap(meta, kind), kubefields.NestedMap(want, kind), "metadata", kind)
 		}
 	}
 	if !sameSet(live.DeclaredFinalizers(), t.app.Finalizers()) && want["finalizers"] != nil {

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -43,7 +43,7 @@ func newTarget(e backup.Entry, root string) (target, error) {
 		annotations = map[string]any{}
 	}
 	annotations[argocd.SyncOptionsAnnotation] = a.Protection()
-	kube.NestedMap(protected, "metadata")["annotations"] = annotations
+	kubefields.NestedMap(protected, "metadata")["annotations"] = annotations
 	t := target{plain: plain, protected: protected, app: a, tracker: e.Application.TrackedBy()}
 	if e.Record != nil {
 		t.tracker = e.Record.TrackedBy
@@ -54,10 +54,10 @@ func newTarget(e backup.Entry, root string) (target, error) {
 	return t, nil
 }
 
-func spec(a *argocd.Application) map[string]any { return kube.NestedMap(a.Object(), "spec") }
+func spec(a *argocd.Application) map[string]any { return kubefields.NestedMap(a.Object(), "spec") }
 
 func annotationsOf(tree map[string]any) map[string]any {
-	return kube.NestedMap(tree, "metadata", "annotations")
+	return kubefields.NestedMap(tree, "metadata", "annotations")
 }
 
 // chooseOwner returns the field manager that restores spec.source, or false if it is unknown. It looks for an owner of
@@ -83,7 +83,7 @@ func chooseOwner(e backup.Entry, live *argocd.Application, override string) (arg
 
 func rank(m argocd.Manager) int {
 	switch {
-	case m.Operation == operationApply && m.Name != argo.FieldManager:
+	case m.Operation == operationApply && m.Name != appspec.FieldManager:
 		return 0
 	case m.Operation == operationApply:
 		return 1
@@ -94,8 +94,8 @@ func rank(m argocd.Manager) int {
 // specOwners returns the field managers, other than Argo CD, that apply a part of the spec.
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	for _, e := range managedFields(a) {
-		m := argocd.Manager{Name: kube.NestedString(e, "manager"), Operation: kube.NestedString(e, "operation")}
-		if m.Operation == operationApply && m.Name != argo.FieldManager && kube.NestedMap(e, "fieldsV1", "f:spec") != nil {
+		m := argocd.Manager{Name: kubefields.NestedString(e, "manager"), Operation: kubefields.NestedString(e, "operation")}
+		if m.Operation == operationApply && m.Name != appspec.FieldManager && kubefields.NestedMap(e, "fieldsV1", "f:spec") != nil {
 			list = append(list, m)
 		}
 	}
@@ -103,7 +103,7 @@ func specOwners(a *argocd.Application) (list []argocd.Manager) {
 }
 
 func managedFields(a *argocd.Application) (list []map[string]any) {
-	all, _ := kube.NestedMap(a.Object(), "metadata")["managedFields"].([]any)
+	all, _ := kubefields.NestedMap(a.Object(), "metadata")["managedFields"].([]any)
 	for _, e := range all {
 		entry, _ := e.(map[string]any)
 		list = append(list, entry)
@@ -118,9 +118,9 @@ func (t target) ownsSource(live *argocd.Application) bool {
 
 // fromMigration reports whether a managedFields entry was added by the root app or by kubectl apl.
 func (t target) fromMigration(entry map[string]any) bool {
-	name := kube.NestedString(entry, "manager")
-	isOfSubresource := kube.NestedString(entry, "subresource") != ""
-	isArgoOrOurs := name == argo.FieldManager || name == steps.Manager
+	name := kubefields.NestedString(entry, "manager")
+	isOfSubresource := kubefields.NestedString(entry, "subresource") != ""
+	isArgoOrOurs := name == appspec.FieldManager || name == steps.Manager
 	if isOfSubresource || !isArgoOrOurs {
 		return false
 	}
@@ -143,7 +143,7 @@ const maxPaths = 5
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
-		for _, p := range values.Differences(argo.NormalizeSpec(is), argo.NormalizeSpec(was), maxPaths) {
+		for _, p := range values.Differences(appspec.NormalizeSpec(is), appspec.NormalizeSpec(was), maxPaths) {
 			paths = append(paths, prefix+"."+p.String())
 		}
 	}
@@ -158,17 +158,17 @@ func (t target) changed(live *argocd.Application) []string {
 		if err != nil {
 			return []string{"spec"}
 		}
-		want := maps.Clone(kube.NestedMap(built, "spec"))
+		want := maps.Clone(kubefields.NestedMap(built, "spec"))
 		if now["source"] != nil { // spec.source predates the migration, or this rollback restored it
 			want["source"] = was["source"]
 		}
 		add("spec", now, want)
 	}
-	meta := kube.NestedMap(live.Object(), "metadata")
+	meta := kubefields.NestedMap(live.Object(), "metadata")
 	for _, kind := range []string{"labels", "annotations"} {
-		for _, key := range slices.Sorted(maps.Keys(kube.NestedMap(t.plain, "metadata", kind))) {
-			is, found := kube.NestedMap(meta, kind)[key]
-			if found && !values.Equal(is, kube.NestedMap(t.plain, "metadata", kind)[key]) && !t.migrated(key, is) {
+		for _, key := range slices.Sorted(maps.Keys(kubefields.NestedMap(t.plain, "metadata", kind))) {
+			is, found := kubefields.NestedMap(meta, kind)[key]
+			if found && !values.Equal(is, kubefields.NestedMap(t.plain, "metadata", kind)[key]) && !t.migrated(key, is) {
 				paths = append(paths, "metadata."+kind+"["+key+"]")
 			}
 		}
@@ -188,12 +188,12 @@ func (t target) otherChart(live *argocd.Application) []string {
 func (t target) migrated(key string, value any) bool {
 	if key == argocd.RefreshPaths { // an earlier migration may have stored an empty value
 		id, _ := t.app.ID() // every Application in a plan has a valid ID
-		return value == "" || value == argo.WatchValueFiles(t.app.Annotation(key), id)
+		return value == "" || value == appspec.WatchValueFiles(t.app.Annotation(key), id)
 	}
 	return key == argocd.SyncOptionsAnnotation && value == t.app.Protection()
 }
 
-func normalizedSpec(a *argocd.Application) map[string]any { return argo.NormalizeSpec(spec(a)) }
+func normalizedSpec(a *argocd.Application) map[string]any { return appspec.NormalizeSpec(spec(a)) }
 
 func sameSet(a, b []string) bool {
 	a, b = slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 )
@@ -51,7 +51,7 @@ func (p *Plan) candidates() ([]backup.Entry, error) {
 // label. It is called again before each step, to pick up changes by apl-operator.
 func (p *Plan) inlineEntry(live *argocd.Application) (backup.Entry, error) {
 	object := argocd.Copy(live.Object())
-	delete(kube.NestedMap(object, "spec"), "sources")
+	delete(kubefields.NestedMap(object, "spec"), "sources")
 	options := slices.DeleteFunc(live.SyncOptions(), func(option string) bool { return option == "Prune=false" || option == "Delete=false" })
 	if annotations := annotationsOf(object); len(options) > 0 {
 		annotations[argocd.SyncOptionsAnnotation] = strings.Join(options, ",")
@@ -59,7 +59,7 @@ func (p *Plan) inlineEntry(live *argocd.Application) (backup.Entry, error) {
 		delete(annotations, argocd.SyncOptionsAnnotation)
 	}
 	if argocd.LabelNames(live.Label(p.label), p.RootApp) {
-		delete(kube.NestedMap(object, "metadata", "labels"), p.label)
+		delete(kubefields.NestedMap(object, "metadata", "labels"), p.label)
 	}
 	inline, err := argocd.New(object)
 	return backup.Entry{Application: inline, Record: &backup.Record{}}, err

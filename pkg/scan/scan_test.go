@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -17,14 +17,14 @@ import (
 func TestEachSecretOfSeveralDocumentsIsReportedOnce(t *testing.T) {
 	const second, both = "a: 1\n---\npassword: otter-83\n", "password: heron-12\n---\npassword: otter-83\n"
 	for name, tc := range map[string]struct {
-		helm helm.Major
+		helm helmversion.Major
 		text string
 		want []string // the line, or "ignored" for text that Helm does not use
 	}{
-		"Helm 3 reads the first": {helm.V3, second, []string{"ignored"}},
-		"Helm 4 reads both":      {helm.V4, second, []string{"3"}},
-		"Helm 3, the same key":   {helm.V3, both, []string{"1", "ignored"}},
-		"Helm 4, the same key":   {helm.V4, both, []string{"3", "ignored"}},
+		"Helm 3 reads the first": {helmversion.V3, second, []string{"ignored"}},
+		"Helm 4 reads both":      {helmversion.V4, second, []string{"3"}},
+		"Helm 3, the same key":   {helmversion.V3, both, []string{"1", "ignored"}},
+		"Helm 4, the same key":   {helmversion.V4, both, []string{"3", "ignored"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			doc, err := tc.helm.Parse("values.yaml", []byte(tc.text))

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -27,7 +27,7 @@ func (d *Detector) Mask(text string) string {
 	key := none   // the previous line's indentation, if that line is a key whose value follows below
 	for i, line := range lines {
 		body := strings.TrimSpace(uncomment(line))
-		lines[i] = redact.Mask
+		lines[i] = urlmask.Mask
 		switch begin := strings.LastIndex(body, pemBegin); {
 		case inPEM:
 			inPEM = !strings.Contains(body, pemEnd)
@@ -50,7 +50,7 @@ func maskRandom(word string) string {
 	if isWordLike(word) || consistsOf(word, digits+"-_+=*~") {
 		return word
 	}
-	return redact.Mask
+	return urlmask.Mask
 }
 
 // MaskPath returns a copy of path with "***" in place of each key that contains a secret, as in the paths of a Hit.
@@ -61,7 +61,7 @@ func (d *Detector) MaskPath(path values.Path) values.Path {
 			continue
 		}
 		if isRandom(step.Key, minToken) && tierOf(above) == credential || len(d.ScanText(step.Key)) > 0 {
-			out[i].Key = redact.Mask
+			out[i].Key = urlmask.Mask
 		}
 		above = step.Key
 	}

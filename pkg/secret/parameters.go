@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -63,7 +63,7 @@ func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 	outer := w.path
 	for _, h := range sortAndDedupe(inner.hits) {
 		field := "value"
-		if len(h.Path) > 0 && h.Path[len(h.Path)-1].Key == redact.Mask {
+		if len(h.Path) > 0 && h.Path[len(h.Path)-1].Key == urlmask.Mask {
 			field = "name"
 		}
 		for n := range min(len(h.Path), maxSteps) {

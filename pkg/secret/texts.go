@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -36,13 +36,13 @@ func (d *Detector) Texts(trees ...map[string]any) Texts {
 func (s Texts) Hide(text string) string {
 	// Replace the longest first, because one secret can contain another.
 	for _, secret := range slices.SortedFunc(slices.Values(s), func(a, b string) int { return len(b) - len(a) }) {
-		text = strings.ReplaceAll(text, secret, redact.Mask)
+		text = strings.ReplaceAll(text, secret, urlmask.Mask)
 	}
 	return text
 }
 
 // In reports whether any string or map key in v contains one of the secrets.
-func (s Texts) In(v any) bool { return redact.NewIndex(s).In(v) }
+func (s Texts) In(v any) bool { return urlmask.NewIndex(s).In(v) }
 
 // asJSON returns a string unchanged, and any other value encoded as JSON.
 func asJSON(v any) string {

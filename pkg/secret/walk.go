@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -107,7 +107,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		w.key(k)
 		w.label = label{name: k}
 		if outer == credential && isRandom(k, minToken) {
-			w.path[len(w.path)-1].Key = redact.Mask // the key is the secret: tokens: {<token>: user}
+			w.path[len(w.path)-1].Key = urlmask.Mask // the key is the secret: tokens: {<token>: user}
 			w.report(RuleNamedKey, literal)
 		}
 		s, isString := v.(string)
@@ -170,7 +170,7 @@ func (w *walker) key(k string) {
 	w.label = label{}
 	found := w.search(k, false)
 	if w.cleanKeys[k] = len(found) == 0; len(found) > 0 {
-		w.path[len(w.path)-1].Key = redact.Mask
+		w.path[len(w.path)-1].Key = urlmask.Mask
 		w.reportAll(found)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -103,7 +103,7 @@ func (s *Settings) read(f Flag) Reading {
 	r.Line, r.Column = doc.Position(at)
 	r.State, r.Text = f.interpret(value)
 	r.Text += fmt.Sprintf(" at %s:%d", r.File, r.Line)
-	if conflict := platform.FlagConflict(s.files[platform.ClusterFile], f.Path, value); f.Root == appsKey && conflict != "" {
+	if conflict := appflags.FlagConflict(s.files[appflags.ClusterFile], f.Path, value); f.Root == appsKey && conflict != "" {
 		r.State, r.Text = On, r.Text+" but "+conflict // keep a release that apps.yaml or the cluster file enables
 	}
 	return r
@@ -145,7 +145,7 @@ func (s *Settings) lookup(f Flag) (value any, doc *values.Document, at values.Pa
 		if value, _ = values.Lookup(own.tree, f.Path[1:]); value != nil {
 			return value, own.doc, slices.Concat(own.at, f.Path[1:])
 		}
-		doc, at = s.files[platform.ClusterFile], platform.FlagPath(f.Path)
+		doc, at = s.files[appflags.ClusterFile], appflags.FlagPath(f.Path)
 	}
 	if doc != nil {
 		value, _ = values.Lookup(doc.Values, at)

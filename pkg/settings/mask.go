@@ -3,8 +3,8 @@ package settings
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -40,7 +40,7 @@ func (s *masker) path(path values.Path) values.Path {
 	out := slices.Clone(path)
 	for i, step := range out {
 		if !step.IsIndex && len(s.secrets.Text(step.Key)) > 0 {
-			out[i].Key = redact.Mask
+			out[i].Key = urlmask.Mask
 		}
 	}
 	return out
@@ -53,7 +53,7 @@ func (s *masker) leaf(root string, leaf values.Leaf) (path, value string) {
 	value = phrase.Value(leaf.Value)
 	for _, hit := range s.hits {
 		if hit.Finding.Severity != finding.Info && (hit.Path.HasPrefix(full) || full.HasPrefix(hit.Path)) {
-			value = redact.Mask
+			value = urlmask.Mask
 		}
 	}
 	return at.String(), value

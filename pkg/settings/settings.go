@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -43,7 +43,7 @@ func (s *Settings) Add(path string, data []byte) error {
 // missing file is not an error, but the flags that it would set are Unknown.
 func Read(read func(path string) (data []byte, found bool, err error)) (*Settings, error) {
 	s := New(&Apps{})
-	for _, path := range []string{layout.AppsFile, platform.ClusterFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile} {
+	for _, path := range []string{layout.AppsFile, appflags.ClusterFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile} {
 		data, found, err := read(path)
 		switch {
 		case err != nil:

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -22,9 +22,9 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	if suspension, suspended := pause.SuspensionOf(live); suspended {
 		return r.suspended(live, suspension)
 	}
-	if live.Annotation(argo.AwaitsOperator) != "" {
+	if live.Annotation(appspec.AwaitsOperator) != "" {
 		found := r.chartBehind("enabled again, and not synced until git has the values of apl-operator")
-		found.code = state.Paused
+		found.code = controllerstatus.Paused
 		return found
 	}
 	mark, marked := pause.MarkOf(live)
@@ -32,7 +32,7 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	until := mark.Until.UTC().Format(time.RFC3339)
 	switch {
 	case !marked && moved && pause.Skipped(live):
-		return reason{state.Paused, "someone has set " + argo.SkipReconcile + ", so no change arrives", r.describeCommand(live.Name()), true}
+		return reason{controllerstatus.Paused, "someone has set " + appspec.SkipReconcile + ", so no change arrives", r.describeCommand(live.Name()), true}
 	case !marked:
 		return reason{}
 	case mark.Overdue(r.now()):
@@ -40,8 +40,8 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	case r.abandoned(mark):
 		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it neither syncs nor heals", r.releaseCommand(), true}
 	}
-	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argo.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
-	return reason{state.Paused, why, "kubectl apl status --watch" + r.rootFlag() + r.in.ClusterFlags, true}
+	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(appspec.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
+	return reason{controllerstatus.Paused, why, "kubectl apl status --watch" + r.rootFlag() + r.in.ClusterFlags, true}
 }
 
 func (r *reporter) suspended(live *argocd.Application, suspension pause.Suspension) reason {
@@ -55,7 +55,7 @@ func (r *reporter) suspended(live *argocd.Application, suspension pause.Suspensi
 	if r.now().After(suspension.Until) {
 		return reason{codeSuspensionOverdue, why + " and overdue since " + until + ", so it neither syncs nor heals", next, true}
 	}
-	return reason{state.Suspended, why + ", expected until " + until, next, true}
+	return reason{controllerstatus.Suspended, why + ", expected until " + until, next, true}
 }
 
 func (r *reporter) now() time.Time {
@@ -67,7 +67,7 @@ func (r *reporter) now() time.Time {
 
 // abandoned reports whether nobody is left to release an app.
 func (r *reporter) abandoned(mark pause.Mark) bool {
-	return mark.By == state.Name && (r.in.Controller.Is(state.Absent) || r.in.Controller.Is(state.Stopped))
+	return mark.By == controllerstatus.Name && (r.in.Controller.Is(controllerstatus.Absent) || r.in.Controller.Is(controllerstatus.Stopped))
 }
 
 // releaseCommand returns one command for all the chosen apps whose pause is overdue or abandoned.
@@ -97,7 +97,7 @@ func (r *reporter) otherRepo(live *argocd.Application) reason {
 		return reason{}
 	}
 	found := r.chartBehind("it reads " + reads.String() + ", but the root app reads " + root.String())
-	found.code = state.RepoDiffers
+	found.code = controllerstatus.RepoDiffers
 	return found
 }
 
@@ -105,14 +105,14 @@ func (r *reporter) otherRepo(live *argocd.Application) reason {
 // since the controller looked. live may be nil.
 func (r *reporter) lag(id app.ID, live *argocd.Application) reason {
 	lag, behind := r.in.Controller.Lag(id.String())
-	if !behind || lag.Synced != "" && lag.Synced != state.SyncedOf(live) {
+	if !behind || lag.Synced != "" && lag.Synced != controllerstatus.SyncedOf(live) {
 		return reason{}
 	}
 	next := r.describeCommand(id.Name())
 	switch lag.Reason {
-	case state.NotPushed:
+	case controllerstatus.NotPushed:
 		next = r.controllerNext()
-	case state.NotApplied, state.RepoDiffers:
+	case controllerstatus.NotApplied, controllerstatus.RepoDiffers:
 		next = r.describeCommand(r.in.RootApp)
 	}
 	return reason{lag.Reason, lag.Message, cmp.Or(lag.Next, next), true}

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -25,7 +25,7 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	if live := r.live[id]; live != nil {
 		result.arrival = r.judge.Of(ctx, live)
 	}
-	if result.arrival.State == arrival.Refused {
+	if result.arrival.State == synced.Refused {
 		result.wayBack = r.wayBack(ctx, id, r.live[id])
 	}
 	result.cloneIsBehind = r.cloneIsBehind(ctx, r.live[id])
@@ -74,12 +74,12 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	otherRepo := r.otherRepo(live)
 	doubt := r.doubt(live, result.arrival, result.wayBack)
 	lag := r.lag(id, live)
-	if lag.code == state.Unconfirmed && result.arrival.State == arrival.Arrived { // The controller has yet to see that.
+	if lag.code == controllerstatus.Unconfirmed && result.arrival.State == synced.Arrived { // The controller has yet to see that.
 		lag = reason{}
 	}
 	conflict := r.conflict(id, result.overrides)
 	switch {
-	case paused.code == codePauseOverdue, paused.code == codeSuspensionOverdue, paused.code == state.Suspended:
+	case paused.code == codePauseOverdue, paused.code == codeSuspensionOverdue, paused.code == controllerstatus.Suspended:
 		stage = paused
 	case held.waits:
 		stage = held
@@ -87,13 +87,13 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = otherRepo
 	case result.oldClone.waits:
 		stage = result.oldClone
-	case lag.code == state.FilesMissing || lag.code == state.RepoDiffers: // Argo CD's errors are only their effect.
+	case lag.code == controllerstatus.FilesMissing || lag.code == controllerstatus.RepoDiffers: // Argo CD's errors are only their effect.
 		stage = lag
 	case disabled.why != "" && !isExcluded:
 		stage = disabled
 	case paused.waits:
 		stage = paused
-	case doubt.code == state.Refused:
+	case doubt.code == controllerstatus.Refused:
 		stage = doubt
 	case trouble.waits:
 		stage = trouble

@@ -1,10 +1,10 @@
 package status
 
-import "github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+import "github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 
 // reason explains the state of an app, and gives the command to run next.
 type reason struct {
-	code      state.Reason
+	code      controllerstatus.Reason
 	why, next string
 	// waits is true if the app needs manual action.
 	waits bool
@@ -12,30 +12,30 @@ type reason struct {
 
 // The values of App.Reason, besides those that the controller gives to an app that is behind.
 const (
-	codeNotMoved         state.Reason = "NotMoved"
-	codeExcluded         state.Reason = "Excluded"
-	codeDisabled         state.Reason = "Disabled"
-	codeServesValuesRepo state.Reason = "ServesValuesRepo"
-	codeLeftoverSource   state.Reason = "LeftoverSource"
-	codeReverted         state.Reason = "Reverted"
-	codeNoApplication    state.Reason = "NoApplication"
+	codeNotMoved         controllerstatus.Reason = "NotMoved"
+	codeExcluded         controllerstatus.Reason = "Excluded"
+	codeDisabled         controllerstatus.Reason = "Disabled"
+	codeServesValuesRepo controllerstatus.Reason = "ServesValuesRepo"
+	codeLeftoverSource   controllerstatus.Reason = "LeftoverSource"
+	codeReverted         controllerstatus.Reason = "Reverted"
+	codeNoApplication    controllerstatus.Reason = "NoApplication"
 
-	codeFilesUnreadable  state.Reason = "FilesUnreadable"
-	codeOverrideConflict state.Reason = "OverrideConflict"
-	codeGitBehind        state.Reason = "GitBehind"
-	codeChartRepoDiffers state.Reason = "ChartRepoDiffers"
-	codeCloneBehind      state.Reason = "CloneBehind"
-	codeNotCommitted     state.Reason = "NotCommitted"
-	codeDrifted          state.Reason = "Drifted"
-	codeDriftUnknown     state.Reason = "DriftUnknown"
-	codeEditsHidden      state.Reason = "EditsHidden"
+	codeFilesUnreadable  controllerstatus.Reason = "FilesUnreadable"
+	codeOverrideConflict controllerstatus.Reason = "OverrideConflict"
+	codeGitBehind        controllerstatus.Reason = "GitBehind"
+	codeChartRepoDiffers controllerstatus.Reason = "ChartRepoDiffers"
+	codeCloneBehind      controllerstatus.Reason = "CloneBehind"
+	codeNotCommitted     controllerstatus.Reason = "NotCommitted"
+	codeDrifted          controllerstatus.Reason = "Drifted"
+	codeDriftUnknown     controllerstatus.Reason = "DriftUnknown"
+	codeEditsHidden      controllerstatus.Reason = "EditsHidden"
 
-	codeNoRootApp         state.Reason = "NoRootApp"
-	codeRootAppFailing    state.Reason = "RootAppFailing"
-	codeAutoSyncOff       state.Reason = "AutoSyncOff"
-	codePauseOverdue      state.Reason = "PauseOverdue"
-	codeSuspensionOverdue state.Reason = "SuspensionOverdue"
-	codeCompareFailing    state.Reason = "CompareFailing"
-	codeUnhealthy         state.Reason = "Unhealthy"
-	codeDeleting          state.Reason = "Deleting"
+	codeNoRootApp         controllerstatus.Reason = "NoRootApp"
+	codeRootAppFailing    controllerstatus.Reason = "RootAppFailing"
+	codeAutoSyncOff       controllerstatus.Reason = "AutoSyncOff"
+	codePauseOverdue      controllerstatus.Reason = "PauseOverdue"
+	codeSuspensionOverdue controllerstatus.Reason = "SuspensionOverdue"
+	codeCompareFailing    controllerstatus.Reason = "CompareFailing"
+	codeUnhealthy         controllerstatus.Reason = "Unhealthy"
+	codeDeleting          controllerstatus.Reason = "Deleting"
 )

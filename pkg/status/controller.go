@@ -3,8 +3,8 @@ package status
 import (
 	"cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -18,12 +18,12 @@ const (
 // controllerFindings reports a controller that has stopped or is suspended, or whose last round failed.
 func (r *reporter) controllerFindings() (out []finding.Finding) {
 	c := r.in.Controller
-	if c.Is(state.Stopped) {
+	if c.Is(controllerstatus.Stopped) {
 		out = append(out, finding.Finding{Rule: ruleControllerStopped, Severity: finding.Warning,
 			Message: "changes in the console and upgrades do not reach the moved apps",
 			Next:    "kubectl get pods -n " + r.controllerNamespace() + r.in.ClusterFlags})
 	}
-	if c.Is(state.Running) && c.Suspended {
+	if c.Is(controllerstatus.Running) && c.Suspended {
 		out = append(out, finding.Finding{Rule: ruleControllerSuspended, Severity: finding.Warning,
 			Message: "changes in the console and upgrades do not reach the moved apps", Next: r.controllerNext()})
 	}
@@ -40,13 +40,13 @@ func (r *reporter) held(id app.ID) reason {
 	if !ok {
 		return reason{}
 	}
-	return reason{state.Held, phrase.Join(": ", "apl-controller holds it back", f.Path, f.Message), f.Next, true}
+	return reason{controllerstatus.Held, phrase.Join(": ", "apl-controller holds it back", f.Path, f.Message), f.Next, true}
 }
 
 // cloneBehind returns the reason to show when reconcile would change files in the local clone. A running controller has
 // usually pushed that change already.
 func (r *reporter) cloneBehind(why string) reason {
-	if r.in.Controller.Is(state.Running) && !r.in.Controller.Suspended {
+	if r.in.Controller.Is(controllerstatus.Running) && !r.in.Controller.Suspended {
 		return reason{codeGitBehind, why + "; apl-controller updates git, so pull", r.pullCommand(), true}
 	}
 	return reason{codeGitBehind, why, r.reconcileCommand(), true}
@@ -54,7 +54,7 @@ func (r *reporter) cloneBehind(why string) reason {
 
 // chartBehind returns the reason to show when reconcile would change the chart of a live Application.
 func (r *reporter) chartBehind(why string) reason {
-	if r.in.Controller.Is(state.Running) {
+	if r.in.Controller.Is(controllerstatus.Running) {
 		return reason{codeGitBehind, why + "; waiting for apl-controller and the root app", r.controllerNext(), true}
 	}
 	return reason{codeGitBehind, why, r.reconcileCommand(), true}
@@ -69,9 +69,9 @@ func (r *reporter) controllerNext() string {
 }
 
 func (r *reporter) controllerLogCommand() string {
-	return "kubectl logs deployment/" + state.Name + " -n " + r.controllerNamespace() + r.in.ClusterFlags
+	return "kubectl logs deployment/" + controllerstatus.Name + " -n " + r.controllerNamespace() + r.in.ClusterFlags
 }
 
 func (r *reporter) controllerNamespace() string {
-	return cmp.Or(r.in.Controller.Namespace, state.Namespace)
+	return cmp.Or(r.in.Controller.Namespace, controllerstatus.Namespace)
 }

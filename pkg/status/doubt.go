@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -19,22 +19,22 @@ import (
 
 // doubt explains why an app's sync status does not show that its values have arrived, or returns the zero reason.
 // The last argument is the result of wayBack.
-func (r *reporter) doubt(live *argocd.Application, verdict arrival.Verdict, back string) reason {
+func (r *reporter) doubt(live *argocd.Application, verdict synced.Verdict, back string) reason {
 	switch {
-	case verdict.State == arrival.Refused:
-		return reason{state.Refused, mask.WholeMessage(r.in.Detector, verdict.Refusal.String()), r.refusalNext(live, verdict.Refusal, back), true}
-	case verdict.State == arrival.Unconfirmed:
+	case verdict.State == synced.Refused:
+		return reason{controllerstatus.Refused, mask.WholeMessage(r.in.Detector, verdict.Refusal.String()), r.refusalNext(live, verdict.Refusal, back), true}
+	case verdict.State == synced.Unconfirmed:
 		const why = "it shows Synced, but has changed since its last sync, and Argo CD also shows that after a failed diff"
-		return reason{state.Unconfirmed, why, r.confirmCommand(), true}
-	case verdict.State == arrival.Unreadable && r.in.Clone != nil:
-		return reason{state.Unconfirmed, "Synced is not checked, because the values of its last sync cannot be read", r.confirmCommand(), false}
+		return reason{controllerstatus.Unconfirmed, why, r.confirmCommand(), true}
+	case verdict.State == synced.Unreadable && r.in.Clone != nil:
+		return reason{controllerstatus.Unconfirmed, "Synced is not checked, because the values of its last sync cannot be read", r.confirmCommand(), false}
 	}
 	return reason{}
 }
 
 // confirmCommand returns the command that has apps refreshed, or that waits for the controller to do so.
 func (r *reporter) confirmCommand() string {
-	if r.in.Controller.Is(state.Running) && !r.in.Controller.Suspended {
+	if r.in.Controller.Is(controllerstatus.Running) && !r.in.Controller.Suspended {
 		return "kubectl apl status --watch" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
 	}
 	return r.reconcileCommand()
@@ -47,7 +47,7 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 	if !hasLog || clone.FileLog() == nil {
 		return unknown
 	}
-	log, synced, custom := clone.FileLog(), arrival.SyncedCommit(live), layout.CustomFile(id)
+	log, synced, custom := clone.FileLog(), synced.SyncedCommit(live), layout.CustomFile(id)
 	var commits []string
 	for at := log.Head; len(commits) < maxReverted && (synced == "" || !log.SameAt(at, synced, custom)); {
 		last, err := log.LastChange(ctx, at, custom)
@@ -71,7 +71,7 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 const maxReverted = 3
 
 // refusalNext returns the way out of a refusal. It has no command that deletes, because it does not know which field changes.
-func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal, back string) string {
+func (r *reporter) refusalNext(live *argocd.Application, refused synced.Refusal, back string) string {
 	if !refused.Immutable || refused.Kind == "" {
 		return "remove the cause and run " + r.reconcileCommand() + ", or " + back
 	}
@@ -85,7 +85,7 @@ func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal
 		return dryrun.Recreate(object) + "; or " + back
 	}
 	advice := back + "; or " + dryrun.Recreate(object)
-	synced := arrival.SyncedCommit(live)
+	synced := synced.SyncedCommit(live)
 	if object.Kind != "StatefulSet" || synced == "" {
 		return advice
 	}

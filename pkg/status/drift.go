@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -42,11 +42,11 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	case err != nil:
 		return reason{}, err
 	case !pushed:
-		return reason{state.NotPushed, why + ": not pushed", "git -C " + r.in.RepoDir + " push", true}, nil
+		return reason{controllerstatus.NotPushed, why + ": not pushed", "git -C " + r.in.RepoDir + " push", true}, nil
 	case !live.Automated():
 		return reason{codeAutoSyncOff, why + ": pushed, but auto-sync is off", r.diffCommand(id.String()), true}, nil
 	}
-	return reason{state.NotSynced, why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
+	return reason{controllerstatus.NotSynced, why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
 }
 
 // cloneIsBehind reports whether the remote has commits that HEAD lacks: fetched ones, or one that Argo CD has read for the
@@ -83,7 +83,7 @@ func (r *reporter) oldClone(file, live *argocd.Application) reason {
 		return reason{}
 	}
 	why := "Argo CD reads " + reads.String() + ", but this clone's Application files name " + named.String()
-	return reason{state.RepoDiffers, why, reads.SwitchCommand("git -C "+r.in.RepoDir, named), true}
+	return reason{controllerstatus.RepoDiffers, why, reads.SwitchCommand("git -C "+r.in.RepoDir, named), true}
 }
 
 // pullAnswers reports whether a reason comes from comparing the clone with the cluster, so that a pull can end it.

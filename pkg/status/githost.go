@@ -3,7 +3,7 @@ package status
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

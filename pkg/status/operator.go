@@ -8,13 +8,13 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -61,7 +61,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 		return reason{codeGitBehind, otherChart + "; check out apl-core at the new version, reconcile, and push",
 			"kubectl apl reconcile --helmfile apl-core --revision " + phrase.ShellQuote(wanted) + r.in.RepoFlags, true}
 	}
-	if paths := live.Annotation(argocd.RefreshPaths); paths != argo.WatchValueFiles(paths, form.ID) {
+	if paths := live.Annotation(argocd.RefreshPaths); paths != appspec.WatchValueFiles(paths, form.ID) {
 		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
 			edit, true}
 	}
@@ -75,17 +75,17 @@ func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 	if err != nil || inGit.Managed == nil {
 		return false
 	}
-	computed, err := state.Computed([]byte(inGit.Managed.Text()))
+	computed, err := overridestate.Computed([]byte(inGit.Managed.Text()))
 	return err == nil && !valuesinput.SameMeaning(text, computed)
 }
 
 // newer reports whether revision a is a later version than revision b. Branches and commits have no order. For them,
 // any difference counts as newer if the current argument is true, which means that a running operator wrote revision a.
 func newer(a, b string, current bool) bool {
-	x, errX := semver.NewVersion(argo.ShortRevision(a))
-	y, errY := semver.NewVersion(argo.ShortRevision(b))
+	x, errX := semver.NewVersion(appspec.ShortRevision(a))
+	y, errY := semver.NewVersion(appspec.ShortRevision(b))
 	if errX != nil || errY != nil {
-		return current && !argo.SameRevision(a, b)
+		return current && !appspec.SameRevision(a, b)
 	}
 	return x.GreaterThan(y)
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -17,7 +17,7 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 	if found.Custom == nil || found.Managed == nil || found.Application == nil {
 		return
 	}
-	a, err := state.Load(*r.in.Repo, found.App, r.log())
+	a, err := overridestate.Load(*r.in.Repo, found.App, r.log())
 	if err != nil {
 		result.problem = r.masked(err.Error())
 		return
@@ -31,7 +31,7 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 	}
 }
 
-func isConflict(f finding.Finding) bool { return f.Rule == state.RuleConflict }
+func isConflict(f finding.Finding) bool { return f.Rule == overridestate.RuleConflict }
 
 // conflict returns the reason for an app's first override conflict, or the zero reason if there is none.
 // The controller's findings come before those from the repo.

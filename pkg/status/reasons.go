@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
@@ -56,7 +56,7 @@ func inlineArtifacts(live *argocd.Application) reason {
 }
 
 // dropSource returns a reason whose next command removes a leftover spec.source.
-func (r *reporter) dropSource(a *App, code state.Reason, why string) reason {
+func (r *reporter) dropSource(a *App, code controllerstatus.Reason, why string) reason {
 	return reason{code, why, r.handoffCommand("app/" + a.App), true}
 }
 
@@ -74,21 +74,21 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.root == nil:
 		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
 	case e.root.Reported().Sync == "" && !r.trouble(e.root).waits:
-		return reason{state.NotApplied, "waiting for Argo CD to refresh the root app " + root,
+		return reason{controllerstatus.NotApplied, "waiting for Argo CD to refresh the root app " + root,
 			"kubectl get pods -n " + r.in.Namespace + r.in.ClusterFlags, true}
 	case !e.root.Compared():
 		return r.rootFailing(e.root)
 	case !e.inGit && e.file && held.waits:
 		return reason{held.code, "the root app " + root + " cannot find the Application file: it " + held.why, held.next, true}
 	case e.live != nil && !e.inGit:
-		return reason{state.FilesMissing, "the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
+		return reason{controllerstatus.FilesMissing, "the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
 	case !e.root.Automated():
 		return reason{codeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps" + r.rootFlag()), true}
 	case e.live == nil && !e.file:
 		return reason{codeNoApplication, "has value files, but no Application in the repo or the cluster",
 			"kubectl apl validate" + r.in.RepoFlags, true}
 	}
-	return reason{state.NotApplied, "the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
+	return reason{controllerstatus.NotApplied, "the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
 }
 
 // notPushed explains why the remote lacks an Application file. It returns the zero reason if the file is pushed.
@@ -99,7 +99,7 @@ func (r *reporter) notPushed(name string) reason {
 	case r.pushed[name]:
 		return reason{}
 	}
-	return reason{state.NotPushed, "is not pushed", "git -C " + r.in.RepoDir + " push", true}
+	return reason{controllerstatus.NotPushed, "is not pushed", "git -C " + r.in.RepoDir + " push", true}
 }
 
 // rootFailing explains why the root app has no comparison. Argo CD names the object and the cause at the end of a long message.
@@ -109,7 +109,7 @@ func (r *reporter) rootFailing(root *argocd.Application) reason {
 		return reason{codeRootAppFailing, subject + " has stalled", r.rootFailure.Step() + r.in.ClusterFlags, true}
 	}
 	detail := r.detail(root)
-	if refusal, isFailing := arrival.Failing(root); isFailing {
+	if refusal, isFailing := synced.Failing(root); isFailing {
 		detail = ": " + refusal.String()
 	}
 	return reason{codeRootAppFailing, subject + " cannot compare the cluster with git" + detail, r.describeCommand(root.Name()), true}

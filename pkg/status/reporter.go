@@ -8,10 +8,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -25,7 +25,7 @@ type reporter struct {
 	in   Input
 	root *argocd.Application // nil if there is no root app
 	// rootFailure is nil unless the root app cannot sync.
-	rootFailure *arrival.RootFailure
+	rootFailure *synced.RootFailure
 	// inGit holds the names of the Applications that the root app has found in git.
 	inGit map[string]bool
 	live  map[app.ID]*argocd.Application
@@ -43,7 +43,7 @@ type reporter struct {
 	gitHost []app.ID
 	// platform holds the findings about the platform as a whole.
 	platform []finding.Finding
-	judge    arrival.Judge
+	judge    synced.Judge
 	// remoteIsAhead is true if the clone has fetched commits that HEAD lacks.
 	remoteIsAhead bool
 	// operatorReturns is true if apl-operator is paused, and no handover keeps it so.
@@ -66,7 +66,7 @@ type entry struct {
 	// cloneIsBehind is true if the remote is known to have commits that the work tree lacks.
 	cloneIsBehind bool
 	// arrival is what the app's sync status is worth.
-	arrival arrival.Verdict
+	arrival synced.Verdict
 	// wayBack says how to undo a change that is refused.
 	wayBack string
 	// oldClone explains that the clone is of a repo or branch that Argo CD has left.
@@ -87,8 +87,8 @@ func New(ctx context.Context, in Input) (*Report, error) {
 
 func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
-	r.log = sync.OnceValue(func() *filelog.Log { return state.LogOf(in.Clone) })
-	r.judge = arrival.Judge{Repo: in.Clone}
+	r.log = sync.OnceValue(func() *filelog.Log { return overridestate.LogOf(in.Clone) })
+	r.judge = synced.Judge{Repo: in.Clone}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.setRoot(root, in.Applications)
 	r.operatorReturns = r.operatorPaused() && !r.handedOver()
@@ -186,7 +186,7 @@ func applicationFiles(files []string) map[string]bool {
 // setRoot sets the root app, which may be nil, and records the Applications that it has found in git. The apps
 // are the cluster's Applications, or nil if they are not all current.
 func (r *reporter) setRoot(root *argocd.Application, apps []*argocd.Application) {
-	r.rootFailure = arrival.RootFailureOf(root, apps)
+	r.rootFailure = synced.RootFailureOf(root, apps)
 	r.root, r.inGit = root, map[string]bool{}
 	if root == nil {
 		return

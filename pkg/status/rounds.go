@@ -1,10 +1,10 @@
 package status
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -17,7 +17,7 @@ func (r *reporter) roundFindings() (out []finding.Finding) {
 		return nil
 	}
 	round := r.in.OperatorRound
-	if round.Running && r.in.Controller.Is(state.Running) {
+	if round.Running && r.in.Controller.Is(controllerstatus.Running) {
 		round.Error = r.in.Controller.OperatorError
 	}
 	failing := finding.Finding{Rule: ruleOperatorFailing, Severity: finding.Warning,
@@ -57,7 +57,7 @@ func (r *reporter) undeployedVersion() string {
 		if !newer(itself.Source.TargetRevision, release.Source.TargetRevision, false) {
 			return ""
 		}
-		version = argo.ShortRevision(itself.Source.TargetRevision)
+		version = appspec.ShortRevision(itself.Source.TargetRevision)
 	}
 	return version
 }

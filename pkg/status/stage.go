@@ -3,9 +3,9 @@ package status
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -78,7 +78,7 @@ func hasSource(a *argocd.Application) bool {
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {
-		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != argo.FieldManager })
+		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != appspec.FieldManager })
 	}
 	var last argocd.Write
 	for _, w := range a.Writes("spec", "source") {

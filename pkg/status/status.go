@@ -7,8 +7,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -55,7 +55,7 @@ type Report struct {
 	// Waiting counts the apps and findings that need manual action.
 	Waiting int `json:"waiting"`
 	// Controller is the state of apl-controller, or nil if no cluster was read.
-	Controller *state.Summary `json:"controller,omitempty"`
+	Controller *controllerstatus.Summary `json:"controller,omitempty"`
 }
 
 // App is the status of one app.
@@ -111,7 +111,7 @@ type Input struct {
 	// OperatorRound is the result of apl-operator's last round. It is zero if no cluster was read.
 	OperatorRound operator.Round
 	// Controller is the state of apl-controller, or nil if no cluster was read.
-	Controller *state.Summary
+	Controller *controllerstatus.Summary
 	// RootApp is the name of the root app, and Namespace is Argo CD's namespace.
 	RootApp, Namespace string
 	// Names selects apps by namespace/releaseName or by app name. An empty list selects all.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -14,7 +14,7 @@ import (
 // trouble returns the problem that Argo CD reports for an Application, or the zero reason. Transient states, such as a
 // first attempt to sync or starting pods, are not problems.
 func (r *reporter) trouble(a *argocd.Application) reason {
-	problem := func(code state.Reason, why string) reason {
+	problem := func(code controllerstatus.Reason, why string) reason {
 		return reason{code, why, r.describeCommand(a.Name()), true}
 	}
 	reported := a.Reported()
@@ -22,15 +22,15 @@ func (r *reporter) trouble(a *argocd.Application) reason {
 	case a.Deleting():
 		return problem(codeDeleting, "the Application is being deleted")
 	case len(reported.Errors) > 0 && reported.Errors[0].Type == "SyncError":
-		return problem(state.SyncFailing, "SyncError: "+r.masked(reported.Errors[0].Message))
+		return problem(controllerstatus.SyncFailing, "SyncError: "+r.masked(reported.Errors[0].Message))
 	case len(reported.Errors) > 0:
 		return problem(codeCompareFailing, reported.Errors[0].Type+": "+r.masked(reported.Errors[0].Message))
 	case reported.Sync == "Unknown":
 		return problem(codeCompareFailing, "Argo CD cannot compare it with git")
 	case reported.Phase == "Failed" || reported.Phase == "Error":
-		return problem(state.SyncFailing, "last sync failed: "+r.masked(reported.Message))
+		return problem(controllerstatus.SyncFailing, "last sync failed: "+r.masked(reported.Message))
 	case retries > 0:
-		return problem(state.SyncFailing, "its sync has failed "+finding.Count(retries, "time")+", and Argo CD keeps retrying: "+r.masked(reported.Message))
+		return problem(controllerstatus.SyncFailing, "its sync has failed "+finding.Count(retries, "time")+", and Argo CD keeps retrying: "+r.masked(reported.Message))
 	case slices.Contains([]string{"Degraded", "Missing", "Unknown"}, reported.Health):
 		return problem(codeUnhealthy, strings.TrimSuffix("health is "+reported.Health+": "+r.masked(reported.HealthMessage), ": "))
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 )
 
 // checkEncoding rejects text that parsers misread or silently drop, such as invalid UTF-8 and control characters. It

@@ -11,7 +11,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

@@ -5,7 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

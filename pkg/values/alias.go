@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 )
 
 // checkAliases returns an error if expanding the aliases adds more than the given number of bytes.

@@ -5,7 +5,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
 )
 
 // decode unmarshals the first YAML or JSON document with Helm's parser. Untyped numbers become json.Number, which keeps

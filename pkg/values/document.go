@@ -12,7 +12,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 )
 
 // MaxSize is the maximum size of a text in bytes. It is far above the limits of a Kubernetes object (1.5 MB) and a Helm

@@ -11,7 +11,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 )
 
 // Error is an error in a values text. Line and Column count from 1; 0 means unknown. Message never quotes a value:

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strconv"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 )
 
 // Merge merges the second map into the first, as `helm -f base -f over` does (the unexported mergeMaps in

@@ -6,7 +6,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 // reviser generates candidate texts for one change, the most readable first. The caller verifies them.
@@ -155,7 +155,7 @@ func (r *reviser) replace(parent region) {
 				r.splice(own.key.Line-1, at, at, " "+text)
 			}
 		}
-		if length := yamlblock.EntryLength(rest); length >= 0 && inFlow {
+		if length := yamltext.EntryLength(rest); length >= 0 && inFlow {
 			r.splice(line, column, column+len(strings.TrimRight(rest[:length], " \t")), text)
 		}
 		was := rest

@@ -6,13 +6,13 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 // arrangement inserts, deletes and moves the items of a list. It changes no item.
 type arrangement struct {
-	from merge.Pairs
+	from treediff.Pairs
 	// deleted holds the old indexes of the items whose comments go with them. An item is not among them if new items take
 	// its place, because its comment may be meant for one of those.
 	deleted map[int]bool
@@ -20,7 +20,7 @@ type arrangement struct {
 
 // arrange returns how the items of a list get to their wanted places. It returns nil if all stay where they are.
 func arrange(have, want []any) *arrangement {
-	a := &arrangement{from: merge.Pair(have, want), deleted: map[int]bool{}}
+	a := &arrangement{from: treediff.Pair(have, want), deleted: map[int]bool{}}
 	for _, gap := range a.from.Gaps(len(have)) {
 		for i, removed := range gap.Removed {
 			switch len(gap.Added) {
@@ -43,7 +43,7 @@ func arrange(have, want []any) *arrangement {
 func (a *arrangement) items(have, want []any) []any {
 	items := slices.Clone(want)
 	for i, old := range a.from {
-		if old != merge.None {
+		if old != treediff.None {
 			items[i] = have[old]
 		}
 	}
@@ -138,8 +138,8 @@ func (r *reviser) arrangedLines(places []itemLines, margin int) string {
 	for _, old := range r.arrangement.from {
 		stays[old] = true
 	}
-	lines := map[int][]string{} // The key is the old index of an item, or merge.None for the top of the list.
-	above := merge.None
+	lines := map[int][]string{} // The key is the old index of an item, or treediff.None for the top of the list.
+	above := treediff.None
 	for old, place := range places {
 		between := r.doc.lines[place.end:place.next]
 		if stays[old] {
@@ -156,10 +156,10 @@ func (r *reviser) arrangedLines(places []itemLines, margin int) string {
 			e.out.WriteString(line + "\n")
 		}
 	}
-	write(merge.None)
+	write(treediff.None)
 	items, _ := r.value.([]any)
 	for i, old := range r.arrangement.from {
-		if old == merge.None {
+		if old == treediff.None {
 			e.list(items[i:i+1], nil, margin)
 			continue
 		}
@@ -187,7 +187,7 @@ func (r *reviser) rearrangeFlow(list *yamlv3.Node) {
 	for _, plain := range []bool{true, false} {
 		var texts []string
 		for i, old := range r.arrangement.from {
-			if old != merge.None {
+			if old != treediff.None {
 				texts = append(texts, strings.TrimSpace(entries[old]))
 				continue
 			}
@@ -209,7 +209,7 @@ func (r *reviser) rearrangeFlow(list *yamlv3.Node) {
 func flowEntries(text string, count int) (entries []string, length int) {
 	start := 0
 	for range count {
-		size := yamlblock.EntryLength(text[start:])
+		size := yamltext.EntryLength(text[start:])
 		if size < 0 {
 			return nil, 0
 		}

@@ -8,8 +8,8 @@ import (
 
 	"helm.sh/helm/v3/pkg/strvals"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 )
 
 // Assignment is one --set, --set-string or --set-json of Helm. Name uses the path syntax of Helm's strvals package.

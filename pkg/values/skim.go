@@ -7,8 +7,8 @@ import (
 
 	yamlv2 "go.yaml.in/yaml/v2"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
 )
 
 // Skim is a fast path for Parse that takes half the time, because it computes positions only when they are first

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/procgroup"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 )
 
 const (
@@ -45,7 +45,7 @@ func Quote(text string, secrets ...string) string {
 // plain masks credentials. That comes before a message is shortened, or a part of a credential could escape the mask.
 func plain(text string, secrets []string) string {
 	text = colour.ReplaceAllString(text, "")
-	text = redact.Text(text, secrets...)
+	text = urlmask.Text(text, secrets...)
 	text = meter.ReplaceAllString(text, "")
 	text = unprintable.ReplaceAllString(text, " ")
 	return strings.TrimSpace(lineBreaks.ReplaceAllString(text, "\n"))

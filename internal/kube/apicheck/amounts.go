@@ -4,9 +4,9 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -21,7 +21,7 @@ func tinyAmounts(o manifest.Object) (problems []dryrun.Problem) {
 		return nil
 	}
 	check := func(at values.Path, resource string, amount any) {
-		if meant := kube.MeantAmount(resource, amount); meant != "" {
+		if meant := kubefields.MeantAmount(resource, amount); meant != "" {
 			problems = append(problems, dryrun.Problem{
 				Type: dryrun.Suspect, At: at, Message: "this amount is in bytes, or with m in thousandths of a byte, and too small to work",
 				Next: "write " + meant + " if you mean that",
@@ -48,7 +48,7 @@ func eachAmount(node any, at values.Path, visit func(at values.Path, resource st
 			eachAmount(item, at.Index(i), visit)
 		}
 	default:
-		if resource := at[len(at)-1].Key; kube.IsInBytes(resource) && amountField.MatchString(at.String()) {
+		if resource := at[len(at)-1].Key; kubefields.IsInBytes(resource) && amountField.MatchString(at.String()) {
 			visit(at, resource, node)
 		}
 	}

@@ -13,10 +13,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -75,8 +75,8 @@ func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Re
 	request.Object = copyObject(request.Object)
 	request.Before = copyObject(request.Before)
 	// Argo CD replaces a namespace that is no string.
-	metadata := kube.NestedMap(request.Object, "metadata")
-	if kube.NestedString(metadata, "namespace") == "" {
+	metadata := kubefields.NestedMap(request.Object, "metadata")
+	if kubefields.NestedString(metadata, "namespace") == "" {
 		delete(metadata, "namespace")
 	}
 	if typed != nil {

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,7 +22,7 @@ func applied(live runtime.Object, before, manifest map[string]any, serverSide bo
 	}
 	// Client-side apply replaces this field whole, so a Deployment can go from RollingUpdate to Recreate.
 	if !serverSide && manifest["kind"] == "Deployment" {
-		delete(kube.NestedMap(tree, "spec"), "strategy")
+		delete(kubefields.NestedMap(tree, "spec"), "strategy")
 	}
 	merged := keepDefaults(tree, before, manifest, serverSide)
 	if manifest["kind"] == "Secret" {
@@ -35,12 +35,12 @@ func applied(live runtime.Object, before, manifest map[string]any, serverSide bo
 // This imitates the API server: it has moved those keys to data, where an apply does not remove them.
 func keepStringData(secret, before map[string]any) {
 	kept := map[string]any{}
-	for key, value := range kube.NestedMap(before, "stringData") {
-		if kube.Nested[any](secret, "data", key) == nil {
+	for key, value := range kubefields.NestedMap(before, "stringData") {
+		if kubefields.Nested[any](secret, "data", key) == nil {
 			kept[key] = value
 		}
 	}
-	maps.Copy(kept, kube.NestedMap(secret, "stringData"))
+	maps.Copy(kept, kubefields.NestedMap(secret, "stringData"))
 	secret["stringData"] = kept
 }
 
@@ -49,12 +49,12 @@ func keepStringData(secret, before map[string]any) {
 func withoutEmptied(before, value any) any {
 	switch v := value.(type) {
 	case map[string]any:
-		if len(v) == 0 && len(kube.NestedMap(before)) > 0 {
+		if len(v) == 0 && len(kubefields.NestedMap(before)) > 0 {
 			return nil
 		}
 		out := make(map[string]any, len(v))
 		for key, child := range v {
-			out[key] = withoutEmptied(kube.Nested[any](before, key), child)
+			out[key] = withoutEmptied(kubefields.Nested[any](before, key), child)
 		}
 		return out
 	case []any:
@@ -79,13 +79,13 @@ func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[st
 		child, isMap := value.(map[string]any)
 		isDefault := !inManifest && !inBefore
 		isNull := inManifest && value == nil
-		isMapOfDefaults := before[key] == nil && len(kube.NestedMap(liveValue)) > 0
+		isMapOfDefaults := before[key] == nil && len(kubefields.NestedMap(liveValue)) > 0
 		// Server-side apply does not own a map of defaults, so a null does not remove it.
 		survivesNull := serverSide && isNull && isMapOfDefaults
 		if isDefault || survivesNull {
 			out[key] = liveValue
 		} else if isMap {
-			out[key] = keepDefaults(kube.NestedMap(live, key), kube.NestedMap(before, key), child, serverSide)
+			out[key] = keepDefaults(kubefields.NestedMap(live, key), kubefields.NestedMap(before, key), child, serverSide)
 		}
 	}
 	return out
@@ -99,10 +99,10 @@ func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryru
 
 func duplicatesIn(value any, fields map[string]ListField, at values.Path) (problems []dryrun.Problem) {
 	for name, field := range fields {
-		switch child := kube.Nested[any](value, name); {
+		switch child := kubefields.Nested[any](value, name); {
 		case child == nil: // The manifest does not set this field.
 		case field.IsList:
-			problems = append(problems, duplicateItems(kube.Nested[[]any](child), field, at.Key(name))...)
+			problems = append(problems, duplicateItems(kubefields.Nested[[]any](child), field, at.Key(name))...)
 		default:
 			problems = append(problems, duplicatesIn(child, field.fields(), at.Key(name))...)
 		}
@@ -137,7 +137,7 @@ func itemKey(item any, list ListField) string {
 	}
 	key := ""
 	for _, name := range list.Keys {
-		value := kube.Nested[any](item, name)
+		value := kubefields.Nested[any](item, name)
 		if value == nil {
 			value = list.Defaults[name]
 		}
@@ -151,7 +151,7 @@ func itemKey(item any, list ListField) string {
 const repeatedEntry = "the list has this entry twice, which server-side apply refuses"
 
 func duplicate(at values.Path, item any, keys []string) dryrun.Problem {
-	if len(keys) > 0 && kube.Nested[any](item, keys[0]) != nil {
+	if len(keys) > 0 && kubefields.Nested[any](item, keys[0]) != nil {
 		at = at.Key(keys[0])
 	}
 	return dryrun.Problem{At: at, Message: repeatedEntry, Next: "keep only one of them"}

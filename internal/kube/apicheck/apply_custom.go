@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -23,11 +23,11 @@ func keepDefaultedMaps(live, before, manifest map[string]any) map[string]any {
 func keepDefaulted(live, before, value any) any {
 	switch v := value.(type) {
 	case nil:
-		if kube.NestedMap(before) != nil && !reflect.DeepEqual(live, before) {
+		if kubefields.NestedMap(before) != nil && !reflect.DeepEqual(live, before) {
 			return map[string]any{}
 		}
 	case map[string]any:
-		return keepDefaultedMaps(kube.NestedMap(live), kube.NestedMap(before), v)
+		return keepDefaultedMaps(kubefields.NestedMap(live), kubefields.NestedMap(before), v)
 	case []any:
 		out := make([]any, len(v))
 		for i, item := range v {

@@ -14,8 +14,8 @@ import (
 	"k8s.io/kubernetes/pkg/api/legacyscheme"
 	"k8s.io/kubernetes/pkg/capabilities"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // allowPrivileged does what --allow-privileged does, which every cluster with a CNI or CSI driver has.
@@ -95,7 +95,7 @@ func (k builtInKind) update(before, manifest map[string]any) field.ErrorList {
 // merged returns the manifest as the merge with the earlier one leaves it.
 func (k builtInKind) merged(before, manifest map[string]any) map[string]any {
 	if k.serverSide {
-		return kube.NestedMap(withoutEmptied(before, manifest))
+		return kubefields.NestedMap(withoutEmptied(before, manifest))
 	}
 	return patched(before, manifest)
 }

@@ -10,10 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -38,7 +38,7 @@ func aroundValidation(request dryrun.Request, gvk schema.GroupVersionKind, names
 
 // lacksNamespace is for an object of a namespaced kind.
 func lacksNamespace(request dryrun.Request) []dryrun.Problem {
-	if !request.NoNamespace || kube.NestedString(request.Object, "metadata", "namespace") != "" {
+	if !request.NoNamespace || kubefields.NestedString(request.Object, "metadata", "namespace") != "" {
 		return nil
 	}
 	return []dryrun.Problem{{
@@ -63,7 +63,7 @@ func notServedYet(typed runtime.Object, kubeVersion string) []dryrun.Problem {
 // olderServiceName refuses a name that only the gate RelaxedServiceNameValidation allows, which is on since 1.36.
 func olderServiceName(request dryrun.Request, gvk schema.GroupVersionKind) []dryrun.Problem {
 	const relaxedSince = 36
-	name := kube.NestedString(request.Object, "metadata", "name")
+	name := kubefields.NestedString(request.Object, "metadata", "name")
 	isOlder := request.KubeVersion != "" && minorOf(request.KubeVersion) < relaxedSince
 	if gvk.GroupKind().String() != "Service" || !isOlder || strings.IndexFunc(name, unicode.IsDigit) != 0 {
 		return nil
@@ -99,7 +99,7 @@ func lastIndex(at values.Path) int {
 // clearedOrSetByCluster finds the updates of immutable fields that the cluster fills in, and that git therefore lacks.
 func clearedOrSetByCluster(request dryrun.Request, gvk schema.GroupVersionKind) []dryrun.Problem {
 	spec := values.Path{}.Key("spec")
-	before, after := kube.NestedMap(request.Before, "spec"), kube.NestedMap(request.Object, "spec")
+	before, after := kubefields.NestedMap(request.Before, "spec"), kubefields.NestedMap(request.Object, "spec")
 	const withoutReplace = "leave out Replace=true for this object"
 	switch kind := gvk.GroupKind().String(); {
 	case kind == "PersistentVolumeClaim" && request.Replace && after["volumeName"] == nil:
@@ -135,7 +135,7 @@ func adviseOnStrategy(request dryrun.Request, problems []dryrun.Problem) {
 
 // inWrongGroup finds an object of an unknown kind that would be a valid built-in one with another apiVersion.
 func inWrongGroup(object map[string]any, gvk schema.GroupVersionKind) []dryrun.Problem {
-	if len(kube.NestedMap(object, "spec")) == 0 {
+	if len(kubefields.NestedMap(object, "spec")) == 0 {
 		return nil
 	}
 	for _, version := range []string{"v1", "apps/v1", "batch/v1", "networking.k8s.io/v1", "policy/v1", "autoscaling/v2"} {

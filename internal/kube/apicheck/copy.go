@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 )
 
 // copyObject returns a deep copy of a manifest, with numbers as an API server decodes them from kubectl's JSON.

@@ -17,9 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/fieldtypes"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/argotypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -31,13 +31,13 @@ func (s *Server) custom(ctx context.Context, request dryrun.Request, gvk runtime
 		definitions = request.Definitions.Find(ctx, gvk.Group, gvk.Kind)
 	}
 	if len(definitions) == 0 {
-		problems := slices.Concat(checkMetadata(request.Object), fieldtypes.Problems(request.Object))
+		problems := slices.Concat(checkMetadata(request.Object), argotypes.Problems(request.Object))
 		misplaced := inWrongGroup(request.Object, gvk)
 		if misplaced == nil {
 			misplaced = inBuiltInGroup(gvk)
 		}
 		problems = append(problems, misplaced...)
-		if fieldtypes.Covers(gvk.GroupVersion().String(), gvk.Kind) {
+		if argotypes.Covers(gvk.GroupVersion().String(), gvk.Kind) {
 			return dryrun.Result{Problems: append(problems, lacksNamespace(request)...)}
 		}
 		return dryrun.Result{Unchecked: noDefinition, Problems: slices.Concat(problems, outsideMetadata(request.Object, gvk))}

@@ -15,8 +15,8 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 	kjson "sigs.k8s.io/json"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // customSchema is one version of a CRD, compiled.
@@ -42,13 +42,13 @@ func (s *Server) schema(definition *dryrun.Definition, version string) (*customS
 
 func compile(definition *dryrun.Definition, version string) (*customSchema, error) {
 	spec := definition.Object["spec"]
-	compiled := &customSchema{namespaced: kube.NestedString(spec, "scope") != string(apiextensions.ClusterScoped)}
+	compiled := &customSchema{namespaced: kubefields.NestedString(spec, "scope") != string(apiextensions.ClusterScoped)}
 	var wanted any
-	for _, v := range kube.Nested[[]any](spec, "versions") {
-		if !kube.Nested[bool](v, "served") {
+	for _, v := range kubefields.Nested[[]any](spec, "versions") {
+		if !kubefields.Nested[bool](v, "served") {
 			continue
 		}
-		name := kube.NestedString(v, "name")
+		name := kubefields.NestedString(v, "name")
 		compiled.served = append(compiled.served, name)
 		if name == version {
 			wanted = v
@@ -57,8 +57,8 @@ func compile(definition *dryrun.Definition, version string) (*customSchema, erro
 	if wanted == nil {
 		return compiled, nil
 	}
-	compiled.hasStatus = kube.NestedMap(wanted, "subresources", "status") != nil
-	properties, err := decodeSchema(kube.NestedMap(wanted, "schema", "openAPIV3Schema"))
+	compiled.hasStatus = kubefields.NestedMap(wanted, "subresources", "status") != nil
+	properties, err := decodeSchema(kubefields.NestedMap(wanted, "schema", "openAPIV3Schema"))
 	if err != nil {
 		return nil, err
 	}

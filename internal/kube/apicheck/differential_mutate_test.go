@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -47,7 +47,7 @@ func (m *mutator) mutate(manifest map[string]any) map[string]any {
 		m.object = runtime.DeepCopyJSON(manifest)
 		if m.random.IntN(100) == 0 {
 			version := draw(m.random, []string{"v1", "v2", "v1beta1", "v2beta2", "v1alpha1"})
-			m.object["apiVersion"] = path.Join(path.Dir(kube.NestedString(manifest, "apiVersion")), version)
+			m.object["apiVersion"] = path.Join(path.Dir(kubefields.NestedString(manifest, "apiVersion")), version)
 		} else {
 			at := m.field(nil)
 			value, _ := values.Lookup(m.object, at)
@@ -60,7 +60,7 @@ func (m *mutator) mutate(manifest map[string]any) map[string]any {
 }
 
 func identity(object map[string]any) string {
-	metadata := kube.NestedMap(object, "metadata")
+	metadata := kubefields.NestedMap(object, "metadata")
 	return fmt.Sprint(object["apiVersion"], "/", object["kind"], "/", metadata["namespace"], "/", metadata["name"])
 }
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -25,10 +25,10 @@ type original struct {
 	source, namespace string
 }
 
-func (o original) kind() string { return kube.NestedString(o.object, "kind") }
+func (o original) kind() string { return kubefields.NestedString(o.object, "kind") }
 
 func (o original) group() string {
-	group, _, named := strings.Cut(kube.NestedString(o.object, "apiVersion"), "/")
+	group, _, named := strings.Cut(kubefields.NestedString(o.object, "apiVersion"), "/")
 	if !named {
 		return ""
 	}
@@ -36,7 +36,7 @@ func (o original) group() string {
 }
 
 func (o original) String() string {
-	return o.kind() + " " + kube.NestedString(o.object, "metadata", "name") + " of " + o.source
+	return o.kind() + " " + kubefields.NestedString(o.object, "metadata", "name") + " of " + o.source
 }
 
 // rendered holds what a number of charts render.
@@ -68,15 +68,15 @@ func renderCharts(t *testing.T, kubeVersion string) *rendered {
 // platform renders the Applications of a recorded platform whose charts are in a folder.
 func (r *rendered) platform(t *testing.T, recording, charts string) {
 	list := fixture.Tree(t, readText(t, filepath.Join(recording, "live", "applications.yaml")))
-	for _, app := range kube.Nested[[]any](list, "items") {
-		source := kube.NestedMap(app, "spec", "source")
-		path := kube.NestedString(source, "path")
+	for _, app := range kubefields.Nested[[]any](list, "items") {
+		source := kubefields.NestedMap(app, "spec", "source")
+		path := kubefields.NestedString(source, "path")
 		if !strings.HasPrefix(path, "charts/") {
 			continue
 		}
-		release := kube.NestedString(source, "helm", "releaseName")
-		namespace := kube.NestedString(app, "spec", "destination", "namespace")
-		r.chart(t, charts, path, release, namespace, kube.NestedString(source, "helm", "values"))
+		release := kubefields.NestedString(source, "helm", "releaseName")
+		namespace := kubefields.NestedString(app, "spec", "destination", "namespace")
+		r.chart(t, charts, path, release, namespace, kubefields.NestedString(source, "helm", "values"))
 	}
 }
 
@@ -104,13 +104,13 @@ func (r *rendered) add(t *testing.T, source, namespace, text string) {
 		objects = items
 	}
 	for _, item := range objects {
-		o := original{object: kube.NestedMap(item), source: source, namespace: namespace}
+		o := original{object: kubefields.NestedMap(item), source: source, namespace: namespace}
 		switch o.kind() {
 		case "": // The document has only comments.
 		case dryrun.DefinitionKind:
-			spec := kube.NestedMap(o.object, "spec")
+			spec := kubefields.NestedMap(o.object, "spec")
 			delete(spec, "conversion") // No webhook runs here.
-			r.crds[[2]string{kube.NestedString(spec, "group"), kube.NestedString(spec, "names", "kind")}] = o.object
+			r.crds[[2]string{kubefields.NestedString(spec, "group"), kubefields.NestedString(spec, "names", "kind")}] = o.object
 		default:
 			r.objects = append(r.objects, o)
 		}

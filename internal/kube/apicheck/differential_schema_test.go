@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -23,18 +23,18 @@ type fieldType struct {
 
 // with returns another node of the same document, and follows its reference.
 func (f fieldType) with(node any) fieldType {
-	if all := kube.Nested[[]any](node, "allOf"); len(all) == 1 && kube.NestedString(all[0], "$ref") != "" {
+	if all := kubefields.Nested[[]any](node, "allOf"); len(all) == 1 && kubefields.NestedString(all[0], "$ref") != "" {
 		node = all[0]
 	}
-	if ref := kube.NestedString(node, "$ref"); ref != "" {
+	if ref := kubefields.NestedString(node, "$ref"); ref != "" {
 		node = f.named[path.Base(ref)]
 	}
-	return fieldType{kube.NestedMap(node), f.named}
+	return fieldType{kubefields.NestedMap(node), f.named}
 }
 
 func (f fieldType) at(steps values.Path) fieldType {
 	for _, step := range steps {
-		property := kube.NestedMap(f.node, "properties", step.Key)
+		property := kubefields.NestedMap(f.node, "properties", step.Key)
 		switch {
 		case step.IsIndex:
 			f = f.with(f.node["items"])
@@ -50,12 +50,12 @@ func (f fieldType) at(steps values.Path) fieldType {
 func (f fieldType) key(name string) fieldType { return f.at(values.Path{{Key: name}}) }
 
 func (f fieldType) fields() []string {
-	return slices.Sorted(maps.Keys(kube.NestedMap(f.node, "properties")))
+	return slices.Sorted(maps.Keys(kubefields.NestedMap(f.node, "properties")))
 }
 
 // fits reports whether a value has the JSON type of the field, and only keys that the field has.
 func (f fieldType) fits(value any) bool {
-	want := kube.NestedString(f.node, "type")
+	want := kubefields.NestedString(f.node, "type")
 	switch value := value.(type) {
 	case map[string]any:
 		unknown := func(key string) bool { return f.node["properties"] != nil && f.key(key).node == nil }
@@ -80,14 +80,14 @@ type typeFinder struct {
 }
 
 func (f *typeFinder) of(t *testing.T, o original) fieldType {
-	apiVersion := kube.NestedString(o.object, "apiVersion")
-	for _, version := range kube.Nested[[]any](f.crds[[2]string{o.group(), o.kind()}], "spec", "versions") {
-		if kube.NestedString(version, "name") != path.Base(apiVersion) {
+	apiVersion := kubefields.NestedString(o.object, "apiVersion")
+	for _, version := range kubefields.Nested[[]any](f.crds[[2]string{o.group(), o.kind()}], "spec", "versions") {
+		if kubefields.NestedString(version, "name") != path.Base(apiVersion) {
 			continue
 		}
-		node := maps.Clone(kube.NestedMap(version, "schema", "openAPIV3Schema"))
+		node := maps.Clone(kubefields.NestedMap(version, "schema", "openAPIV3Schema"))
 		properties := map[string]any{}
-		maps.Copy(properties, kube.NestedMap(node, "properties"))
+		maps.Copy(properties, kubefields.NestedMap(node, "properties"))
 		properties["metadata"] = map[string]any{"$ref": "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"}
 		node["properties"] = properties
 		return fieldType{node, f.document(t, "v1")}

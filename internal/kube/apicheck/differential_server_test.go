@@ -28,7 +28,7 @@ import (
 	kubectl "k8s.io/kubectl/pkg/util"
 	kjson "sigs.k8s.io/json"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -46,7 +46,7 @@ func (s *realServer) install(t *testing.T, crds []map[string]any) {
 	var manifests []byte
 	for _, crd := range crds {
 		manifests = append(manifests, encode(crd)...)
-		kinds = append(kinds, schema.GroupKind{Group: kube.NestedString(crd, "spec", "group"), Kind: kube.NestedString(crd, "spec", "names", "kind")})
+		kinds = append(kinds, schema.GroupKind{Group: kubefields.NestedString(crd, "spec", "group"), Kind: kubefields.NestedString(crd, "spec", "names", "kind")})
 	}
 	s.Install(t, manifests)
 	missing := func(kind schema.GroupKind) bool {
@@ -178,7 +178,7 @@ func threeWayPatch(live, object runtime.Object) (_ types.PatchType, _ []byte, er
 
 // bind does to a claim what the volume controller does.
 func (t target) bind(ctx context.Context) error {
-	spec := kube.NestedMap(t.object.Object, "spec")
+	spec := kubefields.NestedMap(t.object.Object, "spec")
 	options := metav1.PatchOptions{FieldManager: "kube-controller-manager"}
 	if spec["volumeName"] == nil {
 		_, err := t.client.Patch(ctx, t.object.GetName(), types.MergePatchType, []byte(`{"spec":{"volumeName":"pvc-1"}}`), options)
@@ -186,7 +186,7 @@ func (t target) bind(ctx context.Context) error {
 			return err
 		}
 	}
-	status := map[string]any{"phase": "Bound", "accessModes": spec["accessModes"], "capacity": kube.NestedMap(spec, "resources", "requests")}
+	status := map[string]any{"phase": "Bound", "accessModes": spec["accessModes"], "capacity": kubefields.NestedMap(spec, "resources", "requests")}
 	_, err := t.client.Patch(ctx, t.object.GetName(), types.MergePatchType, encode(map[string]any{"status": status}), options, "status")
 	return err
 }

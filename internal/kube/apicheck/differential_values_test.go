@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -40,7 +40,7 @@ func lastKey(at values.Path) string {
 
 // plausible returns a value of the right type: from the field's enum, from another manifest, or made up.
 func (m *mutator) plausible(f fieldType, key string, depth int) any {
-	if enum := kube.Nested[[]any](f.node, "enum"); len(enum) > 0 {
+	if enum := kubefields.Nested[[]any](f.node, "enum"); len(enum) > 0 {
 		return draw(m.random, enum)
 	}
 	if seen := m.seen[key]; len(seen) > 0 && m.random.IntN(4) > 0 {
@@ -66,7 +66,7 @@ func (m *mutator) plausible(f fieldType, key string, depth int) any {
 
 // plausibleObject returns an object with its required fields, and with up to two others.
 func (m *mutator) plausibleObject(f fieldType, depth int) map[string]any {
-	keys := slices.Clone(kube.Nested[[]any](f.node, "required"))
+	keys := slices.Clone(kubefields.Nested[[]any](f.node, "required"))
 	optional := f.fields()
 	if len(optional) == 0 {
 		optional = []string{"app", "cpu", "memory", "storage", "example.test/key"}

@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -171,7 +171,7 @@ func typeHas(manifest map[string]any, at values.Path) bool {
 			tree = map[string]any{step.Key: tree}
 		}
 	}
-	return len(apitypes.Decode(kube.NestedMap(tree), typed)) == 0
+	return len(apitypes.Decode(kubefields.NestedMap(tree), typed)) == 0
 }
 
 // findString returns the fields at or below a node that have the text as their value or their key.

@@ -10,11 +10,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	kinds "github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -23,15 +23,15 @@ import (
 func podFrom(t *testing.T, o manifest.Object, template map[string]any) *corev1.Pod {
 	var pod corev1.Pod
 	if err := json.Unmarshal([]byte(phrase.JSON(template)), &pod); err != nil {
-		t.Logf("%s: a field is left out: %v", kube.NestedString(o.Tree, "metadata", "name"), err)
+		t.Logf("%s: a field is left out: %v", kubefields.NestedString(o.Tree, "metadata", "name"), err)
 	}
 	pod.ObjectMeta = metav1.ObjectMeta{Name: "pod", Annotations: pod.Annotations}
 	pod.Spec.PriorityClassName = ""
 	for i := range pod.Spec.Containers {
 		pod.Spec.Containers[i].Resources = corev1.ResourceRequirements{}
 	}
-	for _, claim := range kube.Nested[[]any](o.Tree, "spec", "volumeClaimTemplates") {
-		name := kube.NestedString(claim, "metadata", "name")
+	for _, claim := range kubefields.Nested[[]any](o.Tree, "spec", "volumeClaimTemplates") {
+		name := kubefields.NestedString(claim, "metadata", "name")
 		source := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name}}
 		pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: name, VolumeSource: source})
 	}
@@ -68,7 +68,7 @@ func TestPodSecurityAgreesWithAdmission(t *testing.T) {
 			if !hasPods || kinds.IsOperated(o.ID) {
 				continue
 			}
-			delete(kube.NestedMap(o.Tree, "spec"), "replicas")
+			delete(kubefields.NestedMap(o.Tree, "spec"), "replicas")
 			_, err := server.Client.CoreV1().Pods(namespace.Name).Create(t.Context(), podFrom(t, o, pod.Template), metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 			want := ""
 			if err != nil {

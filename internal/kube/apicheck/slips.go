@@ -5,9 +5,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -41,12 +41,12 @@ func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
 func unusableImages(o manifest.Object) (problems []dryrun.Problem) {
 	pod, _ := workload.PodOf(o)
 	for _, list := range []string{"initContainers", "containers"} {
-		for i, container := range kube.Nested[[]any](pod.Template, "spec", list) {
+		for i, container := range kubefields.Nested[[]any](pod.Template, "spec", list) {
 			at := values.Path{}.Key("spec").Key(list).Index(i)
-			image := kube.NestedString(container, "image")
+			image := kubefields.NestedString(container, "image")
 			_, err := reference.ParseNormalizedNamed(image)
 			switch {
-			case image == "" && pod.OperatorOwns(kube.NestedString(container, "name")): // The operator has a default.
+			case image == "" && pod.OperatorOwns(kubefields.NestedString(container, "name")): // The operator has a default.
 			case image == "":
 				problems = append(problems, dryrun.Problem{
 					Type: dryrun.Suspect, At: pod.Field(at), Message: "the container has no image, so no pod can be made",

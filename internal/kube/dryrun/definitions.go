@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -72,7 +72,7 @@ func FindIn(texts []manifest.Text, group, kind string) []*Definition {
 
 // Defines reports whether an object is the CRD of a kind.
 func Defines(object map[string]any, group, kind string) bool {
-	return object["kind"] == DefinitionKind && kube.NestedString(object, "spec", "group") == group && kube.NestedString(object, "spec", "names", "kind") == kind
+	return object["kind"] == DefinitionKind && kubefields.NestedString(object, "spec", "group") == group && kubefields.NestedString(object, "spec", "names", "kind") == kind
 }
 
 var separator = regexp.MustCompile(`^---[ \t]*(#.*)?\r?\n?$`)

@@ -7,7 +7,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 )
 
 // Server returns what an API server would answer. It is safe for concurrent use, and does not modify the request.

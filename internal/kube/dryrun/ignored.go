@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -24,7 +24,7 @@ func Ignore(id manifest.ID, rules []*manifest.Ignore, before, after map[string]a
 
 // Left returns what the rules leave of the manifests.
 func (g Ignoring) Left() (before, after map[string]any) {
-	return kube.NestedMap(g.left.before), kube.NestedMap(g.left.after)
+	return kubefields.NestedMap(g.left.before), kubefields.NestedMap(g.left.after)
 }
 
 // Covers reports whether the manifests differ at a path only in fields that the rules ignore.
@@ -41,12 +41,12 @@ func (c Change) withoutKept(problems []Problem) []Problem {
 
 // withEncodedData moves the stringData of a Secret to its data, as Argo CD does before it applies the rules.
 func withEncodedData(id manifest.ID, tree map[string]any) map[string]any {
-	plain := kube.NestedMap(tree, "stringData")
+	plain := kubefields.NestedMap(tree, "stringData")
 	if id.Group != "" || id.Kind != "Secret" || plain == nil {
 		return tree
 	}
 	data := map[string]any{}
-	maps.Copy(data, kube.NestedMap(tree, "data"))
+	maps.Copy(data, kubefields.NestedMap(tree, "data"))
 	for key, value := range plain {
 		data[key] = base64.StdEncoding.EncodeToString(fmt.Append(nil, value))
 	}

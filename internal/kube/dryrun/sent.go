@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -105,14 +105,14 @@ func isInHeader(key string) bool { return key == "apiVersion" || key == "kind" |
 // unsendable returns the problems that the repo server or kubectl apply has, or adds, before the API server gets the object.
 func (c Change) unsendable(result Result) (problems []Problem) {
 	metadata := values.Path{}.Key("metadata")
-	isNameless := kube.NestedString(c.Object, "metadata", "name") == "" && kube.NestedString(c.Object, "metadata", "generateName") != ""
+	isNameless := kubefields.NestedString(c.Object, "metadata", "name") == "" && kubefields.NestedString(c.Object, "metadata", "generateName") != ""
 	if isNameless && !syncrules.IsHook(c.Object) && !c.Sync.Replaces(c.Object) {
 		problems = append(problems, Problem{
 			At: metadata.Key("generateName"), Message: "an apply needs a name", Next: "set metadata.name, or make the object a hook",
 		})
 	}
 	at := metadata.Key("annotations")
-	if key, isInvalid := syncrules.InvalidAnnotation(c.Object); isInvalid && kube.NestedMap(c.Object, "metadata", "annotations")[key] == nil {
+	if key, isInvalid := syncrules.InvalidAnnotation(c.Object); isInvalid && kubefields.NestedMap(c.Object, "metadata", "annotations")[key] == nil {
 		// The API server refuses any other type itself.
 		problems = append(problems, Problem{
 			At: at.Key(key), Message: "an annotation is null, which fails the app in Argo CD",
@@ -129,14 +129,14 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 // annotatedSize returns the size of an object's annotations once kubectl has added its copy.
 func annotatedSize(object map[string]any) int {
 	const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
-	annotations := kube.NestedMap(object, "metadata", "annotations")
+	annotations := kubefields.NestedMap(object, "metadata", "annotations")
 	if annotations[lastApplied] != nil { // It is a live object, which has been applied.
 		return 0
 	}
 	text, _ := json.Marshal(object) // A decoded manifest always encodes.
 	size := len(lastApplied) + len(text)
 	for key, value := range annotations {
-		size += len(key) + len(kube.NestedString(value))
+		size += len(key) + len(kubefields.NestedString(value))
 	}
 	return size
 }

@@ -5,8 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -44,5 +44,5 @@ func shrunkVolumes(change Change) (problems []Problem) {
 
 func quantityAt(tree map[string]any, at values.Path) (resource.Quantity, bool) {
 	value, _ := values.Lookup(tree, at)
-	return kube.ParseQuantity(value)
+	return kubefields.ParseQuantity(value)
 }

@@ -16,9 +16,9 @@ import (
 	"k8s.io/pod-security-admission/policy"
 	sigsjson "sigs.k8s.io/json"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -62,7 +62,7 @@ func (l Level) IsStricter(other Level) bool {
 // AddLevels adds the levels of the Namespaces among some objects to a map, by their names.
 func AddLevels(levels map[string]Level, objects []manifest.Object) {
 	for _, o := range objects {
-		level := LevelOf(kube.NestedMap(o.Tree, "metadata", "labels"))
+		level := LevelOf(kubefields.NestedMap(o.Tree, "metadata", "labels"))
 		if o.ID.Group == "" && o.ID.Kind == "Namespace" && level.IsValid() {
 			levels[o.ID.Name] = level
 		}
@@ -160,8 +160,8 @@ func podOf(o manifest.Object) (pod corev1.PodTemplateSpec, ok bool) {
 		return pod, false
 	}
 	for i, volume := range pod.Spec.Volumes {
-		isClaim := func(claim any) bool { return kube.NestedString(claim, "metadata", "name") == volume.Name }
-		if volume.VolumeSource == (corev1.VolumeSource{}) || slices.ContainsFunc(kube.Nested[[]any](o.Tree, "spec", "volumeClaimTemplates"), isClaim) {
+		isClaim := func(claim any) bool { return kubefields.NestedString(claim, "metadata", "name") == volume.Name }
+		if volume.VolumeSource == (corev1.VolumeSource{}) || slices.ContainsFunc(kubefields.Nested[[]any](o.Tree, "spec", "volumeClaimTemplates"), isClaim) {
 			pod.Spec.Volumes[i].VolumeSource = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}} // All levels allow both.
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -67,7 +67,7 @@ func (o Offer) Covers(other Offer) bool {
 
 // Offers returns what an object provides.
 func Offers(o manifest.Object) []Offer {
-	spec := kube.NestedMap(o.Tree, "spec")
+	spec := kubefields.NestedMap(o.Tree, "spec")
 	kind := kindOf(o.ID)
 	switch kind {
 	case secret, configMap:
@@ -76,7 +76,7 @@ func Offers(o manifest.Object) []Offer {
 		}
 		return []Offer{named(o, kind, "", keysOf(o.Tree["data"], o.Tree["stringData"], o.Tree["binaryData"]))}
 	case Service:
-		byLabels := Offer{Target: Target{Kind: SelectedService, Namespace: o.ID.Namespace}, Labels: kube.NestedMap(o.Tree, "metadata", "labels")}
+		byLabels := Offer{Target: Target{Kind: SelectedService, Namespace: o.ID.Namespace}, Labels: kubefields.NestedMap(o.Tree, "metadata", "labels")}
 		byLabels.Parts = append([]string{}, partsAt(spec, "port", "ports.*.name")...)
 		return []Offer{named(o, kind, "", partsAt(spec, "port", "ports.*.port", "ports.*.name")), byLabels}
 	}
@@ -105,7 +105,7 @@ func named(o manifest.Object, kind, name string, parts []string) Offer {
 // keysOf returns nil if the maps have no keys. Something else fills such an object.
 func keysOf(data ...any) (parts []string) {
 	for _, entries := range data {
-		for _, key := range values.Keys(kube.NestedMap(entries), nil) {
+		for _, key := range values.Keys(kubefields.NestedMap(entries), nil) {
 			parts = append(parts, "key "+key)
 		}
 	}
@@ -125,7 +125,7 @@ func partsAt(tree any, word string, paths ...string) (parts []string) {
 func podsOf(o manifest.Object) Offer {
 	pod, _ := workload.PodOf(o)
 	pods := Offer{Target: Target{Kind: Pod, Namespace: o.ID.Namespace}, Parts: []string{}}
-	pods.Labels = kube.NestedMap(pod.Template, "metadata", "labels")
+	pods.Labels = kubefields.NestedMap(pod.Template, "metadata", "labels")
 	pods.Parts = append(pods.Parts, partsAt(pod.Template, "port", "spec.containers.*.ports.*.name", "spec.initContainers.*.ports.*.name")...)
 	return pods
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -50,20 +50,20 @@ func permitsFor(o manifest.Object, named Reference, fields object) (needed []Ref
 		return nil
 	}
 	r := Reference{Target: named.Target, At: named.At, Slot: named.Slot, use: use{kind: o.ID.Kind, namespace: o.ID.Namespace, target: named.Target}}
-	parents := kube.Nested[[]any](o.Tree, "spec", "parentRefs")
+	parents := kubefields.Nested[[]any](o.Tree, "spec", "parentRefs")
 	if named.Kind != gateway {
-		isInMesh := slices.ContainsFunc(parents, func(parent any) bool { return kube.NestedString(parent, "kind") == Service })
+		isInMesh := slices.ContainsFunc(parents, func(parent any) bool { return kubefields.NestedString(parent, "kind") == Service })
 		if named.Namespace == o.ID.Namespace || isClusterScoped(named.Kind) || isInMesh {
 			return nil
 		}
 		r.Target = Target{Kind: grant, Namespace: named.Namespace}
 		return []Reference{r}
 	}
-	r.use.listener = kube.NestedString(fields, "sectionName")
+	r.use.listener = kubefields.NestedString(fields, "sectionName")
 	if port := fields["port"]; port != nil {
 		r.use.port = fmt.Sprint(port)
 	}
-	hosts := kube.NestedStrings(o.Tree, "spec", "hostnames")
+	hosts := kubefields.NestedStrings(o.Tree, "spec", "hostnames")
 	if len(parents) > 1 || len(hosts) == 0 { // Each parent may be meant for only some of the names.
 		hosts = []string{strings.Join(hosts, ",")}
 	}
@@ -78,16 +78,16 @@ func permitsFor(o manifest.Object, named Reference, fields object) (needed []Ref
 func (o Offer) permits(u use) bool {
 	if o.Kind == grant {
 		isUser := func(from any) bool {
-			isKind := kube.NestedString(from, "group") == gatewayGroup && kube.NestedString(from, "kind") == u.kind
-			return isKind && kube.NestedString(from, "namespace") == u.namespace
+			isKind := kubefields.NestedString(from, "group") == gatewayGroup && kubefields.NestedString(from, "kind") == u.kind
+			return isKind && kubefields.NestedString(from, "namespace") == u.namespace
 		}
 		isTarget := func(to any) bool {
-			return kube.NestedString(to, "kind") == u.target.Kind && isAnyOr(kube.NestedString(to, "name"), u.target.Name)
+			return kubefields.NestedString(to, "kind") == u.target.Kind && isAnyOr(kubefields.NestedString(to, "name"), u.target.Name)
 		}
-		return slices.ContainsFunc(kube.Nested[[]any](o.spec, "from"), isUser) && slices.ContainsFunc(kube.Nested[[]any](o.spec, "to"), isTarget)
+		return slices.ContainsFunc(kubefields.Nested[[]any](o.spec, "from"), isUser) && slices.ContainsFunc(kubefields.Nested[[]any](o.spec, "to"), isTarget)
 	}
-	chosen := group.Where(kube.Nested[[]any](o.spec, "listeners"), func(listener any) bool {
-		return isAnyOr(u.listener, kube.NestedString(listener, "name")) && isAnyOr(u.port, fmt.Sprint(kube.Nested[any](listener, "port")))
+	chosen := group.Where(kubefields.Nested[[]any](o.spec, "listeners"), func(listener any) bool {
+		return isAnyOr(u.listener, kubefields.NestedString(listener, "name")) && isAnyOr(u.port, fmt.Sprint(kubefields.Nested[any](listener, "port")))
 	})
 	return len(chosen) == 0 || slices.ContainsFunc(chosen, u.isAdmittedBy) // A missing listener has a reference of its own.
 }
@@ -95,11 +95,11 @@ func (o Offer) permits(u use) bool {
 func isAnyOr(wanted, actual string) bool { return wanted == "" || wanted == actual }
 
 func (u use) isAdmittedBy(listener any) bool {
-	kinds := kube.Nested[[]any](listener, "allowedRoutes", "kinds")
-	takesKind := len(kinds) == 0 || slices.ContainsFunc(kinds, func(entry any) bool { return kube.NestedString(entry, "kind") == u.kind })
-	own := kube.NestedString(listener, "hostname")
+	kinds := kubefields.Nested[[]any](listener, "allowedRoutes", "kinds")
+	takesKind := len(kinds) == 0 || slices.ContainsFunc(kinds, func(entry any) bool { return kubefields.NestedString(entry, "kind") == u.kind })
+	own := kubefields.NestedString(listener, "hostname")
 	takesHost := slices.ContainsFunc(strings.Split(u.hosts, ","), func(host string) bool { return coversHost(own, host) || coversHost(host, own) })
-	return takesKind && takesHost && u.mayBeIn(kube.NestedMap(listener, "allowedRoutes", "namespaces"))
+	return takesKind && takesHost && u.mayBeIn(kubefields.NestedMap(listener, "allowedRoutes", "namespaces"))
 }
 
 // coversHost reports whether a host name is empty, or is another one, or has a wildcard that fits it.
@@ -112,19 +112,19 @@ func coversHost(pattern, host string) bool {
 // with its name is known.
 func (u use) mayBeIn(namespaces object) bool {
 	const nameLabel = "kubernetes.io/metadata.name"
-	switch kube.NestedString(namespaces, "from") {
+	switch kubefields.NestedString(namespaces, "from") {
 	case "All":
 		return true
 	case "Selector":
 		excludes := func(rule any) bool {
 			excluding := "In"
-			if slices.Contains(kube.NestedStrings(rule, "values"), u.namespace) {
+			if slices.Contains(kubefields.NestedStrings(rule, "values"), u.namespace) {
 				excluding = "NotIn"
 			}
-			return kube.NestedString(rule, "key") == nameLabel && kube.NestedString(rule, "operator") == excluding
+			return kubefields.NestedString(rule, "key") == nameLabel && kubefields.NestedString(rule, "operator") == excluding
 		}
-		isExcluded := slices.ContainsFunc(kube.Nested[[]any](namespaces, "selector", "matchExpressions"), excludes)
-		return !isExcluded && isAnyOr(kube.NestedString(namespaces, "selector", "matchLabels", nameLabel), u.namespace)
+		isExcluded := slices.ContainsFunc(kubefields.Nested[[]any](namespaces, "selector", "matchExpressions"), excludes)
+		return !isExcluded && isAnyOr(kubefields.NestedString(namespaces, "selector", "matchLabels", nameLabel), u.namespace)
 	}
 	return u.namespace == u.target.Namespace
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,7 +25,7 @@ func providerOf(kind string) provider {
 	switch kind {
 	case sealedSecret:
 		return func(o manifest.Object, spec object) []Offer {
-			return []Offer{named(o, secret, "", keysOf(spec["encryptedData"], kube.NestedMap(spec, "template", "data")))}
+			return []Offer{named(o, secret, "", keysOf(spec["encryptedData"], kubefields.NestedMap(spec, "template", "data")))}
 		}
 	case "ExternalSecret.external-secrets.io":
 		return externalSecret
@@ -77,7 +77,7 @@ func secretsAt(path string) provider {
 // issued is like secretsAt, if the object has an annotation for which cert-manager makes those Secrets.
 func issued(path string) provider {
 	return func(o manifest.Object, spec object) []Offer {
-		annotations := kube.NestedMap(o.Tree, "metadata", "annotations")
+		annotations := kubefields.NestedMap(o.Tree, "metadata", "annotations")
 		has := func(key string) bool { return annotations[key] != nil }
 		if !slices.ContainsFunc([]string{"cert-manager.io/cluster-issuer", "cert-manager.io/issuer", "kubernetes.io/tls-acme"}, has) {
 			return nil
@@ -94,9 +94,9 @@ func gatewayOffers(o manifest.Object, spec object) []Offer {
 }
 
 func externalSecret(o manifest.Object, spec object) []Offer {
-	target := kube.NestedMap(spec, "target")
-	name := kube.NestedString(target, "name")
-	if kind := kube.NestedString(target, "manifest", "kind"); kind != "" {
+	target := kubefields.NestedMap(spec, "target")
+	name := kubefields.NestedString(target, "name")
+	if kind := kubefields.NestedString(target, "manifest", "kind"); kind != "" {
 		return []Offer{named(o, kind, name, nil)}
 	}
 	if target["creationPolicy"] == "None" {
@@ -108,16 +108,16 @@ func externalSecret(o manifest.Object, spec object) []Offer {
 // externalKeys returns the keys of an ExternalSecret's Secret, if it lists them all. The data of a template replaces the
 // fetched keys, unless its mergePolicy is Merge.
 func externalKeys(spec object) []string {
-	template := kube.NestedMap(spec, "target", "template")
+	template := kubefields.NestedMap(spec, "target", "template")
 	written := keysOf(template["data"])
 	switch {
-	case kube.NestedString(spec, "target", "creationPolicy") == "Merge", len(kube.Nested[[]any](template, "templateFrom")) > 0:
+	case kubefields.NestedString(spec, "target", "creationPolicy") == "Merge", len(kubefields.Nested[[]any](template, "templateFrom")) > 0:
 		return nil
 	case strings.Contains(strings.Join(written, ""), "{{"):
 		return nil
 	case written != nil && template["mergePolicy"] != "Merge":
 		return written
-	case len(kube.Nested[[]any](spec, "dataFrom")) > 0:
+	case len(kubefields.Nested[[]any](spec, "dataFrom")) > 0:
 		return nil
 	}
 	return append(written, partsAt(spec, "key", "data.*.secretKey")...)
@@ -125,23 +125,23 @@ func externalKeys(spec object) []string {
 
 // clusterExternalSecret offers its Secret in every namespace if it has a selector.
 func clusterExternalSecret(o manifest.Object, spec object) (offers []Offer) {
-	o.ID.Name = cmp.Or(kube.NestedString(spec, "externalSecretName"), o.ID.Name)
-	namespaces := kube.NestedStrings(spec, "namespaces")
+	o.ID.Name = cmp.Or(kubefields.NestedString(spec, "externalSecretName"), o.ID.Name)
+	namespaces := kubefields.NestedStrings(spec, "namespaces")
 	if spec["namespaceSelector"] != nil || spec["namespaceSelectors"] != nil {
 		namespaces = []string{""}
 	}
 	for _, namespace := range namespaces {
 		o.ID.Namespace = namespace
-		offers = append(offers, externalSecret(o, kube.NestedMap(spec, "externalSecretSpec"))...)
+		offers = append(offers, externalSecret(o, kubefields.NestedMap(spec, "externalSecretSpec"))...)
 	}
 	return offers
 }
 
 // sopsSecret offers a Secret for each template. SOPS can encrypt the names too, and such a one could be any.
 func sopsSecret(o manifest.Object, spec object) (offers []Offer) {
-	for _, template := range kube.Nested[[]any](spec, "secretTemplates") {
-		name := kube.NestedString(template, "name")
-		offer := named(o, secret, name, keysOf(kube.NestedMap(template, "data"), kube.NestedMap(template, "stringData")))
+	for _, template := range kubefields.Nested[[]any](spec, "secretTemplates") {
+		name := kubefields.NestedString(template, "name")
+		offer := named(o, secret, name, keysOf(kubefields.NestedMap(template, "data"), kubefields.NestedMap(template, "stringData")))
 		offer.hasAnyName = strings.HasPrefix(name, "ENC[")
 		offers = append(offers, offer)
 	}
@@ -159,7 +159,7 @@ func postgresCluster(o manifest.Object, spec object) (offers []Offer) {
 		offers = append(offers, named(o, secret, o.ID.Name+"-"+suffix, nil))
 	}
 	for _, suffix := range []string{"rw", "ro", "r"} {
-		if !slices.Contains(kube.NestedStrings(spec, "managed", "services", "disabledDefaultServices"), suffix) {
+		if !slices.Contains(kubefields.NestedStrings(spec, "managed", "services", "disabledDefaultServices"), suffix) {
 			offers = append(offers, named(o, Service, o.ID.Name+"-"+suffix, nil))
 		}
 	}
@@ -181,15 +181,15 @@ func SealOf(o manifest.Object) (seal Seal) {
 	if kindOf(o.ID) != sealedSecret {
 		return seal
 	}
-	data := kube.NestedMap(o.Tree, "spec", "encryptedData")
+	data := kubefields.NestedMap(o.Tree, "spec", "encryptedData")
 	for _, key := range values.Keys(data, nil) {
 		const shortest = 32 // Anything shorter is a placeholder.
-		if text := kube.NestedString(data, key); len(text) >= shortest {
+		if text := kubefields.NestedString(data, key); len(text) >= shortest {
 			seal.Ciphertexts = append(seal.Ciphertexts, text)
 		}
 	}
 	hasScope := func(scope string) bool {
-		return kube.NestedString(o.Tree, "metadata", "annotations", "sealedsecrets.bitnami.com/"+scope) == "true"
+		return kubefields.NestedString(o.Tree, "metadata", "annotations", "sealedsecrets.bitnami.com/"+scope) == "true"
 	}
 	switch {
 	case hasScope("cluster-wide"):

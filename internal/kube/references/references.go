@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -48,14 +48,14 @@ func (t Target) String() string { return t.Kind + " " + t.Name }
 
 // From returns the references of an object, apart from the optional ones and those to objects that every cluster has.
 func From(o manifest.Object) (references []Reference) {
-	if fmt.Sprint(kube.Nested[any](o.Tree, "spec", "replicas")) == "0" {
+	if fmt.Sprint(kubefields.Nested[any](o.Tree, "spec", "replicas")) == "0" {
 		return nil
 	}
 	for _, r := range rowsOf(kindOf(o.ID)) {
 		for _, found := range find(o.Tree, r.at) {
 			if named := r.read(o.ID, found); named != nil {
 				references = append(references, named...)
-				references = append(references, permitsFor(o, named[0], kube.NestedMap(found.value))...)
+				references = append(references, permitsFor(o, named[0], kubefields.NestedMap(found.value))...)
 			}
 		}
 	}
@@ -87,12 +87,12 @@ func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Gr
 
 // read returns the references that one map of a row has.
 func (r row) read(from manifest.ID, found field) (references []Reference) {
-	fields := kube.NestedMap(found.value)
+	fields := kubefields.NestedMap(found.value)
 	whole := Reference{Target: r.target(from, found.value), At: found.at, Slot: found.slot, OnlyIfEdited: r.onlyIfEdited}
 	if r.name != "" {
 		whole.At = found.at.Key(r.name)
 	}
-	isAction := kube.NestedString(fields, "port", "name") == "use-annotation" // AWS's controller then reads an annotation.
+	isAction := kubefields.NestedString(fields, "port", "name") == "use-annotation" // AWS's controller then reads an annotation.
 	isOptional := isAction || fields["optional"] == true
 	if isOptional || !isName(whole.Name) || !isProvidedByGit(whole.Target) {
 		return nil
@@ -123,15 +123,15 @@ func isName(text string) bool { return text != "" && !strings.Contains(text, "{{
 
 // target returns the object that a value of a row names. It has no name if that is another project's, or its namespace is unknown.
 func (r row) target(from manifest.ID, value any) Target {
-	text := func(field string) string { return kube.NestedString(value, field) }
+	text := func(field string) string { return kubefields.NestedString(value, field) }
 	t := Target{Kind: r.kind, Namespace: cmp.Or(text(r.namespace), from.Namespace), Name: text(r.name)}
 	if r.name == "" {
-		t.Name = kube.NestedString(value)
+		t.Name = kubefields.NestedString(value)
 	}
 	if r.hasKind {
 		t.Kind = cmp.Or(text("kind"), r.kind)
 	}
-	if kube.Nested[bool](value, "clusterScope") {
+	if kubefields.Nested[bool](value, "clusterScope") {
 		t.Kind = r.clusterKind
 	}
 	switch {
@@ -204,16 +204,16 @@ func find(tree any, path string) []field {
 	for i, step := range steps {
 		var next []field
 		for _, f := range found {
-			if value := kube.Nested[any](f.value, step); step != "*" && value != nil {
+			if value := kubefields.Nested[any](f.value, step); step != "*" && value != nil {
 				next = append(next, field{value, f.at.Key(step), f.slot + "/" + step})
 			}
 			if step != "*" {
 				continue
 			}
-			for index, item := range kube.Nested[[]any](f.value) {
+			for index, item := range kubefields.Nested[[]any](f.value) {
 				slot := f.slot + "/"
 				if i < len(steps)-1 {
-					slot += kube.NestedString(item, "name")
+					slot += kubefields.NestedString(item, "name")
 				}
 				next = append(next, field{item, f.at.Index(index), slot})
 			}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -21,18 +21,18 @@ func selected(o manifest.Object) []Reference {
 	switch kindOf(o.ID) {
 	case Service:
 		whole.Kind = Pod
-		whole.Selector = kube.NestedMap(o.Tree, "spec", "selector")
+		whole.Selector = kubefields.NestedMap(o.Tree, "spec", "selector")
 		ports = "spec.ports.*.targetPort"
 	case monitorKind:
-		namespaces := kube.NestedStrings(o.Tree, "spec", "namespaceSelector", "matchNames")
-		if len(namespaces) > 1 || kube.Nested[bool](o.Tree, "spec", "namespaceSelector", "any") {
+		namespaces := kubefields.NestedStrings(o.Tree, "spec", "namespaceSelector", "matchNames")
+		if len(namespaces) > 1 || kubefields.Nested[bool](o.Tree, "spec", "namespaceSelector", "any") {
 			return nil
 		}
 		if len(namespaces) == 1 {
 			whole.Namespace = namespaces[0]
 		}
 		whole.Kind = SelectedService
-		whole.Selector = kube.NestedMap(o.Tree, "spec", "selector", "matchLabels")
+		whole.Selector = kubefields.NestedMap(o.Tree, "spec", "selector", "matchLabels")
 		ports = "spec.endpoints.*.port"
 	}
 	if len(whole.Selector) == 0 {
@@ -55,20 +55,20 @@ func mountedKeys(pod object, namespace string) (references []Reference) {
 	volumes := map[string]Target{}
 	for _, volume := range find(pod, "spec.volumes.*") {
 		for _, source := range []struct{ field, name, kind string }{{"configMap", "name", configMap}, {"secret", "secretName", secret}} {
-			fields := kube.NestedMap(volume.value, source.field)
-			target := Target{Kind: source.kind, Namespace: namespace, Name: kube.NestedString(fields, source.name)}
-			hasAllKeys := len(kube.Nested[[]any](fields, "items")) == 0 && fields["optional"] != true
+			fields := kubefields.NestedMap(volume.value, source.field)
+			target := Target{Kind: source.kind, Namespace: namespace, Name: kubefields.NestedString(fields, source.name)}
+			hasAllKeys := len(kubefields.Nested[[]any](fields, "items")) == 0 && fields["optional"] != true
 			if target.Name != "" && hasAllKeys && isProvidedByGit(target) {
-				volumes[kube.NestedString(volume.value, "name")] = target
+				volumes[kubefields.NestedString(volume.value, "name")] = target
 			}
 		}
 	}
 	mounts := slices.Concat(find(pod, "spec.containers.*.volumeMounts.*"), find(pod, "spec.initContainers.*.volumeMounts.*"))
 	for _, mount := range mounts {
-		target, isKnown := volumes[kube.NestedString(mount.value, "name")]
-		key := strings.TrimPrefix(kube.NestedString(mount.value, "subPath"), "./")
+		target, isKnown := volumes[kubefields.NestedString(mount.value, "name")]
+		key := strings.TrimPrefix(kubefields.NestedString(mount.value, "subPath"), "./")
 		if isKnown && key != "" && !strings.HasPrefix(key, "..") && key != "." {
-			slot := fmt.Sprint(mount.slot, kube.NestedString(mount.value, "mountPath"))
+			slot := fmt.Sprint(mount.slot, kubefields.NestedString(mount.value, "mountPath"))
 			references = append(references, Reference{Target: target, Part: "key " + key, At: mount.at.Key("subPath"), Slot: slot})
 		}
 	}

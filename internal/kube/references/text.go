@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -72,7 +72,7 @@ var variable = regexp.MustCompile(`\$+\((\w+)\)`)
 func UndefinedVariables(o manifest.Object) (undefined []Variable) {
 	pod, _ := workload.PodOf(o)
 	for _, container := range slices.Concat(find(pod.Template, "spec.containers.*"), find(pod.Template, "spec.initContainers.*")) {
-		if pod.OperatorOwns(kube.NestedString(container.value, "name")) {
+		if pod.OperatorOwns(kubefields.NestedString(container.value, "name")) {
 			continue
 		}
 		var defined []string

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // InvalidAmount stands for a request or a limit that is no quantity.
@@ -22,8 +22,8 @@ type Container struct {
 // adds, unless the custom resource configures them.
 func (p Pod) Containers() (containers []Container) {
 	for _, list := range []string{"containers", "initContainers"} {
-		for _, item := range kube.Nested[[]any](p.Template, "spec", list) {
-			name := kube.NestedString(item, "name")
+		for _, item := range kubefields.Nested[[]any](p.Template, "spec", list) {
+			name := kubefields.NestedString(item, "name")
 			containers = append(containers, Container{Name: name, IsInit: list == "initContainers", Amounts: amountsOf(item)})
 		}
 	}
@@ -34,7 +34,7 @@ func (p Pod) Containers() (containers []Container) {
 func amountsOf(container any) map[string]string {
 	amounts := map[string]string{}
 	for _, bound := range []string{"requests", "limits"} {
-		for name, amount := range kube.NestedMap(container, "resources", bound) {
+		for name, amount := range kubefields.NestedMap(container, "resources", bound) {
 			if amount != nil {
 				amounts[bound+"."+name] = amountText(amount)
 			}
@@ -45,7 +45,7 @@ func amountsOf(container any) map[string]string {
 
 // amountText returns a quantity as the manifest has it, or InvalidAmount.
 func amountText(amount any) string {
-	if _, isQuantity := kube.ParseQuantity(amount); !isQuantity {
+	if _, isQuantity := kubefields.ParseQuantity(amount); !isQuantity {
 		return InvalidAmount
 	}
 	if number, isFloat := amount.(float64); isFloat { // fmt would print a large number with an exponent.

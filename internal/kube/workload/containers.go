@@ -5,17 +5,17 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // containersOf returns the containers of a pod template, and then its init containers.
 func containersOf(pod map[string]any) []any {
-	return slices.Concat(kube.Nested[[]any](pod, "spec", "containers"), kube.Nested[[]any](pod, "spec", "initContainers"))
+	return slices.Concat(kubefields.Nested[[]any](pod, "spec", "containers"), kubefields.Nested[[]any](pod, "spec", "initContainers"))
 }
 
 // containerName returns the name that a container of a template has in the pod. Only Knative allows it to have none.
 func (k kind) containerName(container any) string {
-	name := kube.NestedString(container, "name")
+	name := kubefields.NestedString(container, "name")
 	if name == "" && k.controller == knative {
 		return "user-container"
 	}
@@ -33,7 +33,7 @@ func (k kind) containerNames(pod map[string]any) (names []string) {
 // defaultContainer returns the name of the container that kubectl takes if none is named, or "" if there is none.
 func (k kind) defaultContainer(pod map[string]any) string {
 	names := k.containerNames(pod)
-	annotated := kube.NestedString(pod, "metadata", "annotations", "kubectl.kubernetes.io/default-container")
+	annotated := kubefields.NestedString(pod, "metadata", "annotations", "kubectl.kubernetes.io/default-container")
 	if len(names) == 0 || slices.Contains(names, annotated) {
 		return annotated
 	}
@@ -43,7 +43,7 @@ func (k kind) defaultContainer(pod map[string]any) string {
 // checkInjected returns an error that names the collector, if a pod template gets a container as that collector's sidecar.
 func checkInjected(pod map[string]any, container string) error {
 	// The annotation is true, false, NAME or NAMESPACE/NAME.
-	collector := kube.NestedString(pod, "metadata", "annotations", "sidecar.opentelemetry.io/inject")
+	collector := kubefields.NestedString(pod, "metadata", "annotations", "sidecar.opentelemetry.io/inject")
 	hasSidecar := collector != "" && collector != "false"
 	if !hasSidecar || container != collectorContainer {
 		return nil

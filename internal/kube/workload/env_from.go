@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -15,11 +15,11 @@ import (
 func TakesVariablesFrom(o manifest.Object, configMap string) bool {
 	pod, isKnown := PodOf(o)
 	if !isKnown {
-		pod.Template = kube.NestedMap(o.Tree, "spec", "template")
+		pod.Template = kubefields.NestedMap(o.Tree, "spec", "template")
 	}
-	isNamed := func(source any) bool { return kube.NestedString(source, "configMapRef", "name") == configMap }
+	isNamed := func(source any) bool { return kubefields.NestedString(source, "configMapRef", "name") == configMap }
 	return slices.ContainsFunc(containersOf(pod.Template), func(container any) bool {
-		return slices.ContainsFunc(kube.Nested[[]any](container, "envFrom"), isNamed)
+		return slices.ContainsFunc(kubefields.Nested[[]any](container, "envFrom"), isNamed)
 	})
 }
 
@@ -59,7 +59,7 @@ func (l Layout) ListedVariable(container, name string) values.Path {
 	list := l.ContainerField(container, tree.Path("env"))
 	items, _ := valueAt(l.object, list).([]any)
 	for i, item := range slices.Backward(items) {
-		if kube.NestedString(item, "name") == name {
+		if kubefields.NestedString(item, "name") == name {
 			return list.Index(i)
 		}
 	}
@@ -73,8 +73,8 @@ func (l Layout) Inherits(container, name string, dataOf func(configMap string) m
 	sources, _ := valueAt(l.object, l.ContainerField(container, tree.Path("envFrom"))).([]any)
 	for _, source := range slices.Backward(sources) {
 		var hasPrefix bool
-		variable.ConfigMap = kube.NestedString(source, "configMapRef", "name")
-		variable.Key, hasPrefix = strings.CutPrefix(name, kube.NestedString(source, "prefix"))
+		variable.ConfigMap = kubefields.NestedString(source, "configMapRef", "name")
+		variable.Key, hasPrefix = strings.CutPrefix(name, kubefields.NestedString(source, "prefix"))
 		data := dataOf(variable.ConfigMap)
 		if hasPrefix && data[variable.Key] != nil {
 			return variable, true

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -105,7 +105,7 @@ func kindOf(o manifest.Object) (kind, bool) {
 	case "Prometheus.monitoring.coreos.com":
 		return prometheus(), true
 	case "PrometheusAgent.monitoring.coreos.com":
-		return prometheusAgent(kube.NestedString(o.Tree, "spec", "mode")), true
+		return prometheusAgent(kubefields.NestedString(o.Tree, "spec", "mode")), true
 	case "Alertmanager.monitoring.coreos.com":
 		return alertmanager(), true
 	case "ThanosRuler.monitoring.coreos.com":
@@ -115,7 +115,7 @@ func kindOf(o manifest.Object) (kind, bool) {
 	case "Pooler.postgresql.cnpg.io":
 		return pooler(), true
 	case "OpenTelemetryCollector.opentelemetry.io":
-		k := collector(kube.NestedString(o.Tree, "spec", "mode"))
+		k := collector(kubefields.NestedString(o.Tree, "spec", "mode"))
 		k.parts = targetAllocators(o)
 		return k, true
 	case "Gateway.gateway.networking.k8s.io":
@@ -130,12 +130,12 @@ func kindOf(o manifest.Object) (kind, bool) {
 // them, such as a DeploymentConfig. No check relies on that, since such a template can be a mere part of the pod.
 func kindToEdit(o manifest.Object) (kind, bool) {
 	k, makesPods := kindOf(o)
-	hasContainers := len(kube.Nested[[]any](o.Tree, "spec", "template", "spec", "containers")) > 0
+	hasContainers := len(kubefields.Nested[[]any](o.Tree, "spec", "template", "spec", "containers")) > 0
 	if makesPods || len(k.parts) > 0 || !hasContainers {
 		return k, makesPods
 	}
 	k.template = []string{"spec", "template"}
-	if kube.NestedMap(o.Tree, "spec")["replicas"] != nil {
+	if kubefields.NestedMap(o.Tree, "spec")["replicas"] != nil {
 		k.replicas = "replicas"
 	}
 	return k, true
@@ -194,7 +194,7 @@ func hasPodField(value any) bool {
 		case "containers", "tolerations", "nodeSelector", "affinity", "podTemplate", "replicas", "image":
 			return true
 		case "limits", "requests":
-			if amounts := kube.NestedMap(field); amounts["cpu"] != nil || amounts["memory"] != nil {
+			if amounts := kubefields.NestedMap(field); amounts["cpu"] != nil || amounts["memory"] != nil {
 				return true
 			}
 		default:

@@ -8,9 +8,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -89,18 +89,18 @@ func (l Layout) DefaultContainer() string {
 	case l.kind.operator != nil:
 		return l.kind.operator.containers[0].name
 	}
-	return l.kind.defaultContainer(kube.NestedMap(l.object, l.kind.template...))
+	return l.kind.defaultContainer(kubefields.NestedMap(l.object, l.kind.template...))
 }
 
 // Containers returns the names of the containers that the object lists, after that of the default one.
 func (l Layout) Containers() []string {
-	names := l.kind.containerNames(kube.NestedMap(l.object, l.kind.template...))
+	names := l.kind.containerNames(kubefields.NestedMap(l.object, l.kind.template...))
 	return group.Once(append([]string{l.DefaultContainer()}, names...))
 }
 
 // CheckInjected returns an error that names a collector, if the pods get a container as that collector's sidecar.
 func (l Layout) CheckInjected(container string) error {
-	return checkInjected(kube.NestedMap(l.object, l.kind.template...), container)
+	return checkInjected(kubefields.NestedMap(l.object, l.kind.template...), container)
 }
 
 // ContainerField returns the place of a container's field, such as resources.limits.

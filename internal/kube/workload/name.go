@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -139,7 +139,7 @@ func (n Name) isMadeBy(o manifest.Object) bool {
 	}
 	owner := k.workloadName(o)
 	suffix, hasOwner := strings.CutPrefix(n.Name, owner)
-	if k.operator != nil && kube.Nested[any](o.Tree, "spec", "shards") != nil {
+	if k.operator != nil && kubefields.Nested[any](o.Tree, "spec", "shards") != nil {
 		suffix = shardSuffix.ReplaceAllString(suffix, "")
 	}
 	operatorMakesWorkload := k.operator != nil && k.controller != postgres && k.controller != noController
@@ -160,7 +160,7 @@ func (n Name) isMadeBy(o manifest.Object) bool {
 
 // podSuffix returns what follows the workload's name in those of its pods, or nil if that is not known.
 func (k kind) podSuffix(o manifest.Object) *regexp.Regexp {
-	if k.controller == job && kube.NestedString(o.Tree, "spec", "completionMode") == "Indexed" {
+	if k.controller == job && kubefields.NestedString(o.Tree, "spec", "completionMode") == "Indexed" {
 		return podOfIndexedJob
 	}
 	return map[controller]*regexp.Regexp{

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -29,7 +29,7 @@ func deploymentNamed(name string) manifest.Object {
 func (n Name) isOfRevision(service manifest.Object) bool {
 	number := revisionSuffix.FindString(strings.TrimPrefix(n.Name, service.ID.Name))
 	numbered := service.ID.Name + cmp.Or(number, "-00001") // A long name can have lost the number.
-	named := kube.NestedString(service.Tree, "spec", "template", "metadata", "name")
+	named := kubefields.NestedString(service.Tree, "spec", "template", "metadata", "name")
 	return slices.ContainsFunc([]string{numbered, cmp.Or(named, numbered)}, func(revision string) bool {
 		namesRevision := n.HasKind(string(knative)) && n.Name == revision
 		return namesRevision || n.Match(deploymentNamed(revision+"-deployment")) > 0

@@ -8,8 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -71,7 +71,7 @@ func Narrowings(before, after manifest.Object) (found []Narrowing) {
 
 // placementOf reports false for a pod that does not decode. The API server refuses that.
 func placementOf(pod Pod) (p placement, ok bool) {
-	err := json.Unmarshal([]byte(phrase.JSON(kube.NestedMap(pod.Template, "spec"))), &p)
+	err := json.Unmarshal([]byte(phrase.JSON(kubefields.NestedMap(pod.Template, "spec"))), &p)
 	return p, err == nil && pod.Template != nil
 }
 

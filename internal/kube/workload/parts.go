@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -30,10 +30,10 @@ type part struct {
 // gateway returns the row of a Gateway, whose Deployment has the name that Istio gives it.
 func gateway(o manifest.Object) kind {
 	name := o.ID.Name
-	if class := kube.NestedString(o.Tree, "spec", "gatewayClassName"); class != "istio-waypoint" {
+	if class := kubefields.NestedString(o.Tree, "spec", "gatewayClassName"); class != "istio-waypoint" {
 		name += "-" + class
 	}
-	override := kube.NestedString(o.Tree, "metadata", "annotations", "gateway.istio.io/name-override")
+	override := kubefields.NestedString(o.Tree, "metadata", "annotations", "gateway.istio.io/name-override")
 	return kind{isPatched: true, parts: []part{{
 		name: cmp.Or(override, name), settings: "infrastructure",
 		pod: places{}.and("metadata.", "annotations labels"), container: ownContainer{name: "istio-proxy"},
@@ -44,11 +44,11 @@ func gateway(o manifest.Object) kind {
 // object is of a kind that has the fields of its pods in such a patch.
 func PatchOf(o manifest.Object) (configMap string, isPatched bool) {
 	k, _ := kindOf(o)
-	reference := kube.NestedMap(o.Tree, "spec", "infrastructure", "parametersRef")
+	reference := kubefields.NestedMap(o.Tree, "spec", "infrastructure", "parametersRef")
 	if !k.isPatched || reference["kind"] != "ConfigMap" {
 		return "", k.isPatched
 	}
-	return kube.NestedString(reference, "name"), true
+	return kubefields.NestedString(reference, "name"), true
 }
 
 // PatchKey is the key of a ConfigMap's data from which Istio reads the patch of a Deployment.
@@ -57,7 +57,7 @@ const PatchKey = "deployment"
 // PatchIn returns the part of a Deployment that a ConfigMap has as a patch. Its tree is nil if the patch is no YAML.
 func PatchIn(configMap manifest.Object) manifest.Object {
 	patch := deploymentNamed("")
-	text := kube.NestedString(configMap.Tree, "data", PatchKey)
+	text := kubefields.NestedString(configMap.Tree, "data", PatchKey)
 	if parsed, err := values.Parse(PatchKey, []byte(text)); err == nil {
 		patch.Tree = parsed.Values
 	}
@@ -80,10 +80,10 @@ func knativeServing(o manifest.Object) (k kind) {
 	for _, name := range []string{"activator", "autoscaler", "autoscaler-hpa", "controller", "webhook"} {
 		add(name, name)
 	}
-	ingress := kube.NestedMap(o.Tree, "spec", "ingress")
+	ingress := kubefields.NestedMap(o.Tree, "spec", "ingress")
 	for _, name := range []string{"contour", "gateway-api", "istio", "kourier"} {
 		isDefault := ingress == nil && name == "istio"
-		if !isDefault && !kube.Nested[bool](ingress, name, "enabled") {
+		if !isDefault && !kubefields.Nested[bool](ingress, name, "enabled") {
 			continue
 		}
 		add("net-"+name+"-controller", "controller")
@@ -94,11 +94,11 @@ func knativeServing(o manifest.Object) (k kind) {
 			add("3scale-kourier-gateway", "kourier-gateway")
 		}
 	}
-	for _, listed := range kube.Nested[[]any](o.Tree, "spec", "workloads") {
-		name := kube.NestedString(listed, "name")
+	for _, listed := range kubefields.Nested[[]any](o.Tree, "spec", "workloads") {
+		name := kubefields.NestedString(listed, "name")
 		container := name
-		if containers := kube.Nested[[]any](listed, "resources"); len(containers) > 0 {
-			container = kube.NestedString(containers[0], "container")
+		if containers := kubefields.Nested[[]any](listed, "resources"); len(containers) > 0 {
+			container = kubefields.NestedString(containers[0], "container")
 		}
 		add(name, container)
 	}
@@ -107,7 +107,7 @@ func knativeServing(o manifest.Object) (k kind) {
 
 // targetAllocators returns the target allocator of an OpenTelemetryCollector, if it has one.
 func targetAllocators(o manifest.Object) []part {
-	if !kube.Nested[bool](o.Tree, "spec", "targetAllocator", "enabled") {
+	if !kubefields.Nested[bool](o.Tree, "spec", "targetAllocator", "enabled") {
 		return nil
 	}
 	renamed := places{"spec.securityContext": "podSecurityContext", "spec.serviceAccountName": "serviceAccount"}
@@ -170,10 +170,10 @@ func (p place) item(key, value string) place {
 		p.put(append(items, map[string]any{key: value}))
 		items, _ = p.get().([]any) // The tree has got a copy of the list.
 	}
-	return place{tree: kube.NestedMap(items[i])}
+	return place{tree: kubefields.NestedMap(items[i])}
 }
 
 // indexOf returns the index of the first item whose key has a value, or -1.
 func indexOf(items []any, key, value string) int {
-	return slices.IndexFunc(items, func(item any) bool { return kube.NestedString(item, key) == value })
+	return slices.IndexFunc(items, func(item any) bool { return kubefields.NestedString(item, key) == value })
 }

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -123,7 +123,7 @@ func TestWantedOfParts(t *testing.T) {
 		if after, err := change.Wanted(o, name.Part(o)); err != nil {
 			got = []string{err.Error()}
 		} else {
-			for _, c := range merge.Changes(o.Tree, after) {
+			for _, c := range treediff.Changes(o.Tree, after) {
 				got = append(got, itempath.String(c.Path)+"="+phrase.JSON(c.After))
 			}
 		}

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -34,7 +34,7 @@ func PodOf(o manifest.Object) (Pod, bool) {
 	switch {
 	case !makesPods, o.Tree == nil:
 	case k.operator == nil:
-		p.Template = kube.NestedMap(o.Tree, k.template...)
+		p.Template = kubefields.NestedMap(o.Tree, k.template...)
 	default:
 		p.assemble()
 	}
@@ -79,10 +79,10 @@ func (p *Pod) assemble() {
 		p.addContainer(own, i == 0)
 	}
 	for _, list := range []string{"containers", "initContainers"} {
-		items := kube.Nested[[]any](p.Template, "spec", list)
+		items := kubefields.Nested[[]any](p.Template, "spec", list)
 		for i, item := range items {
-			if op.securityContext != nil && op.owns(kube.NestedString(item, "name")) {
-				items[i] = values.Merge(map[string]any{"securityContext": op.securityContext}, kube.NestedMap(item))
+			if op.securityContext != nil && op.owns(kubefields.NestedString(item, "name")) {
+				items[i] = values.Merge(map[string]any{"securityContext": op.securityContext}, kubefields.NestedMap(item))
 			}
 		}
 	}
@@ -108,15 +108,15 @@ func (p *Pod) gather(fields places, at values.Path) map[string]any {
 // addContainer puts a container of the operator under its patch, or else behind the containers that the resource lists.
 func (p *Pod) addContainer(own ownContainer, alwaysRuns bool) {
 	list := dotted("spec.containers")
-	items := kube.Nested[[]any](p.Template, "spec", "containers")
-	i := slices.IndexFunc(items, func(item any) bool { return kube.NestedString(item, "name") == own.name })
+	items := kubefields.Nested[[]any](p.Template, "spec", "containers")
+	i := slices.IndexFunc(items, func(item any) bool { return kubefields.NestedString(item, "name") == own.name })
 	if i < 0 {
 		i = len(items)
 		items = append(items, map[string]any{"name": own.name})
 	}
 	fields := p.gather(own.fields, list.Index(i))
 	if alwaysRuns || len(fields) > 0 {
-		items[i] = values.Merge(fields, kube.NestedMap(items[i]))
+		items[i] = values.Merge(fields, kubefields.NestedMap(items[i]))
 		values.Put(p.Template, list, items)
 	}
 }
@@ -124,8 +124,8 @@ func (p *Pod) addContainer(own ownContainer, alwaysRuns bool) {
 // addVolumes adds a volume for each name in a list of the resource.
 func (p *Pod) addVolumes(list, source, nameField string) {
 	at := dotted("spec.volumes")
-	volumes := kube.Nested[[]any](p.Template, "spec", "volumes")
-	for i, name := range kube.Nested[[]any](p.object, "spec", list) {
+	volumes := kubefields.Nested[[]any](p.Template, "spec", "volumes")
+	for i, name := range kubefields.Nested[[]any](p.object, "spec", list) {
 		p.links = append(p.links, link{at.Index(len(volumes)).Key(source).Key(nameField), inSpec(list).Index(i)})
 		volumes = append(volumes, map[string]any{"name": fmt.Sprint("listed-", len(volumes)), source: map[string]any{nameField: name}})
 	}
@@ -175,7 +175,7 @@ type Hold struct {
 
 // HoldOf returns the hold of a workload.
 func HoldOf(o manifest.Object) Hold {
-	spec := kube.NestedMap(o.Tree, "spec")
+	spec := kubefields.NestedMap(o.Tree, "spec")
 	switch {
 	case spec["paused"] == true:
 		return Hold{Setting: "paused: true"}
@@ -183,7 +183,7 @@ func HoldOf(o manifest.Object) Hold {
 		return Hold{Setting: "managementState: unmanaged"}
 	}
 	for _, strategy := range []string{"updateStrategy", "daemonSetUpdateStrategy"} {
-		if kube.NestedString(spec, strategy, "type") == "OnDelete" {
+		if kubefields.NestedString(spec, strategy, "type") == "OnDelete" {
 			return Hold{Setting: strategy + ".type: OnDelete", EndsWithPod: true}
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -62,7 +62,7 @@ func ScaleOf(o manifest.Object, autoscalers []manifest.Object) Scale {
 		}
 	}
 	// The operator of an OpenTelemetryCollector creates an autoscaler from this field. Its minimum defaults to the replicas.
-	own := kube.NestedMap(o.Tree, "spec", "autoscaler")
+	own := kubefields.NestedMap(o.Tree, "spec", "autoscaler")
 	if k.operator != nil && own["maxReplicas"] != nil {
 		least := cmp.Or(replicaCount(own["minReplicas"]), declared.Replicas, new(1))
 		return autoscaled(least, replicaCount(own["maxReplicas"]))
@@ -84,14 +84,14 @@ func declaredScale(value any) Scale {
 
 // isScaledBy reports whether an autoscaler targets a workload. KEDA takes a target without a kind for a Deployment.
 func isScaledBy(id manifest.ID, autoscaler manifest.Object) bool {
-	target := kube.NestedMap(autoscaler.Tree, "spec", "scaleTargetRef")
-	targetKind := cmp.Or(kube.NestedString(target, "kind"), string(deployment))
-	return targetKind == id.Kind && kube.NestedString(target, "name") == id.Name
+	target := kubefields.NestedMap(autoscaler.Tree, "spec", "scaleTargetRef")
+	targetKind := cmp.Or(kubefields.NestedString(target, "kind"), string(deployment))
+	return targetKind == id.Kind && kubefields.NestedString(target, "name") == id.Name
 }
 
 // scaleUnder returns the scale of a workload that an autoscaler targets. A missing bound gets the default of its API.
 func scaleUnder(autoscaler manifest.Object, declared Scale) Scale {
-	spec := kube.NestedMap(autoscaler.Tree, "spec")
+	spec := kubefields.NestedMap(autoscaler.Tree, "spec")
 	if autoscaler.ID.Kind+"."+autoscaler.ID.Group == kedaAutoscaler {
 		const defaultMax = 100
 		least := cmp.Or(replicaCount(spec["minReplicaCount"]), new(0))

@@ -11,8 +11,8 @@ import (
 	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -183,16 +183,16 @@ func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 	for _, kind := range []string{"limits", "requests"} {
 		for _, text := range typed[kind] {
 			name, amount, _ := strings.Cut(strings.TrimSpace(text), "=")
-			quantity, isQuantity := kube.ParseQuantity(amount)
+			quantity, isQuantity := kubefields.ParseQuantity(amount)
 			if !isQuantity || quantity.Sign() < 0 || validation.IsQualifiedName(name) != nil {
 				return nil, fmt.Errorf("--%s=%s: expected a resource and a quantity, as in --%[1]s=cpu=500m,memory=2Gi", kind, text)
 			}
-			if meant := kube.MeantAmount(name, amount); meant != "" {
+			if meant := kubefields.MeantAmount(name, amount); meant != "" {
 				return nil, fmt.Errorf("--%s=%s: that is only %g bytes; did you mean --%[1]s=%[4]s=%[5]s?", kind, text, quantity.AsApproximateFloat64(), name, meant)
 			}
 			edits = append(edits, edit{apply: func(p place) {
 				p.path = p.path.Key(kind)
-				present, isPresent := kube.ParseQuantity(kube.NestedMap(p.get())[name])
+				present, isPresent := kubefields.ParseQuantity(kubefields.NestedMap(p.get())[name])
 				switch {
 				case quantity.IsZero():
 					p.setEntry(name, nil)
@@ -207,7 +207,7 @@ func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 
 func parseVariables(arguments []string, flags Flags) (edits []edit, err error) {
 	add := func(name string, variable any) {
-		isSame := func(item any) bool { return kube.NestedString(item, "name") == name }
+		isSame := func(item any) bool { return kubefields.NestedString(item, "name") == name }
 		edits = append(edits, edit{apply: func(p place) { p.setItem(isSame, deepcopy.Of(variable)) }})
 	}
 	for _, text := range inOrderOfReferences(arguments) {

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // toleration is an argument of set toleration. An empty key stands for all keys.
@@ -48,7 +48,7 @@ func (t toleration) add(p place) {
 	}
 	items, _ := p.get().([]any)
 	i := slices.IndexFunc(items, func(item any) bool {
-		operator := cmp.Or(kube.NestedString(item, "operator"), "Equal")
+		operator := cmp.Or(kubefields.NestedString(item, "operator"), "Equal")
 		return t.names(item) && operator == wanted["operator"]
 	})
 	if i < 0 {
@@ -56,13 +56,13 @@ func (t toleration) add(p place) {
 		return
 	}
 	// The first toleration that fits a taint says when a pod is evicted, so a second one would not lift its time limit.
-	delete(kube.NestedMap(items[i]), "tolerationSeconds")
+	delete(kubefields.NestedMap(items[i]), "tolerationSeconds")
 }
 
 func (t toleration) remove(p place) { p.setItem(t.names, nil) }
 
 // names reports whether an item has the argument's key, and the value and the effect if the argument has them.
 func (t toleration) names(item any) bool {
-	fits := func(name, typed string) bool { return typed == "" || kube.NestedString(item, name) == typed }
-	return kube.NestedString(item, "key") == t.key && fits("value", t.value) && fits("effect", t.effect)
+	fits := func(name, typed string) bool { return typed == "" || kubefields.NestedString(item, name) == typed }
+	return kubefields.NestedString(item, "key") == t.key && fits("value", t.value) && fits("effect", t.effect)
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -15,8 +15,8 @@ var variableReference = regexp.MustCompile(`\$\$|\$\(([^()]+)\)`)
 
 // ReferencesOf returns the names that an item of env refers to with $(NAME), apart from its own.
 func ReferencesOf(variable any) (names []string) {
-	for _, match := range variableReference.FindAllStringSubmatch(kube.NestedString(variable, "value"), -1) {
-		if name := match[1]; name != "" && name != kube.NestedString(variable, "name") {
+	for _, match := range variableReference.FindAllStringSubmatch(kubefields.NestedString(variable, "value"), -1) {
+		if name := match[1]; name != "" && name != kubefields.NestedString(variable, "name") {
 			names = append(names, name)
 		}
 	}
@@ -72,9 +72,9 @@ type unexpanded struct {
 
 // unexpandedIn returns the unexpanded references of each list named env, at any depth of a value.
 func unexpandedIn(value any) (found []unexpanded) {
-	variables := kube.Nested[[]any](value, "env")
+	variables := kubefields.Nested[[]any](value, "env")
 	for i, variable := range variables {
-		use := variableUse{container: kube.NestedString(value, "name"), variable: kube.NestedString(variable, "name"), value: kube.NestedString(variable, "value")}
+		use := variableUse{container: kubefields.NestedString(value, "name"), variable: kubefields.NestedString(variable, "name"), value: kubefields.NestedString(variable, "value")}
 		for _, name := range ReferencesOf(variable) {
 			use.name = name
 			if indexOf(variables[:i], "name", name) < 0 {
@@ -82,7 +82,7 @@ func unexpandedIn(value any) (found []unexpanded) {
 			}
 		}
 	}
-	fields := kube.NestedMap(value)
+	fields := kubefields.NestedMap(value)
 	for _, key := range values.Keys(fields, nil) {
 		found = append(found, unexpandedIn(fields[key])...)
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,14 +25,14 @@ type Volume struct {
 func Volumes(o manifest.Object) (volumes []Volume) {
 	k, _ := kindOf(o)
 	if k.claimTemplates != "" {
-		for i := range kube.Nested[[]any](o.Tree, "spec", k.claimTemplates) {
+		for i := range kubefields.Nested[[]any](o.Tree, "spec", k.claimTemplates) {
 			volumes = append(volumes, claimTemplate(o, inSpec(k.claimTemplates).Index(i), ""))
 		}
 	}
 	if k.operator == nil {
 		return volumes
 	}
-	storage := kube.NestedMap(o.Tree, "spec", k.operator.storage)
+	storage := kubefields.NestedMap(o.Tree, "spec", k.operator.storage)
 	isTemporary := storage["emptyDir"] != nil || storage["ephemeral"] != nil // Both win over the template.
 	if storage["volumeClaimTemplate"] != nil && !isTemporary {
 		at := inSpec(k.operator.storage).Key("volumeClaimTemplate")
@@ -47,7 +47,7 @@ func Volumes(o manifest.Object) (volumes []Volume) {
 }
 
 func claimTemplate(o manifest.Object, at values.Path, defaultName string) Volume {
-	name := kube.NestedString(valueAt(o.Tree, at), "metadata", "name")
+	name := kubefields.NestedString(valueAt(o.Tree, at), "metadata", "name")
 	return Volume{
 		Name: cmp.Or(name, defaultName), At: at,
 		Size: slices.Concat(at, dotted("spec.resources.requests.storage")), Class: slices.Concat(at, dotted("spec.storageClassName")),
@@ -64,7 +64,7 @@ func HasClaimTemplates(o manifest.Object) bool {
 func (v Volume) Claims(o manifest.Object) (names []string) {
 	const most = 20
 	count := func(field string) int {
-		n, err := strconv.Atoi(fmt.Sprint(kube.Nested[any](o.Tree, "spec", field)))
+		n, err := strconv.Atoi(fmt.Sprint(kubefields.Nested[any](o.Tree, "spec", field)))
 		if err != nil {
 			return 1
 		}

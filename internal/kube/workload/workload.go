@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -137,7 +137,7 @@ func (o object) addPatch(k kind) {
 // placesInContainers returns the field f of each container of the pod template that o.container selects. A pattern also
 // selects init containers. "" selects the default container, as kubectl does.
 func (o object) placesInContainers(k kind, f field) (found []place, err error) {
-	pod := kube.NestedMap(o.Tree, k.template...)
+	pod := kubefields.NestedMap(o.Tree, k.template...)
 	names := k.containerNames(pod)
 	pattern := cmp.Or(o.container, k.defaultContainer(pod))
 	for i, container := range containersOf(pod) {
@@ -174,7 +174,7 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 // object already has the field directly below spec.
 func (o object) placesInUnknown(f field) ([]place, error) {
 	// A spec.annotations of an unknown kind need not be the annotations of its pods.
-	if f == annotations || kube.NestedMap(o.Tree, "spec")[string(f)] == nil {
+	if f == annotations || kubefields.NestedMap(o.Tree, "spec")[string(f)] == nil {
 		return nil, NoFieldError{Field: string(f)}
 	}
 	return []place{{o.Tree, inSpec(string(f))}}, nil

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -183,7 +183,7 @@ func changesOf(subcommand workload.Subcommand, args []string, flags workload.Fla
 		return "", err
 	}
 	var texts []string
-	for _, c := range merge.Changes(o.Tree, after) {
+	for _, c := range treediff.Changes(o.Tree, after) {
 		texts = append(texts, fmt.Sprintf("%s=%s", strings.TrimPrefix(itempath.String(c.Path), "spec.template.spec."), phrase.JSON(c.After)))
 	}
 	if texts == nil {

@@ -7,16 +7,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -136,10 +136,10 @@ func (a APIs) differsWith(ctx context.Context, c *rendered.Comparison, versions 
 		return false
 	}
 	differences, err := rendered.Differences(before, after)
-	return err != nil || !slices.EqualFunc(differences, c.Differences, assess.SameField)
+	return err != nil || !slices.EqualFunc(differences, c.Differences, syncrisk.SameField)
 }
 
-func (a APIs) render(ctx context.Context, n *graph.Node, versions []string, parsed *engine.Parsed) (texts []manifest.Text, err error) {
+func (a APIs) render(ctx context.Context, n *graph.Node, versions []string, parsed *helmengine.Parsed) (texts []manifest.Text, err error) {
 	isAsBefore := func(api string) bool { return slices.Contains(a.present, api) == slices.Contains(versions, api) }
 	changed := slices.DeleteFunc(slices.Concat(a.present, versions), isAsBefore)
 	for _, in := range n.Inputs {

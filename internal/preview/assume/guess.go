@@ -9,14 +9,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -149,7 +149,7 @@ func (g *guess) assumption() result.Assumption {
 
 // unknownOverrides returns an assumption if the folder of a set's guess has override files for some of the set's real apps.
 func (g *guess) unknownOverrides(s *graph.Side) []result.Assumption {
-	name := kube.NestedString(g.manifest, "metadata", "name")
+	name := kubefields.NestedString(g.manifest, "metadata", "name")
 	files := fitter{side: s}.glob(path.Join(g.dir, render.OverridePrefix+"-"+name+".yaml"))
 	if g.dir == "" || files == nil {
 		return nil

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -89,7 +89,7 @@ func altersRoot(kustomization *graph.Node, f *graph.Forest) bool {
 
 // essence returns the fields of a declaration that decide what it deploys, and what its deletion does.
 func essence(d *graph.Declaration) string {
-	metadata := kube.NestedMap(d.Tree, "metadata")
-	options := kube.NestedString(metadata, "annotations", argocd.SyncOptionsAnnotation)
+	metadata := kubefields.NestedMap(d.Tree, "metadata")
+	options := kubefields.NestedString(metadata, "annotations", argocd.SyncOptionsAnnotation)
 	return phrase.JSON([]any{d.Tree["kind"], d.Name, metadata["finalizers"], options, d.Tree["spec"]})
 }

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
-	"github.com/kubectl-apl/kubectl-apl/internal/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 )
 
 // fitter finds the folders and value files that fit the paths of a set's Application, where those have an unknown part.
@@ -35,13 +35,13 @@ func isUnknown(text string) bool { return appset.UnknownPart.MatchString(text) }
 
 // sourcesOf returns the sources of an Application as its manifest has them.
 func sourcesOf(app object) (sources []object) {
-	spec := kube.NestedMap(app, "spec")
-	items := kube.Nested[[]any](spec, "sources")
+	spec := kubefields.NestedMap(app, "spec")
+	items := kubefields.Nested[[]any](spec, "sources")
 	if len(items) == 0 {
-		items = []any{spec["source"], kube.NestedMap(spec, "sourceHydrator", "drySource")}
+		items = []any{spec["source"], kubefields.NestedMap(spec, "sourceHydrator", "drySource")}
 	}
 	for _, item := range items {
-		if s := kube.NestedMap(item); s != nil {
+		if s := kubefields.NestedMap(item); s != nil {
 			sources = append(sources, s)
 		}
 	}
@@ -50,12 +50,12 @@ func sourcesOf(app object) (sources []object) {
 
 // mayBeHere reports whether a source is in this repo, or in one whose URL is unknown.
 func (f fitter) mayBeHere(s object) bool {
-	url := kube.NestedString(s, "repoURL")
+	url := kubefields.NestedString(s, "repoURL")
 	return s["chart"] == nil && (isUnknown(url) || f.side.Graph.Repo.Branch(url, "") != "")
 }
 
 func (f fitter) ignoresMissing() bool {
-	return slices.ContainsFunc(sourcesOf(f.app), func(s object) bool { return kube.Nested[bool](s, "helm", "ignoreMissingValueFiles") })
+	return slices.ContainsFunc(sourcesOf(f.app), func(s object) bool { return kubefields.Nested[bool](s, "helm", "ignoreMissingValueFiles") })
 }
 
 // valueFile splits an entry of a source's valueFiles into a prefix and a path from the top of this repo. The path is "" for a file
@@ -63,14 +63,14 @@ func (f fitter) ignoresMissing() bool {
 func (f fitter) valueFile(s object, entry string) (prefix, name string) {
 	ref, rest, _ := strings.Cut(entry, "/")
 	for _, other := range sourcesOf(f.app) {
-		if "$"+kube.NestedString(other, "ref") == ref && f.mayBeHere(other) {
+		if "$"+kubefields.NestedString(other, "ref") == ref && f.mayBeHere(other) {
 			return ref + "/", path.Clean(rest)
 		}
 	}
 	if strings.HasPrefix(entry, "$") || !f.mayBeHere(s) {
 		return "", ""
 	}
-	return "/", argo.ValueFilePath(kube.NestedString(s, "path"), entry)
+	return "/", appspec.ValueFilePath(kubefields.NestedString(s, "path"), entry)
 }
 
 // fits returns all that fits the folders of the sources, and then all that fits the names of their value files.
@@ -79,9 +79,9 @@ func (f fitter) fits() (found []fit) {
 	isNamed := changeset.Paths{}
 	for _, s := range sourcesOf(f.app) {
 		if f.mayBeHere(s) {
-			found = append(found, f.matches(kube.NestedString(s, "path"), true)...)
+			found = append(found, f.matches(kubefields.NestedString(s, "path"), true)...)
 		}
-		for _, entry := range kube.NestedStrings(s, "helm", "valueFiles") {
+		for _, entry := range kubefields.NestedStrings(s, "helm", "valueFiles") {
 			_, name := f.valueFile(s, entry)
 			isNamed.Add(name)
 			if isUnknown(entry) {
@@ -123,15 +123,15 @@ func (f fitter) matches(pattern string, wantsFolders bool) (found []fit) {
 // same word, and a value file that is missing then is left out.
 func (f fitter) guess(set *graph.Pair, chosen fit) *guess {
 	g := &guess{set: set, fit: chosen, manifest: deepcopy.Of(f.app)}
-	if spec := kube.NestedMap(g.manifest, "spec"); spec != nil && spec["destination"] == nil { // A generator can bring its own template.
+	if spec := kubefields.NestedMap(g.manifest, "spec"); spec != nil && spec["destination"] == nil { // A generator can bring its own template.
 		spec["destination"] = object{"name": appset.UnknownCluster}
 	}
 	sources := sourcesOf(g.manifest)
 	for _, s := range sources {
-		if helm := kube.NestedMap(s, "helm"); helm["valueFiles"] != nil {
+		if helm := kubefields.NestedMap(s, "helm"); helm["valueFiles"] != nil {
 			helm["valueFiles"] = f.valueFilesWith(s, chosen)
 		}
-		dir := kube.NestedString(s, "path")
+		dir := kubefields.NestedString(s, "path")
 		if !f.mayBeHere(s) {
 			continue
 		}
@@ -143,8 +143,8 @@ func (f fitter) guess(set *graph.Pair, chosen fit) *guess {
 			s["path"] = dir
 		}
 		hasFolder := path.Clean(dir) != "." && changeset.Has(f.side.Tree, path.Clean(dir))
-		mayBeOtherRepo := isUnknown(kube.NestedString(s, "repoURL")) && !hasFolder && s["ref"] == nil
-		if isUnknown(kube.NestedString(s, "repoURL")+kube.NestedString(s, "targetRevision")) && !mayBeOtherRepo {
+		mayBeOtherRepo := isUnknown(kubefields.NestedString(s, "repoURL")) && !hasFolder && s["ref"] == nil
+		if isUnknown(kubefields.NestedString(s, "repoURL")+kubefields.NestedString(s, "targetRevision")) && !mayBeOtherRepo {
 			s["repoURL"] = source.Here
 		}
 		if hasFolder {
@@ -172,7 +172,7 @@ func (f fitter) folderWith(pattern string, chosen fit) string {
 }
 
 func (f fitter) valueFilesWith(s object, chosen fit) (entries []any) {
-	for _, entry := range kube.NestedStrings(s, "helm", "valueFiles") {
+	for _, entry := range kubefields.NestedStrings(s, "helm", "valueFiles") {
 		prefix, pattern := f.valueFile(s, entry)
 		sameWord := appset.UnknownPart.ReplaceAllLiteralString(pattern, chosen.word)
 		switch {

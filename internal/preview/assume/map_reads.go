@@ -6,13 +6,13 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -141,7 +141,7 @@ func pathsIn(tree *source.Tree, file string) (files []string) {
 	}
 	for _, match := range listedFile.FindAllSubmatch(text, maxBrokenPaths) {
 		for _, dir := range folders {
-			files = append(files, argo.ValueFilePath(dir, string(match[1])))
+			files = append(files, appspec.ValueFilePath(dir, string(match[1])))
 		}
 	}
 	return files

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // This file adds the apps that a set has for the clusters and pull requests that git does not show.
@@ -63,8 +63,8 @@ func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 		m.read.Add(read...)
 		for _, app := range apps {
 			for _, g := range m.guessesOfApp(set, side, app) {
-				spec := kube.NestedMap(g.manifest, "spec")
-				key := phrase.JSON([]any{spec["source"], spec["sources"], kube.NestedString(spec, "destination", "namespace")})
+				spec := kubefields.NestedMap(g.manifest, "spec")
+				key := phrase.JSON([]any{spec["source"], spec["sources"], kubefields.NestedString(spec, "destination", "namespace")})
 				if !isSeen[key] {
 					isSeen[key] = true
 					g.isUnlisted = g.isUnlisted || set.After.Fails() // The apps that it has generated before go on syncing.
@@ -120,7 +120,7 @@ func nameVariants(guesses []*guess) {
 	if len(guesses) == 0 || (len(guesses) == 1 && len(guesses[0].set.After.Children) == 0) {
 		return
 	}
-	nameOf := func(g *guess) string { return kube.NestedString(g.manifest, "metadata", "name") }
+	nameOf := func(g *guess) string { return kubefields.NestedString(g.manifest, "metadata", "name") }
 	var names []string
 	for _, g := range guesses {
 		names = append(names, nameOf(g))

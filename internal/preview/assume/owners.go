@@ -12,16 +12,16 @@ import (
 	"github.com/gobwas/glob"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 )
 
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
@@ -252,11 +252,11 @@ func (r guesser) isLooseManifest(s *graph.Side, name string, l graph.Ledger) boo
 func isOfOtherTool(s *graph.Side, name string) bool {
 	text, _ := s.Tree.ReadFile(name) // A file that cannot be read has no documents.
 	for _, fields := range changeset.DocumentsIn(name, text) {
-		if len(fields) == 0 || fields["items"] != nil || kube.NestedString(fields, "metadata", "name") != "" {
+		if len(fields) == 0 || fields["items"] != nil || kubefields.NestedString(fields, "metadata", "name") != "" {
 			continue
 		}
-		gvk := schema.FromAPIVersionAndKind(kube.NestedString(fields, "apiVersion"), kube.NestedString(fields, "kind"))
-		if typed, _ := apitypes.New(gvk, apitypes.OldestMinor); typed == nil && kube.NestedString(fields, "metadata", "generateName") == "" {
+		gvk := schema.FromAPIVersionAndKind(kubefields.NestedString(fields, "apiVersion"), kubefields.NestedString(fields, "kind"))
+		if typed, _ := apitypes.New(gvk, apitypes.OldestMinor); typed == nil && kubefields.NestedString(fields, "metadata", "generateName") == "" {
 			return true
 		}
 	}

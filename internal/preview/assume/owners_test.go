@@ -7,8 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
@@ -34,7 +34,7 @@ func sizes(t *testing.T, n *graph.Node) string {
 	fixture.Check(t, err)
 	var list []string
 	for _, object := range objects {
-		list = append(list, object.ID.Name+"="+kube.NestedString(object.Tree, "data", "size"))
+		list = append(list, object.ID.Name+"="+kubefields.NestedString(object.Tree, "data", "size"))
 	}
 	return strings.Join(list, " ")
 }

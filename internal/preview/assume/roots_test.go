@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -36,7 +36,7 @@ func applies(n *graph.Node) string {
 func children(n *graph.Node) string {
 	var names []string
 	for _, child := range n.Children {
-		names = append(names, child.Name+" in "+kube.NestedString(child.Destination(), "namespace"))
+		names = append(names, child.Name+" in "+kubefields.NestedString(child.Destination(), "namespace"))
 	}
 	return strings.Join(names, ", ")
 }

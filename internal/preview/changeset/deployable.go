@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	platformfiles "github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 )
 
 var (
@@ -46,7 +46,7 @@ func isDeployable(tree *source.Tree, name string) bool {
 		return false
 	}
 	base := path.Base(name)
-	_, isOverrides := platformfiles.OverridesOf(name)
+	_, isOverrides := appflags.OverridesOf(name)
 	switch {
 	case IsDocumentation(name), toolFolder.MatchString(name), isOverrides:
 		return false

@@ -1,7 +1,7 @@
 package effect
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -9,7 +9,7 @@ import (
 
 // awaitCorrection adds a condition to the risks of an app's objects, if they follow from a manifest of the app or of an
 // owner that the API server refuses.
-func awaitCorrection(p *graph.Pair, objects []assess.Object, answers Answers) {
+func awaitCorrection(p *graph.Pair, objects []syncrisk.Object, answers Answers) {
 	for ; p != nil && !p.SameSpec(); p = p.Owner {
 		if !answers[p].Refused() {
 			continue
@@ -23,7 +23,7 @@ func awaitCorrection(p *graph.Pair, objects []assess.Object, answers Answers) {
 
 // noteTakeovers adds a condition to the loss of each object that passes to another app. If that app syncs first, the
 // object is its own, and the old app leaves it alone. An app that is only assumed takes no part.
-func noteTakeovers(apps []*rendered.Comparison, effects []assess.Assessment) {
+func noteTakeovers(apps []*rendered.Comparison, effects []syncrisk.Assessment) {
 	type place struct {
 		cluster string
 		id      manifest.ID

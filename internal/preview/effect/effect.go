@@ -1,4 +1,4 @@
-// Package effect passes the compared apps to package assess, with what only their owners and neighbours show. Its results
+// Package effect passes the compared apps to package syncrisk, with what only their owners and neighbours show. Its results
 // are not masked.
 package effect
 
@@ -6,20 +6,20 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 type object = map[string]any
 
 // Predict returns the effect of each app. The answers are those about the Applications and sets themselves.
-func Predict(ctx context.Context, j assess.Judge, apps []*rendered.Comparison, answers Answers) []assess.Assessment {
-	effects := make([]assess.Assessment, len(apps))
+func Predict(ctx context.Context, j syncrisk.Judge, apps []*rendered.Comparison, answers Answers) []syncrisk.Assessment {
+	effects := make([]syncrisk.Assessment, len(apps))
 	_ = concurrent.Each(ctx, apps, func(i int, c *rendered.Comparison) {
 		if c.HasObjects() {
 			effects[i] = j.Objects(ctx, changeOf(ctx, c))
@@ -30,7 +30,7 @@ func Predict(ctx context.Context, j assess.Judge, apps []*rendered.Comparison, a
 	return effects
 }
 
-func changeOf(ctx context.Context, c *rendered.Comparison) assess.Change {
+func changeOf(ctx context.Context, c *rendered.Comparison) syncrisk.Change {
 	p := c.Pair
 	change := p.Change()
 	change.Before = c.Before.State()
@@ -43,31 +43,31 @@ func changeOf(ctx context.Context, c *rendered.Comparison) assess.Change {
 		set = p.Owner
 	}
 	change.IsAssumed = p.Node().Guessed && set == nil // What stands for the apps of a set has the set's own template.
-	change.IsSyncedBySet = set != nil && kube.NestedString(set.Node().Tree, "spec", "strategy", "type") == "RollingSync"
+	change.IsSyncedBySet = set != nil && kubefields.NestedString(set.Node().Tree, "spec", "strategy", "type") == "RollingSync"
 	if p.After == nil {
-		change.Deletion = func(tree object) assess.Fate { return p.FateOfDeployed(ctx, tree) }
+		change.Deletion = func(tree object) syncrisk.Fate { return p.FateOfDeployed(ctx, tree) }
 	}
 	return change
 }
 
 // Additions returns the sync of a comparison from rendered.AsNew, without judging its objects.
-func Additions(c *rendered.Comparison) (s assess.Assessment) {
+func Additions(c *rendered.Comparison) (s syncrisk.Assessment) {
 	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has the error.
 	for _, o := range objects {
-		s.Edits = append(s.Edits, assess.Edit{ID: c.After.Place(o.ID), Change: manifest.Added, After: o})
+		s.Edits = append(s.Edits, syncrisk.Edit{ID: c.After.Place(o.ID), Change: manifest.Added, After: o})
 	}
 	return s
 }
 
 // UnknownLoss returns the risk of deleting an app or set whose objects are unknown.
-func UnknownLoss(ctx context.Context, c *rendered.Comparison) []assess.Risk {
+func UnknownLoss(ctx context.Context, c *rendered.Comparison) []syncrisk.Risk {
 	f := c.Pair.FateOf(ctx, nil)
-	if f.IsFinal() || kube.Nested[bool](c.Before.Tree, "spec", "syncPolicy", "preserveResourcesOnDeletion") {
+	if f.IsFinal() || kubefields.Nested[bool](c.Before.Tree, "spec", "syncPolicy", "preserveResourcesOnDeletion") {
 		return nil
 	}
 	condition, _ := c.Pair.ConditionOf(f)
 	if errors.Is(c.Before.Failed, graph.ErrNoCluster) {
 		condition = phrase.Join(", ", condition, "if it has apps for other clusters")
 	}
-	return []assess.Risk{{Kind: assess.DataLoss, Detail: "all that it deployed, which could not be rendered", Condition: condition}}
+	return []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "all that it deployed, which could not be rendered", Condition: condition}}
 }

@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 )
 
 // ClustersFlag names the flag that makes the clusters known.
@@ -154,10 +154,10 @@ func (p *Pair) losesCluster() bool {
 	g := p.Before.Side.Graph
 	destination := p.Before.Destination()
 	isDestination := func(c clustersecret.Cluster) bool {
-		if name := kube.NestedString(destination, "name"); name != "" {
+		if name := kubefields.NestedString(destination, "name"); name != "" {
 			return c.Name == name
 		}
-		return strings.TrimRight(c.Server, "/") == strings.TrimRight(kube.NestedString(destination, "server"), "/")
+		return strings.TrimRight(c.Server, "/") == strings.TrimRight(kubefields.NestedString(destination, "server"), "/")
 	}
 	known := p.Owner.After.Clusters
 	wasKnown := p.Before.Cluster() != "" && slices.ContainsFunc(known[g.Base], isDestination)

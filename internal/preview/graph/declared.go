@@ -10,10 +10,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
@@ -57,7 +57,7 @@ func (d *Declaration) isSet() bool { return d.Tree["kind"] == KindSet }
 
 // spec returns a field of the spec as JSON.
 func (d *Declaration) spec(field ...string) string {
-	return d.specs.Get(strings.Join(field, "."), func() string { return phrase.JSON(kube.NestedMap(d.Tree["spec"], field...)) })
+	return d.specs.Get(strings.Join(field, "."), func() string { return phrase.JSON(kubefields.NestedMap(d.Tree["spec"], field...)) })
 }
 
 // LineOf returns the line of a field of the Application, or else the line on which its declaration starts.
@@ -151,15 +151,15 @@ func (f *parsedFile) add(file string, doc stream.Document, tree object) {
 
 // Declare returns the declaration of an object, or nil if it is neither an Application nor an ApplicationSet.
 func Declare(tree object, file string, line int) *Declaration {
-	d := &Declaration{Name: cmp.Or(kube.NestedString(tree, "metadata", "name"), file), File: file, Line: line, Tree: tree}
+	d := &Declaration{Name: cmp.Or(kubefields.NestedString(tree, "metadata", "name"), file), File: file, Line: line, Tree: tree}
 	switch kind := tree["kind"]; {
-	case !strings.HasPrefix(kube.NestedString(tree, "apiVersion"), ArgoGroup+"/"):
+	case !strings.HasPrefix(kubefields.NestedString(tree, "apiVersion"), ArgoGroup+"/"):
 		return nil
 	case kind == KindSet:
 		d.Set = d.Name
 	case kind != argocd.Kind:
 		return nil
-	case kube.NestedMap(tree, "spec", "destination") == nil:
+	case kubefields.NestedMap(tree, "spec", "destination") == nil:
 		d.Err = render.Unsupported("the Application has no destination, so it may be a Kustomize patch")
 	default:
 		d.App, d.Err = argocd.New(tree)

@@ -1,9 +1,9 @@
 package graph
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -34,7 +34,7 @@ func (d *Declaration) details() *appDetails {
 }
 
 func (d *Declaration) identity() string {
-	identity := []any{d.Name, kube.NestedMap(d.Tree, "spec", "destination")}
+	identity := []any{d.Name, kubefields.NestedMap(d.Tree, "spec", "destination")}
 	sources, _, _ := d.App.Sources() // render.Sources reports the error.
 	for _, s := range sources {
 		if s.Ref != "" {

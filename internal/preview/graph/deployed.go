@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 )
 
@@ -78,9 +78,9 @@ func (u kustomizeUses) isFragment(n *Node) bool {
 
 // isIncomplete reports whether an Application or a set lacks a part without which it deploys nothing.
 func (n *Node) isIncomplete() bool {
-	spec := kube.NestedMap(n.Tree, "spec")
+	spec := kubefields.NestedMap(n.Tree, "spec")
 	if n.isSet() {
-		return len(kube.Nested[[]any](spec, "generators")) == 0 || spec["template"] == nil
+		return len(kubefields.Nested[[]any](spec, "generators")) == 0 || spec["template"] == nil
 	}
 	return n.Broken != nil
 }

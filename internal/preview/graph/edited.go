@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -26,7 +26,7 @@ func (n *Node) Written() (*Declaration, int) {
 func sourceFields(tree object) object {
 	fields := object{}
 	for _, name := range []string{"source", "sources", "sourceHydrator"} {
-		if value, isSet := kube.NestedMap(tree, "spec")[name]; isSet {
+		if value, isSet := kubefields.NestedMap(tree, "spec")[name]; isSet {
 			fields[name] = value
 		}
 	}
@@ -35,7 +35,7 @@ func sourceFields(tree object) object {
 
 // withSourcesOf returns a copy of an Application's declaration that has the sources and the lines of a manifest in a file.
 func (d *Declaration) withSourcesOf(written *Declaration) *Declaration {
-	tree, spec := maps.Clone(d.Tree), maps.Clone(kube.NestedMap(d.Tree, "spec"))
+	tree, spec := maps.Clone(d.Tree), maps.Clone(kubefields.NestedMap(d.Tree, "spec"))
 	maps.Copy(spec, sourceFields(written.Tree))
 	tree["spec"] = spec
 	joined := Declare(tree, written.File, written.Line)

@@ -5,12 +5,12 @@ import (
 	"context"
 	"path"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 )
 
 // Fate is what happens to an object that its owner no longer has. The zero fate is a certain deletion.
@@ -42,7 +42,7 @@ func (p *Pair) FateOf(ctx context.Context, tree object) Fate {
 	case p.IsSet():
 		return p.fateInSet()
 	case tree["kind"] == dryrun.DefinitionKind:
-		return Fate{Kept: assess.KeptDefinition}
+		return Fate{Kept: syncrisk.KeptDefinition}
 	case p.After == nil:
 		return p.fateInDeletion(ctx, tree)
 	}
@@ -99,7 +99,7 @@ func (p *Pair) fateInPlace(child *Pair) (Fate, bool) {
 		f.detail = child.After.Name + " has " + syncrules.ForceOption + " and " + syncrules.ReplaceOption
 	}
 	if waits {
-		f.condition = assess.NextSync + " of " + p.After.Name
+		f.condition = syncrisk.NextSync + " of " + p.After.Name
 	}
 	return f, f.detail != ""
 }
@@ -115,32 +115,32 @@ func (p *Pair) inherited() Fate {
 }
 
 // FateOfDeployed is like FateOf for an object of a deleted app, with all that its deletion depends on.
-func (p *Pair) FateOfDeployed(ctx context.Context, tree object) assess.Fate {
+func (p *Pair) FateOfDeployed(ctx context.Context, tree object) syncrisk.Fate {
 	if p.Fate.Kept == "" && syncrules.RunsOnDeletion(tree, p.argoCD()) {
-		return assess.Fate{Runs: true}
+		return syncrisk.Fate{Runs: true}
 	}
 	f := p.FateOf(ctx, tree)
 	if f.IsFinal() {
-		return assess.Fate{Kept: f.Kept}
+		return syncrisk.Fate{Kept: f.Kept}
 	}
 	condition, cause := p.ConditionOf(f)
-	return assess.Fate{Kept: f.Kept, Condition: condition, Cause: cause}
+	return syncrisk.Fate{Kept: f.Kept, Condition: condition, Cause: cause}
 }
 
-// Change returns the pair for package assess, without its objects.
-func (p *Pair) Change() assess.Change {
-	c := assess.Change{Before: p.Before.State(), After: p.After.State(), AwaitedSync: p.AwaitedSync()}
+// Change returns the pair for package syncrisk, without its objects.
+func (p *Pair) Change() syncrisk.Change {
+	c := syncrisk.Change{Before: p.Before.State(), After: p.After.State(), AwaitedSync: p.AwaitedSync()}
 	c.MovesCluster, c.MayMoveCluster = p.MovesCluster()
 	return c
 }
 
-// State returns a node for package assess, without its objects. The node may be nil.
-func (n *Node) State() assess.State {
+// State returns a node for package syncrisk, without its objects. The node may be nil.
+func (n *Node) State() syncrisk.State {
 	if n == nil {
-		return assess.State{}
+		return syncrisk.State{}
 	}
-	return assess.State{
-		App: n.App, Namespace: kube.NestedString(n.Destination(), "namespace"), Cluster: n.Cluster(),
+	return syncrisk.State{
+		App: n.App, Namespace: kubefields.NestedString(n.Destination(), "namespace"), Cluster: n.Cluster(),
 		SeveralSources: len(n.Inputs) > 1, Encrypted: EncryptedFiles(n) != nil,
 	}
 }
@@ -148,14 +148,14 @@ func (n *Node) State() assess.State {
 func (p *Pair) argoCD() argoversion.Version { return p.Node().Side.Graph.Loader.ArgoCD }
 
 // pruning renders both sides of the pair on its first call. A source that fails has no objects.
-func (p *Pair) pruning(ctx context.Context) *assess.Pruning {
-	return p.prunings.Get(struct{}{}, func() *assess.Pruning {
+func (p *Pair) pruning(ctx context.Context) *syncrisk.Pruning {
+	return p.prunings.Get(struct{}{}, func() *syncrisk.Pruning {
 		c := p.Change()
 		c.Before.Texts, _ = p.Before.Objects(ctx)
 		if p.After != nil {
 			c.After.Texts, _ = p.After.Objects(ctx)
 		}
-		return assess.NewPruning(c, p.argoCD())
+		return syncrisk.NewPruning(c, p.argoCD())
 	})
 }
 
@@ -186,7 +186,7 @@ func (p *Pair) awaitedBranch() string {
 	if p.After == nil {
 		return ""
 	}
-	if staging := kube.NestedString(p.After.Tree, "spec", "sourceHydrator", "hydrateTo", "targetBranch"); staging != "" {
+	if staging := kubefields.NestedString(p.After.Tree, "spec", "sourceHydrator", "hydrateTo", "targetBranch"); staging != "" {
 		return "once " + staging + " is promoted"
 	}
 	if !p.SameSpec() {

@@ -9,13 +9,13 @@ import (
 	"sync/atomic"
 	"text/template"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -40,7 +40,7 @@ type firstRender struct {
 	isDone atomic.Bool
 	output random.Side
 	failed error
-	asked  engine.Asked
+	asked  helmengine.Asked
 }
 
 // Objects returns the documents that Argo CD applies, with their random parts pinned. It renders once.
@@ -49,11 +49,11 @@ func (in *Input) Objects(ctx context.Context) ([]manifest.Text, error) {
 }
 
 // ObjectsReusing is like objects, and saves work with the documents and the parsed templates of the other side.
-func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, parsed *engine.Parsed) ([]manifest.Text, error) {
+func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, parsed *helmengine.Parsed) ([]manifest.Text, error) {
 	first := in.first
 	first.once.Do(func() {
 		first.output, first.failed = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
-			options := render.Options{Engine: engine.Options{Functions: functions, Parsed: parsed, Asked: &first.asked}}
+			options := render.Options{Engine: helmengine.Options{Functions: functions, Parsed: parsed, Asked: &first.asked}}
 			options.Known = helmtemplate.AsKnown(slices.Concat(known, first.output.Texts))
 			documents, err := in.Render(ctx, options)
 			texts, _ := helmtemplate.Applied(documents, in.namespace)
@@ -71,10 +71,10 @@ func (in *Input) ObjectsWithoutChartCRDs(ctx context.Context) ([]manifest.Text, 
 		return nil, false
 	}
 	withoutCRDs := func(output []byte) []byte {
-		return []byte(strings.Join(slices.DeleteFunc(dryrun.Split(string(output)), assess.OnlyCRDs), "\n---\n"))
+		return []byte(strings.Join(slices.DeleteFunc(dryrun.Split(string(output)), syncrisk.OnlyCRDs), "\n---\n"))
 	}
 	side, err := random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
-		documents, err := in.Render(ctx, render.Options{Engine: engine.Options{Functions: functions}, Rewrite: withoutCRDs})
+		documents, err := in.Render(ctx, render.Options{Engine: helmengine.Options{Functions: functions}, Rewrite: withoutCRDs})
 		texts, _ := helmtemplate.Applied(documents, in.namespace)
 		return texts, err
 	})

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 var errLoop = limit.Errorf("its Applications lead back to the same source, over %d levels deep; correct their path", maxDepth)
@@ -44,16 +44,16 @@ func (n *Node) repeatsOwner() bool {
 
 // sourcesOf returns the sources of an Application, or those of a set's template.
 func sourcesOf(tree object) []any {
-	single := []any{kube.NestedMap(tree, "spec", "source")}
-	if dry := kube.NestedMap(tree, "spec", "sourceHydrator", "drySource"); dry != nil {
+	single := []any{kubefields.NestedMap(tree, "spec", "source")}
+	if dry := kubefields.NestedMap(tree, "spec", "sourceHydrator", "drySource"); dry != nil {
 		single = []any{dry}
 	}
-	return slices.Concat(templateSources(tree), single, kube.Nested[[]any](tree, "spec", "sources"))
+	return slices.Concat(templateSources(tree), single, kubefields.Nested[[]any](tree, "spec", "sources"))
 }
 
 func (d *Declaration) locations() (locations []string) {
 	for _, s := range sourcesOf(d.Tree) {
-		locations = append(locations, phrase.Join(" ", kube.NestedString(s, "repoURL"), kube.NestedString(s, "path"), kube.NestedString(s, "chart")))
+		locations = append(locations, phrase.Join(" ", kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "path"), kubefields.NestedString(s, "chart")))
 	}
 	return locations
 }

@@ -8,13 +8,13 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -70,12 +70,12 @@ type Node struct {
 
 // Node returns the node of a declaration. The owner is nil for a root.
 func (s *Side) Node(d *Declaration, owner *Node) *Node {
-	n := &Node{Declaration: d, Side: s, finder: owner, namespace: kube.NestedString(d.Tree, "metadata", "namespace")}
+	n := &Node{Declaration: d, Side: s, finder: owner, namespace: kubefields.NestedString(d.Tree, "metadata", "namespace")}
 	if owner != nil {
 		n.depth = owner.depth + 1
 	}
 	if owner != nil && !owner.Guessed {
-		n.namespace = cmp.Or(n.namespace, kube.NestedString(owner.Destination(), "namespace"))
+		n.namespace = cmp.Or(n.namespace, kubefields.NestedString(owner.Destination(), "namespace"))
 	}
 	known, isOld := s.nodes.LoadOrStore(nodeKey{d, n.namespace}, n)
 	if !isOld {
@@ -107,7 +107,7 @@ func (n *Node) Destination() object {
 	if n == nil || n.App == nil {
 		return nil
 	}
-	return kube.NestedMap(n.Tree, "spec", "destination")
+	return kubefields.NestedMap(n.Tree, "spec", "destination")
 }
 
 // Cluster identifies the destination cluster. It is empty for the one that Argo CD runs in.
@@ -115,7 +115,7 @@ func (n *Node) Cluster() string {
 	if n.Destination() == nil || !n.App.Remote() {
 		return ""
 	}
-	return kube.NestedString(n.Destination(), "server") + kube.NestedString(n.Destination(), "name")
+	return kubefields.NestedString(n.Destination(), "server") + kubefields.NestedString(n.Destination(), "name")
 }
 
 // load reads the files of the node and finds its children, once.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -43,7 +43,7 @@ type Pair struct {
 	// isAmbiguous takes the place of where for a pair that IsOnDemand.
 	isAmbiguous bool
 
-	prunings concurrent.Cache[struct{}, *assess.Pruning]
+	prunings concurrent.Cache[struct{}, *syncrisk.Pruning]
 }
 
 // Node returns the node of the work tree, or else that of the base.
@@ -132,7 +132,7 @@ func (p *Pair) MovesCluster() (moves, unsure bool) {
 	if p.Before == nil || p.After == nil || p.Before.Cluster() == p.After.Cluster() {
 		return false, false
 	}
-	byName := func(n *Node) bool { return kube.NestedString(n.Destination(), "name") != "" }
+	byName := func(n *Node) bool { return kubefields.NestedString(n.Destination(), "name") != "" }
 	unsure = p.Before.Cluster() != "" && p.After.Cluster() != "" && byName(p.Before) != byName(p.After)
 	return !unsure, unsure
 }

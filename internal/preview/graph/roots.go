@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -126,7 +126,7 @@ func (s *Side) folderApps(inFiles []*Node) (apps []*Declaration) {
 func (g *Graph) followedBranches(nodes []*Node) (branches []string) {
 	for _, n := range nodes {
 		for _, s := range sourcesOf(n.Tree) {
-			branch := g.Repo.Branch(kube.NestedString(s, "repoURL"), kube.NestedString(s, "targetRevision"))
+			branch := g.Repo.Branch(kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "targetRevision"))
 			if strings.Contains(branch, "{{") { // Its apps can follow any branch, so also the one that the change is for.
 				branch = source.Head
 			}
@@ -159,7 +159,7 @@ func Expand(ctx context.Context, level []*Node) {
 			if n.App != nil {
 				n.Side.trust(n.details().repoURLs...)
 			}
-			if url := kube.NestedString(n.Tree, "spec", "sourceHydrator", "drySource", "repoURL"); url != "" {
+			if url := kubefields.NestedString(n.Tree, "spec", "sourceHydrator", "drySource", "repoURL"); url != "" {
 				n.Side.trust(url)
 			}
 		}

@@ -10,10 +10,10 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -87,7 +87,7 @@ func (n *Node) UnknownApps(ctx context.Context) (apps []map[string]any, read []s
 	reader := n.Side.Reader()
 	apps = appset.GenerateUnknown(ctx, n.Side.Graph.Loader.ArgoCD, n.Tree, n.generatorFiles(reader))
 	isKnown := func(app object) bool {
-		hasItsName := func(child *Node) bool { return child.Name == kube.NestedString(app, "metadata", "name") }
+		hasItsName := func(child *Node) bool { return child.Name == kubefields.NestedString(app, "metadata", "name") }
 		return slices.ContainsFunc(n.Children, hasItsName) && !appset.UnknownPart.MatchString(phrase.JSON(app))
 	}
 	return slices.DeleteFunc(apps, isKnown), reader.Paths
@@ -95,8 +95,8 @@ func (n *Node) UnknownApps(ctx context.Context) (apps []map[string]any, read []s
 
 // templateSources returns the sources of a set's template, which can have placeholders.
 func templateSources(set object) []any {
-	spec := kube.NestedMap(set, "spec", "template", "spec")
-	if sources := kube.Nested[[]any](spec, "sources"); len(sources) > 0 || spec["source"] == nil {
+	spec := kubefields.NestedMap(set, "spec", "template", "spec")
+	if sources := kubefields.Nested[[]any](spec, "sources"); len(sources) > 0 || spec["source"] == nil {
 		return sources
 	}
 	return []any{spec["source"]}
@@ -105,20 +105,20 @@ func templateSources(set object) []any {
 // findScope finds the paths that a set and its Applications can read, whatever its generators yield.
 func (n *Node) findScope() {
 	sources := templateSources(n.Tree)
-	generators := kube.Nested[[]any](n.Tree, "spec", "generators")
-	elsewhere := phrase.JSON(generators) + kube.NestedString(n.Tree, "spec", "templatePatch")
+	generators := kubefields.Nested[[]any](n.Tree, "spec", "generators")
+	elsewhere := phrase.JSON(generators) + kubefields.NestedString(n.Tree, "spec", "templatePatch")
 	setsSource := strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:")
 	if len(sources) == 0 || setsSource {
 		n.scope = append(n.scope, ".")
 	}
 	n.scopePatterns(generators)
 	for _, s := range sources {
-		url, dir := kube.NestedString(s, "repoURL"), kube.NestedString(s, "path")
+		url, dir := kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "path")
 		inThisRepo := dir != "" && n.mayBeThisRepo(url)
 		if inThisRepo {
 			n.scope = append(n.scope, fixedPart(dir))
 		}
-		for _, item := range kube.Nested[[]any](s, "helm", "valueFiles") {
+		for _, item := range kubefields.Nested[[]any](s, "helm", "valueFiles") {
 			entry, _ := item.(string)
 			ref, inRef, _ := strings.Cut(entry, "/")
 			switch {
@@ -143,8 +143,8 @@ func (n *Node) scopePatterns(value any) {
 			n.scopePatterns(item)
 		}
 	case object:
-		for _, pattern := range slices.Concat(kube.Nested[[]any](v, "git", "files"), kube.Nested[[]any](v, "git", "directories")) {
-			n.scopePattern(kube.NestedString(v, "git", "repoURL"), kube.NestedString(pattern, "path"))
+		for _, pattern := range slices.Concat(kubefields.Nested[[]any](v, "git", "files"), kubefields.Nested[[]any](v, "git", "directories")) {
+			n.scopePattern(kubefields.NestedString(v, "git", "repoURL"), kubefields.NestedString(pattern, "path"))
 		}
 		for _, key := range slices.Sorted(maps.Keys(v)) {
 			n.scopePatterns(v[key])
@@ -182,8 +182,8 @@ func (n *Node) mayBeThisRepo(url string) bool {
 // urlOfRef returns the repo of the source with a ref, or "".
 func urlOfRef(sources []any, ref string) string {
 	for _, s := range sources {
-		if kube.NestedString(s, "ref") == ref {
-			return kube.NestedString(s, "repoURL")
+		if kubefields.NestedString(s, "ref") == ref {
+			return kubefields.NestedString(s, "repoURL")
 		}
 	}
 	return ""
@@ -199,7 +199,7 @@ func fixedPart(pattern string) string {
 
 // setMay reports whether the applicationsSync policy of a set allows an action: update or delete.
 func setMay(set *Node, action string) bool {
-	policy := kube.NestedString(set.Tree, "spec", "syncPolicy", "applicationsSync")
+	policy := kubefields.NestedString(set.Tree, "spec", "syncPolicy", "applicationsSync")
 	return !strings.HasPrefix(policy, "create-") || strings.HasSuffix(policy, action)
 }
 

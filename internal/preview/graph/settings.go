@@ -3,26 +3,26 @@ package graph
 import (
 	"maps"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Policy returns the fields of an Application or set that change what Argo CD does even if the objects stay the same.
 func Policy(n *Node) object {
-	spec := maps.Clone(kube.NestedMap(n.Tree, "spec"))
+	spec := maps.Clone(kubefields.NestedMap(n.Tree, "spec"))
 	for _, key := range []string{"source", "sources", "generators", "template", "templatePatch"} {
 		delete(spec, key)
 	}
-	if hydrator := maps.Clone(kube.NestedMap(spec, "sourceHydrator")); hydrator != nil {
+	if hydrator := maps.Clone(kubefields.NestedMap(spec, "sourceHydrator")); hydrator != nil {
 		delete(hydrator, "drySource")
 		spec["sourceHydrator"] = hydrator
 	}
-	own := kube.NestedMap(n.Tree, "metadata")
+	own := kubefields.NestedMap(n.Tree, "metadata")
 	metadata := object{"finalizers": own["finalizers"], "labels": own["labels"], "annotations": own["annotations"]}
-	return object{"metadata": argo.NormalizeSpec(metadata), "spec": argo.NormalizeSpec(spec)}
+	return object{"metadata": appspec.NormalizeSpec(metadata), "spec": appspec.NormalizeSpec(spec)}
 }
 
 // Settings returns the fields of an Application or set that matter, apart from its values and its template.
@@ -35,20 +35,20 @@ func Settings(n *Node) object {
 	if err != nil {
 		return tree // The app fails.
 	}
-	spec := kube.NestedMap(tree, "spec")
+	spec := kubefields.NestedMap(tree, "spec")
 	for _, s := range sources {
 		options := maps.Clone(s.Helm())
 		for _, key := range []string{render.FieldValues, render.FieldValuesObject, render.FieldParameters} {
 			delete(options, key)
 		}
 		whole, _ := values.Lookup(n.Tree, PathOf(s))
-		shown := maps.Clone(kube.NestedMap(whole))
+		shown := maps.Clone(kubefields.NestedMap(whole))
 		shown["repoURL"] = argocd.RedactURL(s.RepoURL)
 		shown["helm"] = options
 		if at := PathOf(s); at[len(at)-1].IsIndex {
-			spec["sources"] = append(kube.Nested[[]any](spec, "sources"), argo.NormalizeSpec(shown))
+			spec["sources"] = append(kubefields.Nested[[]any](spec, "sources"), appspec.NormalizeSpec(shown))
 		} else {
-			values.Put(tree, at, argo.NormalizeSpec(shown))
+			values.Put(tree, at, appspec.NormalizeSpec(shown))
 		}
 	}
 	return tree

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -31,9 +31,9 @@ func (x *index) findChangedDefinitions() map[*graph.Pair][]artifact.GroupKind {
 		isOther := func(t manifest.Text) bool {
 			return !strings.Contains(t.Content, dryrun.DefinitionKind) || slices.Contains(c.Before.Texts, t)
 		}
-		for _, o := range assess.ObjectsWith(slices.DeleteFunc(slices.Clone(c.After.Texts), isOther), "") {
+		for _, o := range syncrisk.ObjectsWith(slices.DeleteFunc(slices.Clone(c.After.Texts), isOther), "") {
 			if changed[o.ID] {
-				kind := artifact.GroupKind{Group: kube.NestedString(o.Tree, "spec", "group"), Kind: kube.NestedString(o.Tree, "spec", "names", "kind")}
+				kind := artifact.GroupKind{Group: kubefields.NestedString(o.Tree, "spec", "group"), Kind: kubefields.NestedString(o.Tree, "spec", "names", "kind")}
 				kinds[c.Pair] = append(kinds[c.Pair], kind)
 			}
 		}
@@ -59,7 +59,7 @@ func (x *index) brokenByDefinitions(ctx context.Context, p *graph.Pair) (problem
 	}
 	objects := x.objectsOf(ctx, p, x.Apps.Work)
 	for _, o := range objects {
-		isEdited := slices.ContainsFunc(x.edits(p), func(e assess.Edit) bool { return e.ID == o.ID })
+		isEdited := slices.ContainsFunc(x.edits(p), func(e syncrisk.Edit) bool { return e.ID == o.ID })
 		if kinds[artifact.GroupKind{Group: o.ID.Group, Kind: o.ID.Kind}] && !isEdited {
 			problems = append(problems, problemsOfAnswer(p, o, x.Judge.AskAsNew(ctx, p.Change(), o, o.Tree))...)
 		}
@@ -70,16 +70,16 @@ func (x *index) brokenByDefinitions(ctx context.Context, p *graph.Pair) (problem
 // problemsOfAnswer describes what a new CRD has against an unchanged object. The API server lets an update keep an invalid
 // value, so only an unknown field or version is certain to fail.
 func problemsOfAnswer(p *graph.Pair, o manifest.Object, answer dryrun.Answer) (problems []Problem) {
-	for _, problem := range answer.Invalid[:min(len(answer.Invalid), assess.MaxReasons)] {
+	for _, problem := range answer.Invalid[:min(len(answer.Invalid), syncrisk.MaxReasons)] {
 		condition := "at the latest when the field is edited, or the object is created again"
 		if problem.Type == dryrun.Dropped || problem.At.String() == "apiVersion" {
 			condition = ""
 		}
 		reason := "with the new CRD: " + problem.Message
-		risk := newRisk(assess.Refused, problem.At, reason, problem.Next, condition)
+		risk := newRisk(syncrisk.Refused, problem.At, reason, problem.Next, condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 	}
-	for _, problem := range answer.Dropped[:min(len(answer.Dropped), assess.MaxReasons)] {
+	for _, problem := range answer.Dropped[:min(len(answer.Dropped), syncrisk.MaxReasons)] {
 		note := newNote(p, dryrun.RuleDropped, finding.Warning, nameOf(o.ID)+": with the new CRD, "+dryrun.DropsField, problem.Next)
 		note.Note.At = problem.At
 		note.Note.Tree = o.Tree

@@ -3,8 +3,8 @@ package relations
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/imageupdater"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/imageupdater"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -13,11 +13,11 @@ import (
 // tool may have made this very commit.
 func (x *index) updatedImages(_ context.Context, p *graph.Pair) []Problem {
 	for _, e := range x.edits(p) {
-		for _, c := range assess.ChangedImages(e.Before.Tree, e.After.Tree) {
+		for _, c := range syncrisk.ChangedImages(e.Before.Tree, e.After.Tree) {
 			if imageupdater.Updates(p.After.App, x.imageUpdaters(), c.Before) {
 				message := nameOf(e.ID) + ": Argo CD Image Updater sets " + c.Before.Name + " for this app, and can replace the new image"
 				const next = "change the version constraint that Image Updater has for it, or take it off the list"
-				return []Problem{newNote(p, assess.RuleImageUpdater, finding.Info, message, next).about(e.After)}
+				return []Problem{newNote(p, syncrisk.RuleImageUpdater, finding.Info, message, next).about(e.After)}
 			}
 		}
 	}

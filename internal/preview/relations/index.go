@@ -6,12 +6,12 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/imageupdater"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/imageupdater"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -23,7 +23,7 @@ import (
 type index struct {
 	Change
 	// synced holds the effects of the compared apps whose objects are known.
-	synced map[*graph.Pair]*assess.Assessment
+	synced map[*graph.Pair]*syncrisk.Assessment
 	groups groups
 	scopes *artifact.Scopes
 
@@ -52,7 +52,7 @@ type sideWord struct {
 }
 
 func newIndex(c Change) *index {
-	x := &index{Change: c, synced: map[*graph.Pair]*assess.Assessment{}, groups: newGroups(c.Pairs), scopes: artifact.NewScopes(nil)}
+	x := &index{Change: c, synced: map[*graph.Pair]*syncrisk.Assessment{}, groups: newGroups(c.Pairs), scopes: artifact.NewScopes(nil)}
 	for i, compared := range c.Compared {
 		if compared.HasObjects() {
 			x.synced[compared.Pair] = &c.Effects[i]
@@ -86,7 +86,7 @@ func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []m
 		if err != nil && !graph.IsSkipped(err) {
 			return nil
 		}
-		texts = slices.DeleteFunc(texts, func(t manifest.Text) bool { return assess.OnlyCRDs(t.Content) })
+		texts = slices.DeleteFunc(texts, func(t manifest.Text) bool { return syncrisk.OnlyCRDs(t.Content) })
 		objects, _ := manifest.Objects(texts) // The comparison reports an invalid document.
 		objects = slices.DeleteFunc(objects, func(o manifest.Object) bool { return !syncrules.Applied(o.Tree) })
 		for i, o := range objects {
@@ -97,7 +97,7 @@ func (x *index) objectsOf(ctx context.Context, p *graph.Pair, s *graph.Side) []m
 }
 
 // edits returns the objects that the change adds to an app, alters or removes.
-func (x *index) edits(p *graph.Pair) []assess.Edit {
+func (x *index) edits(p *graph.Pair) []syncrisk.Edit {
 	if s := x.synced[p]; s != nil {
 		return s.Edits
 	}
@@ -135,7 +135,7 @@ func (x *index) mayHave(p *graph.Pair, namespace, name string) bool {
 	case namespace == "":
 		return x.mentions(p, name)
 	}
-	return kube.NestedString(p.Node().Destination(), "namespace") == namespace || x.mentions(p, namespace, name)
+	return kubefields.NestedString(p.Node().Destination(), "namespace") == namespace || x.mentions(p, namespace, name)
 }
 
 // neighbours returns the other apps that may deploy to the same cluster as an app does.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -106,7 +106,7 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 	}
 	if x.knowsNamespaces(p) {
 		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
-		return Problem{Pair: p, Object: o, Risk: newRisk(assess.Refused, metadataField("namespace"), reason, next, "")}
+		return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.Refused, metadataField("namespace"), reason, next, "")}
 	}
 	severity := finding.Info
 	if meant != "" || isSwapped {
@@ -140,7 +140,7 @@ func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems [
 		if len(invalid.At) > 1 && !invalid.At.HasPrefix(metadataField("name")) {
 			at = append(tree.Path("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
 		}
-		risk := newRisk(assess.Refused, at, "for its Namespace, "+invalid.Message, invalid.Next, p.AwaitedSync())
+		risk := newRisk(syncrisk.Refused, at, "for its Namespace, "+invalid.Message, invalid.Next, p.AwaitedSync())
 		problems = append(problems, Problem{Pair: p, Risk: risk, Blocks: "once its Namespace is valid"})
 	}
 	return problems
@@ -149,11 +149,11 @@ func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems [
 // managedNamespace returns the Namespace that Argo CD makes of managedNamespaceMetadata, or one without a tree. The node may
 // be nil.
 func managedNamespace(n *graph.Node) manifest.Object {
-	name := kube.NestedString(n.Destination(), "namespace")
+	name := kubefields.NestedString(n.Destination(), "namespace")
 	if name == "" || !syncrules.PolicyOf(n.App).CreatesNamespace {
 		return manifest.Object{}
 	}
-	managed := kube.NestedMap(n.Tree, "spec", "syncPolicy", "managedNamespaceMetadata")
+	managed := kubefields.NestedMap(n.Tree, "spec", "syncPolicy", "managedNamespaceMetadata")
 	if managed == nil {
 		return manifest.Object{}
 	}

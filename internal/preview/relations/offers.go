@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -48,7 +48,7 @@ func (x *index) findLosses() (losses []loss) {
 }
 
 // whenGone reports whether the old version of an edited object leaves the cluster, and under which condition.
-func (x *index) whenGone(p *graph.Pair, e assess.Edit) (condition string, isGone bool) {
+func (x *index) whenGone(p *graph.Pair, e syncrisk.Edit) (condition string, isGone bool) {
 	if e.Change != manifest.Removed {
 		return "", true
 	}
@@ -143,7 +143,7 @@ func (x *index) hasUnknownProvider(ctx context.Context, p *graph.Pair, r referen
 // doubtOfUnrendered returns the condition of a broken reference if a changed app of its namespace did not render, or "".
 func (x *index) doubtOfUnrendered(p *graph.Pair, namespace string) string {
 	for _, c := range x.Compared {
-		isThere := kube.NestedString(c.Pair.After.Destination(), "namespace") == namespace
+		isThere := kubefields.NestedString(c.Pair.After.Destination(), "namespace") == namespace
 		if c.Pair == p && c.LeavesOutSource {
 			return "unless a source that was not rendered provides it"
 		}

@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/version"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -77,12 +77,14 @@ func (x *index) hasNewerVersion(group, own string) bool {
 	})
 }
 
-func versionOf(o manifest.Object) string { return path.Base(kube.NestedString(o.Tree, "apiVersion")) }
+func versionOf(o manifest.Object) string {
+	return path.Base(kubefields.NestedString(o.Tree, "apiVersion"))
+}
 
 // strayApplication finds a new Application in another namespace than all others of its owner are in, or else all
 // others of its Argo CD. That can be a copy which an app makes of itself, as a kustomization with a namespace does.
 func (x *index) strayApplication(ctx context.Context, p *graph.Pair) []Problem {
-	namespaceOf := func(n *graph.Node) string { return kube.NestedString(n.Tree, "metadata", "namespace") }
+	namespaceOf := func(n *graph.Node) string { return kubefields.NestedString(n.Tree, "metadata", "namespace") }
 	own := namespaceOf(p.After)
 	isNew := p.Before == nil
 	for _, o := range x.added(p) {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -68,9 +68,9 @@ func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Pr
 			levels[namespace] = x.levelsOf(ctx, p, namespace)
 		}
 		earlier, _ := x.earlierVersion(p, o)
-		before, after := assess.Pods{Workload: earlier, Level: levels[namespace][0]}, assess.Pods{Workload: o, Level: levels[namespace][1]}
+		before, after := syncrisk.Pods{Workload: earlier, Level: levels[namespace][0]}, syncrisk.Pods{Workload: o, Level: levels[namespace][1]}
 		if found, isForbidden := x.Judge.ForbiddenPods(before, after); isForbidden {
-			problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(assess.PodSecurity, found.At, found.Message, found.Next, "")})
+			problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.PodSecurity, found.At, found.Message, found.Next, "")})
 		}
 	}
 	return problems

@@ -5,13 +5,13 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/project"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/argoproject"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -20,7 +20,7 @@ import (
 
 // definedProject is an AppProject, with the condition under which it is the one that Argo CD has.
 type definedProject struct {
-	project.Project
+	argoproject.Project
 	condition string
 }
 
@@ -29,18 +29,18 @@ func (x *index) findChangedProjects() map[string]bool {
 	names := map[string]bool{}
 	for _, s := range x.synced {
 		for _, e := range s.Edits {
-			if project.Is(e.ID) {
+			if argoproject.Is(e.ID) {
 				names[e.ID.Name] = true
 			}
 		}
 	}
 	for _, file := range x.Apps.Changes.Paths {
 		for _, s := range []*graph.Side{x.Apps.Base, x.Apps.Work} {
-			if !changeset.IsData(file) || !bytes.Contains(s.Tree.Peek(file), []byte(project.Kind)) {
+			if !changeset.IsData(file) || !bytes.Contains(s.Tree.Peek(file), []byte(argoproject.Kind)) {
 				continue
 			}
 			for _, o := range objectsInFile(s, file) {
-				names[o.ID.Name] = names[o.ID.Name] || project.Is(o.ID)
+				names[o.ID.Name] = names[o.ID.Name] || argoproject.Is(o.ID)
 			}
 		}
 	}
@@ -52,7 +52,7 @@ func (x *index) findChangedProjects() map[string]bool {
 func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side, name string) (found []definedProject) {
 	var own, others []definedProject
 	for _, owner := range x.Pairs {
-		if !x.groups.mayShareArgoCD(p, owner) || !x.mentions(owner, project.Kind) {
+		if !x.groups.mayShareArgoCD(p, owner) || !x.mentions(owner, argoproject.Kind) {
 			continue
 		}
 		objects := x.objectsOf(ctx, owner, s)
@@ -68,7 +68,7 @@ func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side,
 	case others != nil:
 		return others
 	}
-	for _, file := range x.filesWith(s, project.Kind) {
+	for _, file := range x.filesWith(s, argoproject.Kind) {
 		found = append(found, projectsAmong(objectsInFile(s, file), name, "if the cluster has the project of "+file)...)
 	}
 	return found
@@ -77,7 +77,7 @@ func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side,
 // projectsAmong returns the projects of a name, or all if the name is empty.
 func projectsAmong(objects []manifest.Object, name, condition string) (found []definedProject) {
 	for _, o := range objects {
-		p, isProject := project.Of(o)
+		p, isProject := argoproject.Of(o)
 		// Argo CD creates the project default, and to apply a manifest without a spec leaves its rules as they are.
 		keepsDefault := p.Name == "default" && len(p.Spec) == 0
 		isAskedFor := name == "" || p.Name == name
@@ -101,13 +101,13 @@ func (x *index) projectsOf(ctx context.Context, p *graph.Pair, s *graph.Side, na
 }
 
 // prunesProject returns the risk with which the change deletes a project of an app's Argo CD, or nil.
-func (x *index) prunesProject(p *graph.Pair, name string) *assess.Risk {
+func (x *index) prunesProject(p *graph.Pair, name string) *syncrisk.Risk {
 	for _, owner := range x.Pairs {
 		if x.synced[owner] == nil || !x.groups.mayShareArgoCD(p, owner) {
 			continue
 		}
 		for _, o := range x.synced[owner].Objects {
-			if project.Is(o.ID) && o.ID.Name == name && o.Change == manifest.Removed && len(o.Risks) > 0 {
+			if argoproject.Is(o.ID) && o.ID.Name == name && o.Change == manifest.Removed && len(o.Risks) > 0 {
 				return &o.Risks[0]
 			}
 		}
@@ -131,7 +131,7 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 	if p.Before.Destination() != nil {
 		earlier = x.projectsOf(ctx, p, x.Apps.Base, p.Before.App.Project())
 	}
-	hasSameRules := slices.EqualFunc(earlier, now, func(a, b definedProject) bool { return project.SameObjectRules(a.Project, b.Project) })
+	hasSameRules := slices.EqualFunc(earlier, now, func(a, b definedProject) bool { return argoproject.SameObjectRules(a.Project, b.Project) })
 	if isMoved || !hasSameRules {
 		all := x.objectsOf(ctx, p, x.Apps.Work)
 		objects = slices.Concat(all, slices.DeleteFunc(objects, func(o manifest.Object) bool { return o.Tree != nil }))
@@ -164,7 +164,7 @@ func samePlaceInProject(a, b *argocd.Application) bool {
 
 // placeInProject returns all that a project checks of an Application's spec.
 func placeInProject(a *argocd.Application) string {
-	destination := kube.NestedMap(a.Object(), "spec", "destination")
+	destination := kubefields.NestedMap(a.Object(), "spec", "destination")
 	return phrase.JSON([]any{a.Project(), a.RepoURLs(), destination, syncrules.PolicyOf(a).CreatesNamespace})
 }
 
@@ -179,9 +179,9 @@ func (x *index) refusedByAll(ctx context.Context, p *graph.Pair, n *graph.Node, 
 }
 
 func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rules definedProject, objects []manifest.Object) (problems []Problem) {
-	add := func(o manifest.Object, refusal project.Refusal, condition string) {
+	add := func(o manifest.Object, refusal argoproject.Refusal, condition string) {
 		condition = phrase.Join(", ", rules.condition, condition, x.doubtOfInheritance(), p.AwaitedSync())
-		risk := newRisk(assess.Refused, refusal.At, refusal.Message, "", condition)
+		risk := newRisk(syncrisk.Refused, refusal.At, refusal.Message, "", condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk, Blocks: "once the project " + rules.Name + " permits the sync"})
 	}
 	for _, refusal := range rules.RefusesApp(n.App) {
@@ -212,12 +212,12 @@ func (x *index) awaitedStart(p *graph.Pair) string {
 	if s := x.synced[p]; s != nil && s.Starts() {
 		return ""
 	}
-	return assess.NextSync
+	return syncrisk.NextSync
 }
 
 func (x *index) doubtOfInheritance() string {
 	if x.Judge.Cluster.GlobalProjects || (!x.Judge.Cluster.AllProjects && x.filesWith(x.Apps.Work, "globalProjects") != nil) {
-		return assess.UnlessInherited
+		return syncrisk.UnlessInherited
 	}
 	return ""
 }
@@ -225,7 +225,7 @@ func (x *index) doubtOfInheritance() string {
 // missingProject reports a project that the change deletes, or that an app gets although nothing is known of it.
 func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) []Problem {
 	refuse := func(reason, next, condition string) []Problem {
-		risk := newRisk(assess.Refused, values.Path{}.Key("spec").Key("project"), reason, next, condition)
+		risk := newRisk(syncrisk.Refused, values.Path{}.Key("spec").Key("project"), reason, next, condition)
 		return []Problem{{Pair: p, Risk: risk, Blocks: "once the project " + name + " exists"}}
 	}
 	if pruned := x.prunesProject(p, name); pruned != nil && name != "default" {

@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -138,7 +138,7 @@ func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference,
 		condition = "" // The condition of a loss is about the assumed Application too, and all risks of its app get one later.
 	}
 	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r.Namespace))
-	return Problem{Pair: p, Object: o, Risk: newRisk(assess.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
+	return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
 }
 
 // holder returns the offer that a reference names, which lacks the part that it needs, or nil.

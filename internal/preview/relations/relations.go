@@ -9,8 +9,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -35,8 +35,8 @@ type Change struct {
 	// Pairs holds all apps. Compared holds those that were rendered, and Effects one item for each of them.
 	Pairs    []*graph.Pair
 	Compared []*rendered.Comparison
-	Effects  []assess.Assessment
-	Judge    assess.Judge
+	Effects  []syncrisk.Assessment
+	Judge    syncrisk.Judge
 }
 
 // Problem is a risk or a note of one app, which need not be among the compared ones.
@@ -45,8 +45,8 @@ type Problem struct {
 	// Object has the ID that it gets in the cluster. It is zero for a risk of the Application itself.
 	Object manifest.Object
 	// Either the risk has a kind, or the note has a rule, or Unjudged is set.
-	Risk assess.Risk
-	Note assess.Note
+	Risk syncrisk.Risk
+	Note syncrisk.Note
 	// Unjudged says why objects that the change may break could not be judged.
 	Unjudged error
 	// Blocks is the condition of all that the app would delete, if the problem keeps its sync from starting.
@@ -77,8 +77,8 @@ func Find(ctx context.Context, c Change) []Problem {
 }
 
 // Apply adds the problems to the effects of their apps, which must all be among the compared ones.
-func Apply(problems []Problem, compared []*rendered.Comparison, effects []assess.Assessment) {
-	syncs := map[*graph.Pair]*assess.Assessment{}
+func Apply(problems []Problem, compared []*rendered.Comparison, effects []syncrisk.Assessment) {
+	syncs := map[*graph.Pair]*syncrisk.Assessment{}
 	for i, c := range compared {
 		syncs[c.Pair] = &effects[i]
 	}
@@ -127,12 +127,12 @@ func unlessRendered(ctx context.Context, p *graph.Pair, change string) []Problem
 	return nil
 }
 
-func newRisk(kind assess.RiskKind, at values.Path, reason, next, condition string) assess.Risk {
-	return assess.Risk{Kind: kind, Reason: reason, Next: next, Condition: condition, Paths: []values.Path{at}}
+func newRisk(kind syncrisk.RiskKind, at values.Path, reason, next, condition string) syncrisk.Risk {
+	return syncrisk.Risk{Kind: kind, Reason: reason, Next: next, Condition: condition, Paths: []values.Path{at}}
 }
 
 func newNote(p *graph.Pair, rule string, severity finding.Severity, message, next string) Problem {
-	return Problem{Pair: p, Note: assess.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
+	return Problem{Pair: p, Note: syncrisk.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
 }
 
 func nameOf(id manifest.ID) string { return id.Kind + " " + id.Name }

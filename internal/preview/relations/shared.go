@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -54,7 +54,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest
 			condition = "until " + other.Name() + " has pruned it"
 		}
 		reason := "the app " + other.Name() + " applies it too, and this one has " + syncrules.FailOnSharedOption
-		risk := newRisk(assess.Refused, metadataField("name"), reason, "", condition)
+		risk := newRisk(syncrisk.Refused, metadataField("name"), reason, "", condition)
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:
 		return nil

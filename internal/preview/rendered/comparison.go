@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -37,7 +37,7 @@ type Comparison struct {
 	// LeavesOutSource is true if an unchanged source cannot be rendered here, so that the app has more objects than these.
 	LeavesOutSource bool
 	// Parsed keeps the templates for further renders, until the caller clears it.
-	Parsed *engine.Parsed
+	Parsed *helmengine.Parsed
 }
 
 // HasObjects reports whether the objects of both sides are known. A side that lacks the app has none.
@@ -45,7 +45,7 @@ func (c *Comparison) HasObjects() bool { return c.Before.Failed == nil && c.Afte
 
 // Compare renders both sides of a pair, and compares their objects if both render.
 func Compare(ctx context.Context, p *graph.Pair) *Comparison {
-	c := &Comparison{Pair: p, Before: Side{Node: p.Before}, After: Side{Node: p.After}, Parsed: &engine.Parsed{}}
+	c := &Comparison{Pair: p, Before: Side{Node: p.Before}, After: Side{Node: p.After}, Parsed: &helmengine.Parsed{}}
 	c.renderSide(ctx, &c.Before, c.Pair.After)
 	c.renderSide(ctx, &c.After, c.Pair.Before)
 	c.PairCharts(func(before, after *Release) {
@@ -92,18 +92,18 @@ func AsNew(ctx context.Context, p *graph.Pair, mayLackSources bool) *Comparison 
 
 // WithoutCRDs returns the documents of a side that have other objects than CRDs.
 func (r Side) WithoutCRDs() []manifest.Text {
-	return slices.DeleteFunc(slices.Clone(r.Texts), func(t manifest.Text) bool { return assess.OnlyCRDs(t.Content) })
+	return slices.DeleteFunc(slices.Clone(r.Texts), func(t manifest.Text) bool { return syncrisk.OnlyCRDs(t.Content) })
 }
 
 func hasCluster(n *graph.Node) bool {
-	return kube.NestedString(n.Destination(), "name")+kube.NestedString(n.Destination(), "server") != ""
+	return kubefields.NestedString(n.Destination(), "name")+kubefields.NestedString(n.Destination(), "server") != ""
 }
 
 // checkAnnotations checks the documents that the other side lacks. Parsing all would take as long as rendering them.
 func checkAnnotations(texts, others []manifest.Text) error {
 	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !strings.Contains(t.Content, "annotations") })
-	objects := assess.IndexObjects(texts, others, false)
-	for _, id := range slices.SortedFunc(maps.Keys(objects), assess.CompareIDs) {
+	objects := syncrisk.IndexObjects(texts, others, false)
+	for _, id := range slices.SortedFunc(maps.Keys(objects), syncrisk.CompareIDs) {
 		if err := render.CheckAnnotations(objects[id].Tree); err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
@@ -205,8 +205,8 @@ func pairReleases(earlier, later []*Release, each func(before, after *Release)) 
 	}
 }
 
-// State returns the side for package assess.
-func (r Side) State() assess.State {
+// State returns the side for package syncrisk.
+func (r Side) State() syncrisk.State {
 	state := r.Node.State()
 	state.Texts = r.Texts
 	state.Reseeded = r.reseeded
@@ -218,5 +218,5 @@ func (r Side) State() assess.State {
 
 // Place returns an ID with the namespace that the object gets in the cluster.
 func (r Side) Place(id manifest.ID) manifest.ID {
-	return assess.State{Namespace: kube.NestedString(r.Destination(), "namespace")}.Place(id)
+	return syncrisk.State{Namespace: kubefields.NestedString(r.Destination(), "namespace")}.Place(id)
 }

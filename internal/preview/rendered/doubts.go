@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -60,7 +60,7 @@ func (c *Comparison) doubtClusters() {
 	fails := c.After.Failed != nil && !graph.IsSkipped(c.After.Failed)
 	neverRendered := fails && (p.Before == nil || c.Before.Failed != nil)
 	if neverRendered && p.HasSetAsOwner() && p.Owner.After.KnowsNoSecret() {
-		spec := kube.NestedMap(p.After.Tree, "spec")
+		spec := kubefields.NestedMap(p.After.Tree, "spec")
 		if strings.Contains(phrase.JSON([]any{spec["source"], spec["sources"]}), argocd.InClusterName) {
 			c.After.Failed = graph.ClustersError("it does not render for the local cluster, the only known one")
 		}

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/yamlblock"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -172,7 +172,7 @@ func (f inlineField) ownLines(want object) (*values.Document, []byte) {
 	if line == 0 {
 		return nil, nil
 	}
-	_, block := yamlblock.At(string(f.text()), line)
+	_, block := yamltext.At(string(f.text()), line)
 	text := []byte(strings.Repeat("\n", line) + block)
 	doc, err := values.Parse(f.file, text)
 	if err != nil || !values.Equal(doc.Values, want) {

@@ -6,11 +6,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -42,7 +42,7 @@ func FilesOf(n *graph.Node, in *graph.Input) (files []string) {
 // HasKustomizeOptions reports whether an Application has the field kustomize in a source.
 func HasKustomizeOptions(n *graph.Node, in *graph.Input) bool {
 	source, _ := values.Lookup(n.Tree, graph.PathOf(in.Source.Source))
-	return kube.NestedMap(source, render.ToolKustomize) != nil
+	return kubefields.NestedMap(source, render.ToolKustomize) != nil
 }
 
 // Lines returns the input of a search for the lines of a source. The function reads a file. The edited files replace those of the

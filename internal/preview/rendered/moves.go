@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,8 +18,8 @@ func Differences(before, after []manifest.Text) ([]manifest.Difference, error) {
 	if err != nil {
 		return nil, err
 	}
-	was := sync.OnceValue(func() map[manifest.ID]manifest.Object { return assess.IndexObjects(before, after, false) })
-	is := sync.OnceValue(func() map[manifest.ID]manifest.Object { return assess.IndexObjects(after, before, false) })
+	was := sync.OnceValue(func() map[manifest.ID]manifest.Object { return syncrisk.IndexObjects(before, after, false) })
+	is := sync.OnceValue(func() map[manifest.ID]manifest.Object { return syncrisk.IndexObjects(after, before, false) })
 	for i := 0; i < len(differences); i++ {
 		d := differences[i]
 		at := listOfName(d)
@@ -52,5 +52,5 @@ func listOfName(d manifest.Difference) values.Path {
 }
 
 func hasItem(list, name any) bool {
-	return name != nil && slices.ContainsFunc(kube.Nested[[]any](list), func(item any) bool { return values.Equal(kube.Nested[any](item, "name"), name) })
+	return name != nil && slices.ContainsFunc(kubefields.Nested[[]any](list), func(item any) bool { return values.Equal(kubefields.Nested[any](item, "name"), name) })
 }

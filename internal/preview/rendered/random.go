@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -19,7 +19,7 @@ func (c *Comparison) compareReseeded(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.RandomFields = len(slices.CompactFunc(noise, assess.SameField))
+	c.RandomFields = len(slices.CompactFunc(noise, syncrisk.SameField))
 	if len(c.Differences) > 0 {
 		return nil
 	}

@@ -3,9 +3,9 @@ package rendered
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -40,7 +40,7 @@ func releaseOf(c Chart) *Release {
 func ParameterOf(parameters any, key values.Path) int {
 	items, _ := parameters.([]any)
 	for i, item := range slices.Backward(items) {
-		if kube.NestedString(item, "name") == key.Name() {
+		if kubefields.NestedString(item, "name") == key.Name() {
 			return i
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -17,8 +17,8 @@ type FailOn []string
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
 	return []string{
-		string(assess.DataLoss), string(assess.Refused), string(assess.Immutable), string(assess.BrokenReference), string(assess.BreakingCRD),
-		string(assess.PodSecurity), string(assess.LeavesNodes), string(assess.Prune), string(assess.Restart), string(assess.Image), string(Failed),
+		string(syncrisk.DataLoss), string(syncrisk.Refused), string(syncrisk.Immutable), string(syncrisk.BrokenReference), string(syncrisk.BreakingCRD),
+		string(syncrisk.PodSecurity), string(syncrisk.LeavesNodes), string(syncrisk.Prune), string(syncrisk.Restart), string(syncrisk.Image), string(Failed),
 		string(NotCompared), string(finding.Warning), string(finding.FailOnNever),
 	}
 }
@@ -58,11 +58,11 @@ func (f FailOn) Found(r *Report) []string {
 		for _, o := range app.Objects {
 			risks = append(risks, o.Risks...)
 			if o.MayRestart {
-				present[string(assess.Restart)] = true
+				present[string(syncrisk.Restart)] = true
 			}
 			// What an invalid update would do is unknown, so it must not pass a gate on updates that fail.
-			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r assess.Risk) bool { return r.Kind == assess.Refused }) {
-				present[string(assess.Immutable)] = true
+			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r syncrisk.Risk) bool { return r.Kind == syncrisk.Refused }) {
+				present[string(syncrisk.Immutable)] = true
 			}
 		}
 		for _, risk := range risks {
@@ -70,15 +70,15 @@ func (f FailOn) Found(r *Report) []string {
 		}
 	}
 	// A pruned object that holds data has only the worse kind of risk, and must not pass a gate on pruning.
-	if present[string(assess.DataLoss)] {
-		present[string(assess.Prune)] = true
+	if present[string(syncrisk.DataLoss)] {
+		present[string(syncrisk.Prune)] = true
 	}
 	// An invalid object stops the sync as a failed render does.
-	if present[string(assess.Refused)] {
+	if present[string(syncrisk.Refused)] {
 		present[string(Failed)] = true
 	}
-	if present[string(assess.Immutable)] {
-		present[string(assess.Refused)] = true
+	if present[string(syncrisk.Immutable)] {
+		present[string(syncrisk.Refused)] = true
 	}
 	return slices.DeleteFunc(slices.Clone(f), func(value string) bool { return !present[value] })
 }

@@ -6,26 +6,26 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 )
 
 func TestFailOnFound(t *testing.T) {
-	withObject := func(risks ...assess.Risk) App { return App{Result: Changed, Objects: []Object{{}, {Risks: risks}}} }
+	withObject := func(risks ...syncrisk.Risk) App { return App{Result: Changed, Objects: []Object{{}, {Risks: risks}}} }
 	for name, c := range map[string]struct {
 		reason string
 		app    App
 		want   string
 	}{
 		"NoRisk":  {"A change without a risk passes every gate.", withObject(), ""},
-		"Object":  {"Each risk of an object counts.", withObject(assess.Risk{Kind: assess.Restart}, assess.Risk{Kind: assess.Image}), "restart,image"},
-		"Refused": {"So do those that fail a sync.", withObject(assess.Risk{Kind: assess.Immutable}, assess.Risk{Kind: assess.BreakingCRD}), "refused,immutable,breaking-crd"},
-		"Invalid": {"An invalid object stops the sync, as a failed render does.", withObject(assess.Risk{Kind: assess.Refused}), "refused,failed"},
+		"Object":  {"Each risk of an object counts.", withObject(syncrisk.Risk{Kind: syncrisk.Restart}, syncrisk.Risk{Kind: syncrisk.Image}), "restart,image"},
+		"Refused": {"So do those that fail a sync.", withObject(syncrisk.Risk{Kind: syncrisk.Immutable}, syncrisk.Risk{Kind: syncrisk.BreakingCRD}), "refused,immutable,breaking-crd"},
+		"Invalid": {"An invalid object stops the sync, as a failed render does.", withObject(syncrisk.Risk{Kind: syncrisk.Refused}), "refused,failed"},
 		"InvalidUpdate": {"What an invalid workload would do is unknown, so it passes no gate that its correction could fail.",
-			App{Objects: []Object{{Change: "changed", Risks: []assess.Risk{{Kind: assess.Refused}}, MayRestart: true}}}, "refused,immutable,restart,failed"},
-		"Prune":     {"Pruning alone loses no data.", withObject(assess.Risk{Kind: assess.Prune}), "prune"},
-		"Condition": {"A loss that needs a sync by hand is a loss.", withObject(assess.Risk{Kind: assess.DataLoss, Condition: "if it is synced"}), "data-loss,prune"},
+			App{Objects: []Object{{Change: "changed", Risks: []syncrisk.Risk{{Kind: syncrisk.Refused}}, MayRestart: true}}}, "refused,immutable,restart,failed"},
+		"Prune":     {"Pruning alone loses no data.", withObject(syncrisk.Risk{Kind: syncrisk.Prune}), "prune"},
+		"Condition": {"A loss that needs a sync by hand is a loss.", withObject(syncrisk.Risk{Kind: syncrisk.DataLoss, Condition: "if it is synced"}), "data-loss,prune"},
 		"App": {"An app that is deleted with unknown objects has the risk itself.",
-			App{Result: Removed, Reason: "a plugin", Risks: []assess.Risk{{Kind: assess.DataLoss}}}, "data-loss,prune,not-compared"},
+			App{Result: Removed, Reason: "a plugin", Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}, "data-loss,prune,not-compared"},
 		"Failed":      {"A failed render has no known risks.", App{Result: Failed}, "failed"},
 		"NotCompared": {"Neither has an app that was not compared.", App{Result: NotCompared, Reason: "a plugin"}, "not-compared"},
 		"Untouched":   {"An app that the change cannot affect blocks nothing.", App{Result: NotCompared, Reason: "a plugin", Untouched: true}, ""},

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -51,14 +51,14 @@ func Unknown(a App, cause Cause, reason string) *Report {
 }
 
 // LosesData reports whether the change has a risk of data loss.
-func (r *Report) LosesData() bool { return len(FailOn{string(assess.DataLoss)}.Found(r)) > 0 }
+func (r *Report) LosesData() bool { return len(FailOn{string(syncrisk.DataLoss)}.Found(r)) > 0 }
 
 // MayFailSync reports whether an app fails to render or has a refused object, with or without a condition. A changed object
 // that is invalid in the base too counts.
 func (r *Report) MayFailSync() bool {
 	isRefusal := func(f finding.Finding) bool { return f.Rule == dryrun.RuleRefused }
 	staysInvalid := slices.ContainsFunc(r.Apps, func(a App) bool { return slices.ContainsFunc(a.Findings, isRefusal) })
-	return staysInvalid || len(FailOn{string(Failed), string(assess.Refused)}.Found(r)) > 0
+	return staysInvalid || len(FailOn{string(Failed), string(syncrisk.Refused)}.Found(r)) > 0
 }
 
 // Warnings counts the findings of that severity.
@@ -80,13 +80,13 @@ func (r *Report) MayBreak() bool {
 
 // breaking returns the risks that break what runs after a sync.
 func breaking() FailOn {
-	return FailOn{string(assess.BrokenReference), string(assess.PodSecurity), string(assess.BreakingCRD), string(assess.LeavesNodes)}
+	return FailOn{string(syncrisk.BrokenReference), string(syncrisk.PodSecurity), string(syncrisk.BreakingCRD), string(syncrisk.LeavesNodes)}
 }
 
 // OnlyImmutable reports whether immutable fields change, and nothing else is lost, refused or broken.
 func (r *Report) OnlyImmutable() bool {
-	others := append(breaking(), string(Failed), string(assess.DataLoss))
-	return len(FailOn{string(assess.Immutable)}.Found(r)) > 0 && len(others.Found(r)) == 0
+	others := append(breaking(), string(Failed), string(syncrisk.DataLoss))
+	return len(FailOn{string(syncrisk.Immutable)}.Found(r)) > 0 && len(others.Found(r)) == 0
 }
 
 // Differs reports whether an app is added, removed or changed, or fails to render.
@@ -153,7 +153,7 @@ type App struct {
 	Kept string `json:"kept,omitempty"`
 	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
 	// known object are in Objects.
-	Risks []assess.Risk `json:"risks,omitempty"`
+	Risks []syncrisk.Risk `json:"risks,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
 	Settings []Field  `json:"settings,omitempty"`
 	Values   []Field  `json:"values,omitempty"`
@@ -221,8 +221,8 @@ type Object struct {
 	// Kept explains why a removed object stays in the cluster.
 	Kept string `json:"kept,omitempty"`
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
-	Fields []Field       `json:"fields,omitempty"`
-	Risks  []assess.Risk `json:"risks,omitempty"`
+	Fields []Field         `json:"fields,omitempty"`
+	Risks  []syncrisk.Risk `json:"risks,omitempty"`
 	// Steps holds the commands that get a change of an immutable field into the cluster, once git has it. Those of an
 	// app's objects are one sequence. Without steps, Cost says what replacing the object costs.
 	Steps []string `json:"steps,omitempty"`

@@ -3,22 +3,22 @@ package secrets
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // sourcesOf returns the sources of an Application, or of the template of a set.
 func sourcesOf(n *graph.Node) []any {
-	spec := kube.NestedMap(n.Tree, "spec")
-	if template := kube.NestedMap(spec, "template", "spec"); template != nil {
+	spec := kubefields.NestedMap(n.Tree, "spec")
+	if template := kubefields.NestedMap(spec, "template", "spec"); template != nil {
 		spec = template
 	}
-	single := []any{spec["source"], kube.Nested[any](spec, "sourceHydrator", "drySource")}
-	return append(single, kube.Nested[[]any](spec, "sources")...)
+	single := []any{spec["source"], kubefields.Nested[any](spec, "sourceHydrator", "drySource")}
+	return append(single, kubefields.Nested[[]any](spec, "sources")...)
 }
 
 // renderInputs returns the texts that an Application passes to a tool other than Helm: patches, variables and
@@ -29,9 +29,9 @@ func renderInputs(n *graph.Node) (texts []string) {
 	}
 	for _, s := range sourcesOf(n) {
 		inputs := object{
-			"patches": kube.Nested[any](s, "kustomize", "patches"),
-			"extVars": kube.Nested[any](s, "directory", "jsonnet", "extVars"), "tlas": kube.Nested[any](s, "directory", "jsonnet", "tlas"),
-			"env": kube.Nested[any](s, "plugin", "env"), "parameters": kube.Nested[any](s, "plugin", "parameters"),
+			"patches": kubefields.Nested[any](s, "kustomize", "patches"),
+			"extVars": kubefields.Nested[any](s, "directory", "jsonnet", "extVars"), "tlas": kubefields.Nested[any](s, "directory", "jsonnet", "tlas"),
+			"env": kubefields.Nested[any](s, "plugin", "env"), "parameters": kubefields.Nested[any](s, "plugin", "parameters"),
 		}
 		for _, v := range marker.Values(values.Plain(inputs)) {
 			const itemField = 2 // As in patches[0].target.
@@ -73,10 +73,10 @@ func unreadInputs(n *graph.Node) []string {
 	if n.Broken == nil && !isFailedSet {
 		return nil
 	}
-	spec := kube.NestedMap(n.Tree, "spec")
+	spec := kubefields.NestedMap(n.Tree, "spec")
 	passed := []any{spec["generators"], spec["templatePatch"]}
 	for _, s := range sourcesOf(n) {
-		passed = append(passed, kube.Nested[any](s, "helm"))
+		passed = append(passed, kubefields.Nested[any](s, "helm"))
 	}
 	texts := renderInputs(n)
 	for _, v := range marker.Values(values.Plain(object{"": passed})) {

@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -51,7 +51,7 @@ func itemNames(at values.Path, before, after object) []string {
 		}
 		was, _ := values.Lookup(before, at[:i+1])
 		is, _ := values.Lookup(after, at[:i+1])
-		if name := kube.NestedString(is, "name"); name == kube.NestedString(was, "name") && plainName.MatchString(name) {
+		if name := kubefields.NestedString(is, "name"); name == kubefields.NestedString(was, "name") && plainName.MatchString(name) {
 			names[i] = name
 		}
 	}

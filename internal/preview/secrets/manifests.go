@@ -5,18 +5,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // showsManifest reports whether the report has the whole text of an object.
-func (c *subject) showsManifest(e assess.Edit) bool { return c.ShowsManifests && e.IsNewObject() }
+func (c *subject) showsManifest(e syncrisk.Edit) bool { return c.ShowsManifests && e.IsNewObject() }
 
 // pathsInManifests returns the paths of the values that the manifests of added objects can give away. A template may
 // write any of them there, in a form that no search for its text would find.
@@ -67,7 +67,7 @@ func (m objectMasker) conceal(at values.Path, value any, isSecret bool) any {
 			below := at.Key(key)
 			shownKey := m.found.Path(below)[len(at)].Key
 			if isInline(manifest.Difference{Object: m.id, After: object{key: nil}}) {
-				out[shownKey] = redact.Mask
+				out[shownKey] = urlmask.Mask
 				continue
 			}
 			out[shownKey] = m.conceal(below, v[key], isSecret || m.isSecretField(v, below))
@@ -81,7 +81,7 @@ func (m objectMasker) conceal(at values.Path, value any, isSecret bool) any {
 		return out
 	}
 	if isSecret || m.found.Reveals(at, value) {
-		return redact.Mask
+		return urlmask.Mask
 	}
 	return m.found.Contents.Conceal(value)
 }

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/hunks"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -45,7 +45,7 @@ func (m *Masker) ChangedValue(change artifactapps.Change, before, after object) 
 	if change.Before != nil && change.Before.Compare(change.Path()) != 0 {
 		other := m.valueAt(change.Before, change, before, after)
 		if other.Before != f.Before || other.After != f.After || !slices.Equal(other.Lines, f.Lines) {
-			f = result.Field{Path: f.Path, Before: redact.Mask, After: redact.Mask}
+			f = result.Field{Path: f.Path, Before: urlmask.Mask, After: urlmask.Mask}
 		}
 	}
 	f.Object = m.hideFollowed(change.Object)
@@ -93,7 +93,7 @@ func isInline(d manifest.Difference) bool {
 // objectField describes a difference of an object. The found argument holds the secrets of its two trees.
 func (m *Masker) objectField(id manifest.ID, d manifest.Difference, found *mask.Masker) result.Field {
 	if d.Secret {
-		return result.Field{Path: found.PathText(d.Path), Before: redact.Mask, After: redact.Mask}
+		return result.Field{Path: found.PathText(d.Path), Before: urlmask.Mask, After: urlmask.Mask}
 	}
 	d.Secret = isInline(d)
 	return m.fieldOf(id, d, found)
@@ -117,7 +117,7 @@ func maskField(d manifest.Difference, found *mask.Masker, mayShow func(string) b
 		found = &lenient
 	}
 	f := result.Field{Path: found.Name(found.Path(d.Path).String())}
-	a, b := redact.Mask, redact.Mask
+	a, b := urlmask.Mask, urlmask.Mask
 	before, after, ok := found.Changed(d.Path, d.Before, d.After)
 	onlySecretsDiffer := before != nil && values.Equal(before, after)
 	isShown := ok && !d.Secret && !onlySecretsDiffer
@@ -153,7 +153,7 @@ func (m *Masker) hideFollowed(text string) string {
 	for _, secret := range m.followed {
 		known = append(known, strings.ToLower(secret)) // Names are in lower case.
 	}
-	return m.Hide(redact.Text(text, known...))
+	return m.Hide(urlmask.Text(text, known...))
 }
 
 // A value is shown line by line if its JSON is longer than longValue. maxLines and maxLine limit the Lines of a field, and

@@ -5,15 +5,15 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // Object returns the entry of an object, without secrets.
-func (m *Masker) Object(o assess.Object) result.Object {
+func (m *Masker) Object(o syncrisk.Object) result.Object {
 	out := result.Object{ID: m.ID(o.ID), Change: o.Change, Hook: o.Hook, Recreated: o.Recreated, Kept: o.Kept, MayRestart: o.MayRestart}
 	out.RunsOnDeletion = o.RunsOnDeletion
 	if m.showsManifests && o.IsNew {
@@ -28,7 +28,7 @@ func (m *Masker) Object(o assess.Object) result.Object {
 		out.Fields = append(out.Fields, f)
 	}
 	for _, r := range o.Risks {
-		if r.Kind == assess.Image {
+		if r.Kind == syncrisk.Image {
 			r.Detail = m.maskImages(o, r.Detail, found())
 		}
 		if r.Paths != nil || o.Fields != nil { // The other risks have fixed texts.
@@ -41,30 +41,30 @@ func (m *Masker) Object(o assess.Object) result.Object {
 
 // maskImages masks the detail of a risk, which is an image or two. One that is passed on can be any text, so it is masked
 // as its field is.
-func (m *Masker) maskImages(o assess.Object, detail string, found *mask.Masker) string {
+func (m *Masker) maskImages(o syncrisk.Object, detail string, found *mask.Masker) string {
 	if m.Fields.HasKey(o.ID, "image") || m.Fields.HasKey(o.ID, "imageName") {
 		detail = m.hideFollowed(detail)
 	}
-	own := slices.Concat(assess.Images(o.Before), assess.Images(o.After))
+	own := slices.Concat(syncrisk.Images(o.Before), syncrisk.Images(o.After))
 	shown := sync.OnceValue(func() string { return phrase.JSON([]any{m.concealed(o.ID, o.Before), m.concealed(o.ID, o.After)}) })
 	images := strings.Split(detail, " → ")
 	for i, image := range images {
-		isPassedOn := !slices.Contains(own, image) && !strings.Contains(image, redact.Mask)
+		isPassedOn := !slices.Contains(own, image) && !strings.Contains(image, urlmask.Mask)
 		if isPassedOn && !strings.Contains(shown(), image) {
-			images[i] = redact.Mask
+			images[i] = urlmask.Mask
 		}
 	}
 	return found.Hide(strings.Join(images, " → "))
 }
 
 // MaskRisk returns a risk without the secrets of its object.
-func MaskRisk(r assess.Risk, found *mask.Masker) assess.Risk {
+func MaskRisk(r syncrisk.Risk, found *mask.Masker) syncrisk.Risk {
 	if r.Paths != nil {
 		var fields []string
 		for _, at := range r.Paths {
 			fields = append(fields, found.PathText(at))
 		}
-		r.Detail = phrase.List(slices.Compact(fields), assess.MaxReasons)
+		r.Detail = phrase.List(slices.Compact(fields), syncrisk.MaxReasons)
 	}
 	r.Detail = found.Hide(r.Detail)
 	r.Reason = found.Hide(r.Reason)

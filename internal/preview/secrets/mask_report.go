@@ -3,9 +3,9 @@ package secrets
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 )
 
 // HideInReport masks the secrets of all apps in the names and sentences of a report. The maskers of the apps have
@@ -35,7 +35,7 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	for i, file := range a.Files {
 		a.Files[i].File = secrets.HideTokens(file.File)
 	}
-	hideInRisks := func(risks []assess.Risk) {
+	hideInRisks := func(risks []syncrisk.Risk) {
 		for i, r := range risks {
 			risks[i].Paths = nil
 			risks[i].Detail = secrets.HideTokens(r.Detail)

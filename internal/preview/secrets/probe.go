@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -23,7 +23,7 @@ type probe struct {
 	// Release has no Rendered unless the source is a chart that renders.
 	marker.Release
 	loaded    *render.Release
-	parsed    engine.Parsed // It serves the renders of one search.
+	parsed    helmengine.Parsed // It serves the renders of one search.
 	coalesced bool
 	failed    bool
 	// data holds the entries of the source's Secrets.

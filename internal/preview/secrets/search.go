@@ -7,15 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -37,7 +37,7 @@ type Search struct {
 type subject struct {
 	*rendered.Comparison
 	Search
-	synced assess.Assessment
+	synced syncrisk.Assessment
 	// The probes have one item for each source of a side.
 	probesBefore, probesAfter []*probe
 }
@@ -46,7 +46,7 @@ func (c *subject) probes() []*probe { return slices.Concat(c.probesBefore, c.pro
 
 // Run returns a masker for each app, and the secrets of all apps as far as the report could show them. It needs all
 // apps at once, because any of them can make a value a secret. The other pairs are those that were not rendered.
-func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []assess.Assessment, others []*graph.Pair) ([]*Masker, mask.Contents) {
+func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []syncrisk.Assessment, others []*graph.Pair) ([]*Masker, mask.Contents) {
 	shown := &marker.Shown{}
 	subjects := make([]*subject, len(apps))
 	for i, c := range apps {
@@ -141,7 +141,7 @@ func (c *subject) addShown(shown *marker.Shown) {
 		}
 	}
 	if c.Before.Node != nil && c.After.Node != nil && !values.Equal(c.Before.Destination(), c.After.Destination()) {
-		for id := range assess.IndexObjects(c.After.Texts, nil, true) { // The report names each object that moves.
+		for id := range syncrisk.IndexObjects(c.After.Texts, nil, true) { // The report names each object that moves.
 			shown.AddName(id.String())
 		}
 	}
@@ -160,8 +160,8 @@ func addProblems(shown *marker.Shown, answer dryrun.Answer) {
 }
 
 // addRelations adds the names in risks, notes and paths. They can be those of things that the change leaves alone.
-func addRelations(shown *marker.Shown, synced assess.Assessment) {
-	addRisks := func(subject string, risks []assess.Risk) {
+func addRelations(shown *marker.Shown, synced syncrisk.Assessment) {
+	addRisks := func(subject string, risks []syncrisk.Risk) {
 		for _, r := range risks {
 			if r.Paths != nil {
 				shown.AddName(phrase.Join(" ", subject, r.Reason, r.Next, r.Condition, r.Paths[0].String()))

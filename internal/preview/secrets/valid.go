@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maskedName stands for a secret in a name, a label or a key, where the API server refuses redact.Mask.
+// maskedName stands for a secret in a name, a label or a key, where the API server refuses urlmask.Mask.
 const maskedName = "masked"
 
 // ValidMasker masks the objects of one app so that they still pass a check of their schemas. It keeps the names of
@@ -101,13 +101,13 @@ func (w *validObject) key(at values.Path) string {
 	key := at[len(at)-1].Key
 	shown := w.found.Path(at)[len(at)-1].Key
 	if len(mask.Tokens(key)) > 0 && isInlineValue(w.object.ID, keysOf(at)) {
-		shown = redact.Mask
+		shown = urlmask.Mask
 	}
 	if shown == key {
 		return key
 	}
 	w.masksMore = w.masksMore || !graph.IsSecretID(w.object.ID)
-	return strings.ReplaceAll(shown, redact.Mask, maskedName)
+	return strings.ReplaceAll(shown, urlmask.Mask, maskedName)
 }
 
 func (w *validObject) scalar(at values.Path, place place, value any) any {
@@ -158,7 +158,7 @@ func (w *validObject) name(at values.Path, text string) string {
 		return text
 	}
 	if hidden := w.found.Hide(text); hidden != text && !isField {
-		return strings.ReplaceAll(hidden, redact.Mask, maskedName)
+		return strings.ReplaceAll(hidden, urlmask.Mask, maskedName)
 	}
 	isCredential := !mask.Ordinary(text) && w.rareCredentials.HasWord(text)
 	isSecret := isField || isCredential || w.found.Reveals(at, text)
@@ -188,7 +188,7 @@ func (w *validObject) text(at values.Path, text string) any {
 		}
 	}
 	shown := w.credentials.Conceal(w.found.Contents.Conceal(text))
-	if shown == redact.Mask {
+	if shown == urlmask.Mask {
 		return maskAt(at)
 	}
 	return shown
@@ -199,11 +199,11 @@ func maskAt(at values.Path) string {
 	keys := keysOf(at)
 	switch last := keys[len(keys)-1]; {
 	case last == ".dockerconfigjson", last == ".dockercfg":
-		return `{"` + redact.Mask + `":{}}`
+		return `{"` + urlmask.Mask + `":{}}`
 	case last == "caBundle", keys[0] == "binaryData":
-		return inBase64(redact.Mask)
+		return inBase64(urlmask.Mask)
 	}
-	return redact.Mask
+	return urlmask.Mask
 }
 
 func inBase64(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }

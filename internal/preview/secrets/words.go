@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -40,7 +40,7 @@ func Words(ctx context.Context, a inventory.App, release helmtemplate.Input, pat
 	if len(words) == 0 {
 		return nil
 	}
-	withoutCRDs := slices.DeleteFunc(slices.Clone(output.Texts), func(text manifest.Text) bool { return assess.OnlyCRDs(text.Content) })
+	withoutCRDs := slices.DeleteFunc(slices.Clone(output.Texts), func(text manifest.Text) bool { return syncrisk.OnlyCRDs(text.Content) })
 	objects, _ := manifest.Objects(withoutCRDs) // After an error, no word is known to be public.
 	entries, stated := EntriesOf(objects), statedWords(objects)
 	return slices.DeleteFunc(words, func(word string) bool { return entries.isPublic(word, stated) })

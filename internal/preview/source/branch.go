@@ -5,7 +5,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 )
 
 // Head names the default branch if the clone does not know which that is.

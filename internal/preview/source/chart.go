@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -122,7 +122,7 @@ func (s *Side) find(ctx context.Context, src chart.Source) (*located, error) {
 
 // standIn reads a git source from --charts: at its revision if the clone has it, or else from the files as they are.
 func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*located, error) {
-	r, dir, revision := s.repo, path.Clean(src.Path), argo.ShortRevision(src.Revision)
+	r, dir, revision := s.repo, path.Clean(src.Path), appspec.ShortRevision(src.Revision)
 	if strings.HasPrefix(src.RepoURL, "oci://") {
 		return nil, chart.ErrNotFound
 	}

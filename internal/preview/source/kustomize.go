@@ -10,11 +10,11 @@ import (
 	"net/url"
 	"path"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 )
 
 const maxDownload = 32 << 20
@@ -39,7 +39,7 @@ func (r *Reader) BuildOptions() kustomize.Flags {
 
 // Configure sets the Helm that loads charts. It also sets the recorded options of Kustomize, which may be nil, unless the
 // user has given some. Call it before any source is loaded.
-func (r *Repo) Configure(major helm.Major, buildOptions *string) error {
+func (r *Repo) Configure(major helmversion.Major, buildOptions *string) error {
 	r.options.Helm = major
 	if buildOptions == nil || r.options.Kustomize.From != "" {
 		return nil
@@ -52,19 +52,19 @@ func (r *Repo) Configure(major helm.Major, buildOptions *string) error {
 func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {
 	repo := r.side.repo
 	if !repo.fetches(ctx) {
-		return nil, fmt.Errorf("%s is %w; pass --fetch", redact.URL(address), ErrUnavailable)
+		return nil, fmt.Errorf("%s is %w; pass --fetch", urlmask.URL(address), ErrUnavailable)
 	}
 	return repo.downloads.Try(address, func() ([]byte, error) {
 		get := func(ctx context.Context) ([]byte, error) { return download(ctx, address) }
-		text, err := fetch.From(ctx, audience(address), redact.URL(address), get)
+		text, err := fetch.From(ctx, audience(address), urlmask.URL(address), get)
 		if failed, ok := errors.AsType[*url.Error](err); ok { // It quotes the URL, which can have a token.
 			err = failed.Err
 		}
 		switch {
 		case errors.Is(err, errNoFile):
-			return nil, fmt.Errorf("%s: %w", redact.URL(address), err)
+			return nil, fmt.Errorf("%s: %w", urlmask.URL(address), err)
 		case err != nil:
-			return nil, fmt.Errorf("%s is %w: %w", redact.URL(address), ErrUnavailable, err)
+			return nil, fmt.Errorf("%s is %w: %w", urlmask.URL(address), ErrUnavailable, err)
 		}
 		return text, nil
 	})

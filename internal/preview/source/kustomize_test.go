@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 )
@@ -17,7 +17,7 @@ import (
 func build(t *testing.T, side *Side) (text string, err error) {
 	const manifest = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {source: {repoURL: %q, path: web}}}"
 	app := fixture.Application(t, fmt.Sprintf(manifest, ownURL))
-	loader := &render.Loader{KubeVersion: "1.34.0", Kustomize: tools.New("")}
+	loader := &render.Loader{KubeVersion: "1.34.0", Kustomize: runner.New("")}
 	documents, err := loader.Load(t.Context(), side.Reader(), app, "", fixture.Must(render.Sources(app))[0]).Render(t.Context(), render.Options{})
 	for _, d := range documents {
 		text += d.Text

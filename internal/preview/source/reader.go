@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -110,7 +110,7 @@ func (r *Reader) follow(url, revision string) string {
 	case revision == "":
 		revision = Head
 	}
-	digest := sha256.Sum256([]byte(argo.ShortRevision(revision)))
+	digest := sha256.Sum256([]byte(appspec.ShortRevision(revision)))
 	const idLength = len(nextCommit)
 	return fmt.Sprintf("f%x", digest)[:idLength]
 }

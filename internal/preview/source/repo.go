@@ -13,13 +13,13 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -43,7 +43,7 @@ type Options struct {
 	Fetch         bool              // allows the network
 	Staged        bool              // reads what git commit would commit, in place of the work tree
 	IndexFile     string            // the GIT_INDEX_FILE of a hook, or ""
-	Helm          helm.Major
+	Helm          helmversion.Major
 	Kustomize     kustomize.Flags // replaces the build options that the repo sets, unless From is empty
 }
 
@@ -141,7 +141,7 @@ func (r *Repo) openOthers(ctx context.Context) error {
 		}
 		git := gitcmd.FindReader(dir)
 		if prefix, err := git.Line(ctx, "rev-parse", "--show-prefix"); err != nil || prefix != "" || dir == "" {
-			return fmt.Errorf("--repo-map %s: %q is not a git clone; name the top folder of one", redact.URL(url), dir)
+			return fmt.Errorf("--repo-map %s: %q is not a git clone; name the top folder of one", urlmask.URL(url), dir)
 		}
 		other, err := openClone(ctx, git)
 		if err != nil {

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -62,7 +62,7 @@ func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
 	t, err := s.repo.download(ctx, url, revision)
 	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(ctx) {
 		return nil, fmt.Errorf("%s is %w in the clone %s; run git fetch --tags there, or pass --fetch",
-			argo.ShortRevision(revision), ErrUnavailable, local.git.Dir)
+			appspec.ShortRevision(revision), ErrUnavailable, local.git.Dir)
 	}
 	return t, err
 }
@@ -87,7 +87,7 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 	src := chart.Source{RepoURL: url, Revision: revision}
 	if _, host, _ := parseURL(url); host == "" {
 		if !r.fetches(ctx) || !r.trusts(url) {
-			return nil, fmt.Errorf("%s is %w: it is not the URL of a server; pass --repo-map URL=DIR", redact.URL(url), ErrUnavailable)
+			return nil, fmt.Errorf("%s is %w: it is not the URL of a server; pass --repo-map URL=DIR", urlmask.URL(url), ErrUnavailable)
 		}
 		if strings.HasPrefix(url, "/") {
 			src.RepoURL = "file://" + url
@@ -98,7 +98,7 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 	if err != nil {
 		return nil, r.explain(err, src)
 	}
-	if fetch.IsExactVersion(argo.ShortRevision(revision)) { // Such a tag rarely moves, so its copy is no warning.
+	if fetch.IsExactVersion(appspec.ShortRevision(revision)) { // Such a tag rarely moves, so its copy is no warning.
 		return r.folder(found.Dir(), "")
 	}
 	return r.folder(found.Dir(), found.Note())
@@ -117,7 +117,7 @@ func (r *Repo) folder(dir, note string) (*Tree, error) {
 
 // explain wraps ErrUnavailable around an error of the store that Argo CD need not have, and adds the next step.
 func (r *Repo) explain(err error, src chart.Source) error {
-	name, next, url := redact.URL(src.RepoURL), "--repo-map URL=DIR", src.RepoURL
+	name, next, url := urlmask.URL(src.RepoURL), "--repo-map URL=DIR", src.RepoURL
 	if src.Chart != "" {
 		name, next = "chart "+src.Chart+" of "+name, "--charts DIR"
 		if !strings.Contains(url, "://") {
@@ -126,7 +126,7 @@ func (r *Repo) explain(err error, src chart.Source) error {
 	}
 	switch {
 	case errors.Is(err, chart.ErrOffline):
-		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, argo.ShortRevision(src.Revision), ErrNotFetched, next)
+		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, appspec.ShortRevision(src.Revision), ErrNotFetched, next)
 	case errors.Is(err, chart.ErrUnreachable) && !r.trusts(url):
 		return fmt.Errorf("%w: %w (only the change names this host, so it got no credentials; pass %s)", ErrUnavailable, err, next)
 	case errors.Is(err, chart.ErrUnreachable), commitID.MatchString(src.Revision): // Argo CD can fetch a short ID

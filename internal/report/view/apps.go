@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -53,7 +53,7 @@ func (v View) AppTable(list *applist.List) report.Group {
 		table.Header = append(table.Header, "COMMIT", "BY", "SUBJECT")
 	}
 	for _, a := range list.Items {
-		row := []string{a.App, orDash(a.Chart), argo.ShortRevision(orDash(a.Version)), overrideCount(a), changeDate(a)}
+		row := []string{a.App, orDash(a.Chart), appspec.ShortRevision(orDash(a.Version)), overrideCount(a), changeDate(a)}
 		if hasAppVersions {
 			row = append(row, orDash(a.AppVersion))
 		}

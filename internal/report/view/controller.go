@@ -5,29 +5,29 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
 // controllerLine says whether apl-controller runs, and names its last commit. It is "" if no cluster was read.
-func controllerLine(c *state.Summary) string {
+func controllerLine(c *controllerstatus.Summary) string {
 	line := "apl-controller is running."
 	switch {
 	case c == nil:
 		return ""
-	case c.Is(state.Unknown):
+	case c.Is(controllerstatus.Unknown):
 		return "Cannot tell whether apl-controller is running: " + c.Unknown
-	case c.Is(state.Absent) && c.Unknown != "":
-		return "No apl-controller is running in namespace " + state.Namespace + "; other namespaces could not be searched."
-	case c.Is(state.Absent):
+	case c.Is(controllerstatus.Absent) && c.Unknown != "":
+		return "No apl-controller is running in namespace " + controllerstatus.Namespace + "; other namespaces could not be searched."
+	case c.Is(controllerstatus.Absent):
 		return "No apl-controller is running."
-	case c.Is(state.Stopped):
+	case c.Is(controllerstatus.Stopped):
 		line = "apl-controller has stopped."
 	case c.Suspended:
 		line = "apl-controller is suspended."
 	}
-	if c.Namespace != "" && c.Namespace != state.Namespace {
+	if c.Namespace != "" && c.Namespace != controllerstatus.Namespace {
 		line += " It is in namespace " + c.Namespace + "."
 	}
 	if c.Commit == "" {
@@ -40,7 +40,7 @@ func controllerLine(c *state.Summary) string {
 func heldBack(s *status.Report, waiting []status.App) (held report.Group, others []status.App) {
 	held.Title = "HELD BACK BY THE CONTROLLER"
 	for _, a := range waiting {
-		if f, ok := s.Controller.Holds(a.App); ok && a.Reason == string(state.Held) {
+		if f, ok := s.Controller.Holds(a.App); ok && a.Reason == string(controllerstatus.Held) {
 			held.Findings = append(held.Findings, f)
 		} else {
 			others = append(others, a)
@@ -51,7 +51,7 @@ func heldBack(s *status.Report, waiting []status.App) (held report.Group, others
 
 // needsController reports whether an app is migrated but apl-controller, which updates its files, is absent or stopped.
 func needsController(s *status.Report) bool {
-	return slices.ContainsFunc(s.Apps, isMoved) && (s.Controller.Is(state.Absent) || s.Controller.Is(state.Stopped))
+	return slices.ContainsFunc(s.Apps, isMoved) && (s.Controller.Is(controllerstatus.Absent) || s.Controller.Is(controllerstatus.Stopped))
 }
 
 func isMoved(a status.App) bool {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -29,7 +29,7 @@ func exceptions(plan *migrate.Plan) report.Group {
 				continue
 			}
 			rule = cmp.Or(rule, f.Rule)
-			if strings.HasPrefix(f.Rule, "secret-") && f.Rule != secret.RuleUnscanned && f.Path != "" && !strings.Contains(f.Path, redact.Mask) {
+			if strings.HasPrefix(f.Rule, "secret-") && f.Rule != secret.RuleUnscanned && f.Path != "" && !strings.Contains(f.Path, urlmask.Mask) {
 				secrets = appendNew(secrets, entry(a.App, "path: "+scalar(f.Path), "rule: "+f.Rule, "reason: accepted in plaintext"))
 			}
 		}

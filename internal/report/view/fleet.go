@@ -4,17 +4,17 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
 // Fleet reports a row for each cluster. The next command is for the first cluster of the most urgent kind.
-func (v View) Fleet(fleet *workflow.Fleet) *report.Report {
+func (v View) Fleet(fleet *move.Fleet) *report.Report {
 	table, notes := report.Table("", "CONTEXT", "STATE", "MOVED", "WAITING", "CONTROLLER", "WHY"), report.Group{}
-	var waiting, unread, unchecked []workflow.ClusterStatus
+	var waiting, unread, unchecked []move.ClusterStatus
 	for _, c := range fleet.Clusters {
 		s, word := c.Status, "ok"
 		if s == nil {
@@ -23,7 +23,7 @@ func (v View) Fleet(fleet *workflow.Fleet) *report.Report {
 			continue
 		}
 		moved := slices.DeleteFunc(slices.Clone(s.Apps), func(a status.App) bool { return !isMoved(a) })
-		if len(moved) > 0 && !s.Controller.Is(state.Running) {
+		if len(moved) > 0 && !s.Controller.Is(controllerstatus.Running) {
 			unchecked = append(unchecked, c)
 		}
 		apps := slices.DeleteFunc(slices.Clone(s.Apps), func(a status.App) bool { return !a.Waits })
@@ -40,7 +40,7 @@ func (v View) Fleet(fleet *workflow.Fleet) *report.Report {
 			string(s.Controller.Presence), orDash(v.list(why)))
 	}
 	notes.Line("No values repo was read: drift and unpushed commits are not checked.")
-	if names := report.Distinct(unchecked, func(c workflow.ClusterStatus) string { return c.Context }); names != nil {
+	if names := report.Distinct(unchecked, func(c move.ClusterStatus) string { return c.Context }); names != nil {
 		notes.Line("Without a running controller, git may be behind apl-operator; check with --repo: %s", v.list(names))
 	}
 	r := newReport(tally(table.Rows, "cluster", func(row []string) string { return row[1] }), nil, table, notes)

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Images lists the images of each app.
-func (v View) Images(list *export.ImageList) *report.Report {
-	images := report.Distinct(list.Items, func(i export.Image) string { return i.Image })
-	apps := report.Distinct(list.Items, func(i export.Image) string { return i.App })
+func (v View) Images(list *output.ImageList) *report.Report {
+	images := report.Distinct(list.Items, func(i output.Image) string { return i.Image })
+	apps := report.Distinct(list.Items, func(i output.Image) string { return i.App })
 	verdict := fmt.Sprintf("%s in %s.", finding.Count(len(images), "image"), finding.Count(len(apps), "app"))
 	r := newReport(verdict, nil, v.ImageTable(list))
 	if slices.ContainsFunc(list.Items, isPassedOn) {
@@ -21,12 +21,12 @@ func (v View) Images(list *export.ImageList) *report.Report {
 	return r
 }
 
-func isPassedOn(i export.Image) bool {
+func isPassedOn(i output.Image) bool {
 	return i.PassedOn
 }
 
 // ImageTable returns a row for each image of each app.
-func (v View) ImageTable(list *export.ImageList) report.Group {
+func (v View) ImageTable(list *output.ImageList) report.Group {
 	table := report.Table("", "APP", "IMAGE")
 	if v.Wide {
 		table.Header = append(table.Header, "OBJECTS")

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
@@ -15,8 +15,8 @@ import (
 const maxDescription = 300
 
 // Keys lists the keys that a search has found.
-func (v View) Keys(list *editor.KeyList) *report.Report {
-	apps := report.Distinct(list.Keys, func(k editor.Key) string { return k.App })
+func (v View) Keys(list *ideschema.KeyList) *report.Report {
+	apps := report.Distinct(list.Keys, func(k ideschema.Key) string { return k.App })
 	if len(apps) == 0 {
 		r := newReport(fmt.Sprintf("Found no key for %q.", list.Search), list.Findings)
 		r.Next = []string{"search for fewer words, or for a part of one"}
@@ -43,7 +43,7 @@ func (v View) Keys(list *editor.KeyList) *report.Report {
 
 // key returns the group for one key: its type, its value in each layer that sets it, its allowed values and its
 // description.
-func (v View) key(key editor.Key) report.Group {
+func (v View) key(key ideschema.Key) report.Group {
 	facts := []string{key.Type}
 	byLayer := []*any{key.Default, key.Managed, key.Custom} // in the order of origin.Layers
 	for i, value := range byLayer {

@@ -3,14 +3,14 @@ package view
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-func isManualSync(f finding.Finding) bool { return f.Rule == assess.RuleManualSync }
+func isManualSync(f finding.Finding) bool { return f.Rule == syncrisk.RuleManualSync }
 
 // manualSyncs returns one step for all changed apps that have no automated sync, or nothing. An owner comes first, because
 // its apps would otherwise sync with their old Applications.
@@ -28,5 +28,5 @@ func (v View) manualSyncs(apps []result.App) []string {
 	if names == nil {
 		return nil
 	}
-	return []string{"once it is pushed, sync " + v.list(names) + " by hand: " + assess.SyncCommand(commands...)}
+	return []string{"once it is pushed, sync " + v.list(names) + " by hand: " + syncrisk.SyncCommand(commands...)}
 }

@@ -3,13 +3,13 @@ package view
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // stayingImages counts the images that do not move to their mirror. An image counts once for each app.
-func stayingImages(c *overrides.ObjectChange) int {
+func stayingImages(c *appedit.ObjectChange) int {
 	staying := map[string]bool{}
 	for _, m := range c.Missed {
 		for _, image := range m.Images {
@@ -20,7 +20,7 @@ func stayingImages(c *overrides.ObjectChange) int {
 }
 
 // mirrorWarnings lists each moved image whose tag no longer follows its chart, and the names that may be images too.
-func mirrorWarnings(c *overrides.ObjectChange) []report.Group {
+func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
 	pinned := report.Group{Title: "THE TAG IS PINNED: one key holds the whole image, so an update no longer changes it"}
 	for _, image := range c.Moved {
 		if image.PinnedBy != "" {
@@ -35,7 +35,7 @@ func mirrorWarnings(c *overrides.ObjectChange) []report.Group {
 }
 
 // mirrorRemarks counts the images that move to a mirror, and names all registries that are still needed.
-func mirrorRemarks(c *overrides.ObjectChange) (lines []string) {
+func mirrorRemarks(c *appedit.ObjectChange) (lines []string) {
 	if len(c.Moved) > 0 {
 		lines = append(lines, "Moves "+finding.Count(len(c.Moved), "image")+". An image that an operator chooses by itself is not seen.")
 	}

@@ -6,21 +6,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // missedObjects returns a phrase about the objects that an edit cannot change, such as "2 of 5 objects cannot be
 // changed". If the edit has only one target, the phrase names that target.
-func missedObjects(c *overrides.ObjectChange) string {
+func missedObjects(c *appedit.ObjectChange) string {
 	if staying := stayingImages(c); staying > 0 {
 		return finding.Count(staying, "image") + " cannot be moved"
 	}
-	missed := len(report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.App + " " + m.Object }))
+	missed := len(report.Distinct(c.Missed, func(m appedit.MissedField) string { return m.App + " " + m.Object }))
 	wanted := missed + len(c.Changed) + len(c.Unchanged)
 	if wanted == 1 {
 		return cmp.Or(c.Missed[0].Object, c.Missed[0].App) + " cannot be changed"
@@ -29,18 +29,18 @@ func missedObjects(c *overrides.ObjectChange) string {
 }
 
 // stepsAfterMiss returns advice for an edit that was not made because some of its fields cannot be changed.
-func stepsAfterMiss(c *overrides.ObjectChange) (steps []string) {
+func stepsAfterMiss(c *appedit.ObjectChange) (steps []string) {
 	if len(c.Changed) > 0 {
 		steps = append(steps, "add --keep-going to change "+finding.Count(len(c.Changed), "other object"))
 	}
-	next := report.Distinct(c.Missed, func(m overrides.MissedField) string { return m.Next })
+	next := report.Distinct(c.Missed, func(m appedit.MissedField) string { return m.Next })
 	return append(steps, next[:min(len(next), fewNames)]...)
 }
 
 // missedFields lists the fields that an edit cannot change. It returns one group for each reason, with a row for each
 // field.
-func (View) missedFields(missed []overrides.MissedField) (groups []report.Group) {
-	for _, same := range group.By(missed, func(m overrides.MissedField) string { return m.Reason }) {
+func (View) missedFields(missed []appedit.MissedField) (groups []report.Group) {
+	for _, same := range group.By(missed, func(m appedit.MissedField) string { return m.Reason }) {
 		g := report.Group{Title: "NOT CHANGED: " + same[0].Reason}
 		for _, m := range same {
 			if m.Images == nil {
@@ -57,13 +57,13 @@ func (View) missedFields(missed []overrides.MissedField) (groups []report.Group)
 
 // furtherObjects returns notes about objects that may surprise the user: DaemonSets that the edit skips, other objects
 // that the same keys change, and objects that already have the wanted value.
-func (v View) furtherObjects(edits *overrides.Edits) (g report.Group) {
+func (v View) furtherObjects(edits *appedit.Edits) (g report.Group) {
 	c := edits.Objects
 	if c == nil {
 		return g
 	}
-	names := func(objects []overrides.ObjectName) string {
-		return v.list(report.Distinct(objects, func(o overrides.ObjectName) string { return o.Object }))
+	names := func(objects []appedit.ObjectName) string {
+		return v.list(report.Distinct(objects, func(o appedit.ObjectName) string { return o.Object }))
 	}
 	if c.PassedOver != nil {
 		g.Line("Passed over, because a DaemonSet belongs on every node: %s. To change one, name it as the target.", names(c.PassedOver))

@@ -5,23 +5,23 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Overrides reports a table of overrides with their states. Advice for the overrides that need attention comes before
 // the table, and advice for the other overrides comes after it.
-func (v View) Overrides(list *overrides.OverrideList) *report.Report {
+func (v View) Overrides(list *appedit.OverrideList) *report.Report {
 	if len(list.Items) == 0 && len(list.Findings) == 0 {
 		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
 	}
-	urgent := group.Where(list.Items, func(o overrides.ListedOverride) bool { return o.NeedsAttention })
-	notes := group.Where(list.Items, func(o overrides.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
-	byState := tally(list.Items, "override", func(o overrides.ListedOverride) string { return string(o.State) })
+	urgent := group.Where(list.Items, func(o appedit.ListedOverride) bool { return o.NeedsAttention })
+	notes := group.Where(list.Items, func(o appedit.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
+	byState := tally(list.Items, "override", func(o appedit.ListedOverride) string { return string(o.State) })
 	verdict := phrase.Join(" ", byState, attention(len(urgent)))
 	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
 }
@@ -38,7 +38,7 @@ func attention(count int) string {
 }
 
 // OverrideTable returns a row for each override.
-func (v View) OverrideTable(list *overrides.OverrideList) report.Group {
+func (v View) OverrideTable(list *appedit.OverrideList) report.Group {
 	table := report.Table("", "APP", "KEY", "VALUE", "STATE", "BY", "REASON").With(report.Name, report.Key, report.Prose, report.Name, report.Name, report.Prose)
 	for _, o := range list.Items {
 		author, reason := "-", "-"
@@ -74,10 +74,10 @@ func reasonOf(c history.Commit, app string) string {
 
 // answers returns a group that gives the problem and the fix for each override. Overrides with the same problem and
 // fix, such as a missing chart, share an entry.
-func (v View) answers(title string, items []overrides.ListedOverride) report.Group {
+func (v View) answers(title string, items []appedit.ListedOverride) report.Group {
 	g := report.Group{Title: title}
-	for _, same := range group.By(items, func(o overrides.ListedOverride) string { return o.Why + o.Next }) {
-		names := report.Distinct(same, func(o overrides.ListedOverride) string { return o.App + " " + o.Path })
+	for _, same := range group.By(items, func(o appedit.ListedOverride) string { return o.Why + o.Next }) {
+		names := report.Distinct(same, func(o appedit.ListedOverride) string { return o.App + " " + o.Path })
 		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}
 	return g

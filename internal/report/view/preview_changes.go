@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/hunks"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -310,7 +310,7 @@ func (v View) fieldChange(object string, f result.Field) change {
 	f.Path = cmp.Or(f.NamedPath, f.Path)
 	isLongValue := f.Lines != nil // Its diff includes unchanged lines.
 	c := change{place: object, effect: append(v.fieldLines(f, f.Diff), ignoredNote(f)...), hasContext: isLongValue}
-	hasSecret := strings.Contains(f.Before+f.After, redact.Mask)
+	hasSecret := strings.Contains(f.Before+f.After, urlmask.Mask)
 	if !hasSecret { // Masked secrets look alike even if they differ, so their paths stay exact.
 		f.Path = anyItem.ReplaceAllString(f.Path, "${1}[*]")
 	}

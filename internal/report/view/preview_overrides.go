@@ -3,9 +3,9 @@ package view
 import (
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // overridesVerdict says what an upgrade does to the overrides of the apps that get another chart. It is empty for any

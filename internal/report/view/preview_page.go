@@ -3,10 +3,10 @@ package view
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // The anchors of the sections that tell what a preview does not know.
@@ -58,15 +58,15 @@ func stateOf(a result.App) string {
 	for _, o := range a.Objects {
 		risks = append(risks, o.Risks...)
 	}
-	has := func(kinds ...assess.RiskKind) bool {
-		return slices.ContainsFunc(risks, func(r assess.Risk) bool { return slices.Contains(kinds, r.Kind) })
+	has := func(kinds ...syncrisk.RiskKind) bool {
+		return slices.ContainsFunc(risks, func(r syncrisk.Risk) bool { return slices.Contains(kinds, r.Kind) })
 	}
 	switch {
-	case has(assess.DataLoss):
+	case has(syncrisk.DataLoss):
 		return "data loss"
-	case has(assess.Refused, assess.Immutable):
+	case has(syncrisk.Refused, syncrisk.Immutable):
 		return "refused"
-	case has(assess.BrokenReference, assess.PodSecurity, assess.LeavesNodes):
+	case has(syncrisk.BrokenReference, syncrisk.PodSecurity, syncrisk.LeavesNodes):
 		return "broken"
 	case a.Result == result.NotCompared:
 		return "not compared"

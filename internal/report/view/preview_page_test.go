@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -15,10 +15,10 @@ func pageSample() *result.Report {
 	workload := func(name, condition string) result.Object {
 		return result.Object{
 			ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed,
-			Fields: []result.Field{{Path: name, Before: "1", After: "2"}}, Risks: []assess.Risk{{Kind: assess.Restart, Condition: condition}},
+			Fields: []result.Field{{Path: name, Before: "1", After: "2"}}, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart, Condition: condition}},
 		}
 	}
-	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []assess.Risk{{Kind: assess.DataLoss}}}
+	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}
 	return &result.Report{Apps: []result.App{
 		{Name: "shop", File: "shop.yaml", Result: result.Changed, Objects: []result.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
 		{Name: "db", File: "db.yaml", Result: result.Changed, Objects: []result.Object{claim}},
@@ -68,7 +68,7 @@ func TestPreviewFitsATerminal(t *testing.T) {
 	const folder = "clusters/production/europe-west/applications/shop/"
 	app := result.App{Name: "shop", File: "shop.yaml", Result: result.Changed}
 	for _, name := range []string{"the-frontend-for-customers-in-europe", "the-backend-for-partners-in-europe", "jobs"} {
-		workload := result.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []assess.Risk{{Kind: assess.Restart}}}
+		workload := result.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart}}}
 		app.Objects = append(app.Objects, workload)
 		app.Files = append(app.Files, result.ChangedFile{File: folder + name + "/all.yaml", Change: manifest.Changed, Lines: []result.LineRange{{From: 3, To: 4}}})
 	}
@@ -110,7 +110,7 @@ func TestCommentBeginsWithItsChange(t *testing.T) {
 	for _, name := range []string{"dev", "test", "stage", "prod"} {
 		web := result.Object{
 			ID: manifest.ID{Kind: "Deployment", Name: "web"}, Change: manifest.Changed, Fields: []result.Field{{Path: "zone", After: name}},
-			Risks: []assess.Risk{{Kind: assess.Restart, Condition: result.IfDeployed}},
+			Risks: []syncrisk.Risk{{Kind: syncrisk.Restart, Condition: result.IfDeployed}},
 		}
 		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the chart " + name + " as it is"}
 		app := result.App{Name: name, File: name, Result: result.Changed, Objects: []result.Object{web}, Assumptions: []result.Assumption{assumption}}

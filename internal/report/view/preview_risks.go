@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -19,7 +19,7 @@ type risk struct{ app, object, detail, reason string }
 
 // riskKind holds the words for one kind of risk. The table of a severe kind, such as data loss, is never shortened.
 type riskKind struct {
-	assess.RiskKind
+	syncrisk.RiskKind
 	noun, verb, title string
 	isSevere          bool
 }
@@ -27,21 +27,23 @@ type riskKind struct {
 // riskKinds returns the kinds in the order of a report.
 func riskKinds() []riskKind {
 	return []riskKind{
-		{assess.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", true},
-		{assess.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
-		{assess.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
-		{assess.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", true},
-		{assess.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", true},
-		{assess.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", true},
-		{assess.LeavesNodes, "DaemonSet", "on fewer nodes", "THESE LEAVE SOME NODES", true},
-		{assess.Prune, "object", "pruned", "PRUNED", false},
-		{assess.Restart, "workload", "restarted", "RESTARTED", false},
-		{assess.Image, "image", "changed", "IMAGES", false},
+		{syncrisk.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", true},
+		{syncrisk.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
+		{syncrisk.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
+		{syncrisk.BrokenReference, "object", "with a broken reference", "WHAT THESE NEED WILL BE MISSING", true},
+		{syncrisk.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THEIR NEW PODS", true},
+		{syncrisk.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", true},
+		{syncrisk.LeavesNodes, "DaemonSet", "on fewer nodes", "THESE LEAVE SOME NODES", true},
+		{syncrisk.Prune, "object", "pruned", "PRUNED", false},
+		{syncrisk.Restart, "workload", "restarted", "RESTARTED", false},
+		{syncrisk.Image, "image", "changed", "IMAGES", false},
 	}
 }
 
 // isRoutine reports whether most changes have a kind of risk on purpose.
-func isRoutine(kind assess.RiskKind) bool { return kind == assess.Restart || kind == assess.Image }
+func isRoutine(kind syncrisk.RiskKind) bool {
+	return kind == syncrisk.Restart || kind == syncrisk.Image
+}
 
 // riskSection is what a report says of the risks of its apps.
 type riskSection struct {
@@ -78,8 +80,8 @@ func (v View) risks(apps []result.App) (section riskSection) {
 	return section
 }
 
-func (v View) risksByKind(apps []result.App) map[assess.RiskKind][]risk {
-	found := map[assess.RiskKind][]risk{}
+func (v View) risksByKind(apps []result.App) map[syncrisk.RiskKind][]risk {
+	found := map[syncrisk.RiskKind][]risk{}
 	for _, a := range apps {
 		for _, r := range a.Risks {
 			name := ""
@@ -105,9 +107,9 @@ func (v View) risksByKind(apps []result.App) map[assess.RiskKind][]risk {
 func (kind riskKind) counts(list []risk) (parts []string) {
 	count := len(list)
 	switch kind.RiskKind {
-	case assess.Image:
+	case syncrisk.Image:
 		count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
-	case assess.Refused, assess.Immutable, assess.BrokenReference: // An object has a risk for each reason.
+	case syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference: // An object has a risk for each reason.
 		count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 	}
 	unknown := len(group.Where(list, func(r risk) bool { return r.object == "" }))
@@ -127,9 +129,9 @@ func (v View) riskTable(kind riskKind, list []risk) report.Group {
 	}
 	key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
 	switch kind.RiskKind {
-	case assess.Image:
+	case syncrisk.Image:
 		key = func(r risk) string { return r.detail }
-	case assess.Restart:
+	case syncrisk.Restart:
 		key = func(r risk) string { return r.app }
 		if !v.Wide { // With these column kinds, a terminal cuts a long row.
 			table = table.With(report.Name, report.Prose)
@@ -137,7 +139,7 @@ func (v View) riskTable(kind riskKind, list []risk) report.Group {
 	}
 	for _, same := range group.By(list, key) {
 		switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
-		case kind.RiskKind == assess.Image:
+		case kind.RiskKind == syncrisk.Image:
 			table.Row(where, shortImages(same[0].detail))
 		case kind.isSevere:
 			for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
@@ -183,13 +185,13 @@ func shortImages(change string) string {
 }
 
 // shortName names an object in a table of risks, whose rows must fit a screen. The changes below have its full name.
-func shortName(o result.Object, kind assess.RiskKind) string {
+func shortName(o result.Object, kind syncrisk.RiskKind) string {
 	switch {
-	case kind == assess.Restart:
+	case kind == syncrisk.Restart:
 		return o.Name
 	case o.Kind == "CustomResourceDefinition":
 		return "CRD " + o.Name
-	case kind == assess.Prune:
+	case kind == syncrisk.Prune:
 		return o.Kind + " " + o.Name
 	}
 	return objectName(o)

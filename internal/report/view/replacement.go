@@ -3,10 +3,10 @@ package view
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // StepsAfterRollback lists the commands that let apps sync whose immutable fields a rollback has changed.
@@ -42,7 +42,7 @@ func replacedByHand(apps []result.App) report.Group {
 	g := report.Group{Title: "TO BE REPLACED BY HAND"}
 	for _, a := range apps {
 		for _, o := range a.Objects {
-			if o.Steps == nil && slices.ContainsFunc(o.Risks, assess.Risk.IsSurelyImmutable) {
+			if o.Steps == nil && slices.ContainsFunc(o.Risks, syncrisk.Risk.IsSurelyImmutable) {
 				g.Line("%s: %s.", a.Name, mustBeReplaced(o))
 			}
 		}

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -67,7 +67,7 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 	for _, a := range items {
 		source := phrase.Join(" ", a.Tool, cmp.Or(a.Chart, a.Path))
 		if a.RepoURL != "" {
-			source = phrase.Join(" ", source, argo.ShortRevision(a.Revision))
+			source = phrase.Join(" ", source, appspec.ShortRevision(a.Revision))
 		}
 		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(editPlace(a))}
 		if v.Wide {

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // syncFailure is a reason why an app cannot sync its inline values, with the way out.
@@ -51,7 +51,7 @@ func syncFailures(a result.App) (failures []syncFailure) {
 		for _, r := range o.Risks {
 			switch {
 			case !r.FailsSync():
-			case r.Kind == assess.Refused:
+			case r.Kind == syncrisk.Refused:
 				refusal := phrase.Join(": ", o.Kind+" "+o.Name+" is invalid", r.Detail, r.Reason)
 				failures = append(failures, syncFailure{invalid, refusal + "; " + correct})
 			default:

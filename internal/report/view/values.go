@@ -4,11 +4,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
@@ -63,8 +63,8 @@ func (v View) valueRows(table *report.Group, l origin.Leaf) {
 		return
 	}
 	table.Row(l.Path, "["+finding.Count(len(items), "item")+"]", v.history(l))
-	for i, step := range merge.Steps(items) {
-		table.Row(l.Path+itempath.String(merge.Path{step}), v.value(items[i]), "")
+	for i, step := range treediff.Steps(items) {
+		table.Row(l.Path+itempath.String(treediff.Path{step}), v.value(items[i]), "")
 	}
 }
 

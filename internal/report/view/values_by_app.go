@@ -3,13 +3,13 @@ package view
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // ValuesByApp shows what each of several apps has at one path. A map or a list has a row for each value in it.
-func (v View) ValuesByApp(list *overrides.ValuesByApp) *report.Report {
+func (v View) ValuesByApp(list *appedit.ValuesByApp) *report.Report {
 	table := report.Table("", "APP", "KEY", "VALUE", "SET IN")
 	unknown := report.Table("UNKNOWN").With(report.Name, report.Prose)
 	withValue := 0

@@ -6,25 +6,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/assess/blame"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Edits reports an edit of custom files: the verdict, its causes, the changed fields of objects, and the changed lines.
 // The report starts with the fields that could not be changed, if any. The errors of a refused edit come next.
-func (v View) Edits(edits *overrides.Edits) *report.Report {
+func (v View) Edits(edits *appedit.Edits) *report.Report {
 	own, rest := edits.OwnEffect()
 	effect := cmp.Or(own, &result.Report{})
 	found := v.editFindings(edits, effect)
-	wanted := cmp.Or(edits.Objects, &overrides.ObjectChange{}) // empty unless the user asked for fields of objects
+	wanted := cmp.Or(edits.Objects, &appedit.ObjectChange{}) // empty unless the user asked for fields of objects
 	risks := v.risks(v.withoutObjectRisks(effect.Apps))
 
 	r := &report.Report{Verdict: v.editVerdict(edits, effect, found), OutcomeLast: true}
@@ -82,7 +82,7 @@ type sortedFindings struct {
 
 // editFindings sorts the findings of an edit and of its effect into errors, warnings, notes and chart sources. Routine
 // notes are kept only with Wide.
-func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found sortedFindings) {
+func (v View) editFindings(edits *appedit.Edits, effect *result.Report) (found sortedFindings) {
 	for _, f := range allFindings(edits, effect) {
 		isSchemaNote := f.Rule == check.RuleSchemaMissing && f.Severity == finding.Info
 		// The API server may refuse an object that was invalid before the edit. That finding has the severity Info.
@@ -93,7 +93,7 @@ func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found
 			continue
 		case isAboutChartSource(f):
 			found.chartSources = append(found.chartSources, v.chartSource(f.Message))
-		case assess.DoubtsArrival(f.Rule):
+		case syncrisk.DoubtsArrival(f.Rule):
 			f.Severity = finding.Warning
 			found.warnings = append(found.warnings, f)
 		case f.Severity == finding.Info && !isRefusal:
@@ -110,7 +110,7 @@ func (v View) editFindings(edits *overrides.Edits, effect *result.Report) (found
 
 // allFindings returns the findings of an edit, followed by the findings of its previewed effect. A finding of the
 // effect is left out if the edit already has a finding of the same rule, unless it is an error.
-func allFindings(edits *overrides.Edits, effect *result.Report) (all []finding.Finding) {
+func allFindings(edits *appedit.Edits, effect *result.Report) (all []finding.Finding) {
 	hasRule := map[string]bool{}
 	for _, a := range edits.Apps {
 		for _, f := range a.Change.Findings {
@@ -118,7 +118,7 @@ func allFindings(edits *overrides.Edits, effect *result.Report) (all []finding.F
 			all = append(all, f)
 		}
 	}
-	hasRule[dryrun.RuleDropped] = hasRule[blame.RuleDropped] // The preview has its own id for the same problem.
+	hasRule[dryrun.RuleDropped] = hasRule[cause.RuleDropped] // The preview has its own id for the same problem.
 	for _, a := range effect.Apps {
 		for _, f := range a.Findings {
 			if f.Severity == finding.Error || !hasRule[f.Rule] {
@@ -161,7 +161,7 @@ func (v View) chartSource(message string) string {
 
 // unreadKeys lists the edited keys that a chart does not read. The first group names the apps that were not edited for
 // that reason.
-func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
+func (v View) unreadKeys(edits *appedit.Edits) []report.Group {
 	alone := report.Group{Title: "LEFT ALONE"}
 	for _, key := range edits.LeftAlone {
 		alone.Row(key.App, phrase.Join("; ", "the chart does not read "+key.Path, key.Next))
@@ -175,7 +175,7 @@ func (v View) unreadKeys(edits *overrides.Edits) []report.Group {
 
 // editRemarks returns the closing remarks of an edit's report: what the edit records in overrides.yaml, how its objects
 // were checked, and which settings of the platform have the same effect.
-func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
+func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 	own, _ := edits.OwnEffect()
 	isPreviewed := own != nil && !own.Uncertain()
 	for _, a := range edits.Apps {
@@ -204,7 +204,7 @@ func (v View) editRemarks(edits *overrides.Edits) (lines []string) {
 }
 
 // newVersions returns one line for all apps whose overrides.yaml gets a version that older releases cannot read.
-func (v View) newVersions(edits *overrides.Edits) []string {
+func (v View) newVersions(edits *appedit.Edits) []string {
 	var apps []string
 	for _, a := range edits.Apps {
 		if a.Choices != nil && a.Choices.NewVersion > 0 {
@@ -219,7 +219,7 @@ func (v View) newVersions(edits *overrides.Edits) []string {
 
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the
 // managed file.
-func (v View) choices(c *overrides.ChoicesChange) (lines []string) {
+func (v View) choices(c *appedit.ChoicesChange) (lines []string) {
 	hasOnlyRemovedKeys := c.Followed == nil && c.Removed != nil
 	if !hasOnlyRemovedKeys {
 		lines = append(lines, "Follows the platform: "+cmp.Or(v.list(c.Followed), "no key")+" ("+c.File+").")

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/hunks"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/hunks"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,8 +18,8 @@ import (
 // editedFiles lists the lines that an edit changes in each file. By default it shortens them: nested keys become one
 // path, such as "a.b.c: 1", and a list or text that was copied from a lower layer shows only its differences. With
 // Wide, it shows the lines as they are in the file, and where each value comes from.
-func (v View) editedFiles(a *overrides.EditResult) (groups []report.Group) {
-	files := slices.Concat([]overrides.EditedFile{{File: a.Change.File, Lines: a.Change.Lines}}, a.OtherFiles)
+func (v View) editedFiles(a *appedit.EditResult) (groups []report.Group) {
+	files := slices.Concat([]appedit.EditedFile{{File: a.Change.File, Lines: a.Change.Lines}}, a.OtherFiles)
 	if v.Wide {
 		for _, f := range files {
 			groups = append(groups, report.Group{Title: f.File, Diff: numbered(f.Lines)})
@@ -63,7 +63,7 @@ type fileDiff struct {
 	isShown map[string]bool // has the path of each leaf that the lines show
 	lines   []string
 
-	outerLines overrides.OuterLines
+	outerLines appedit.OuterLines
 }
 
 // addHunk adds the lines of a hunk to the diff. If the hunk changes only values and no keys, it adds each old line
@@ -296,11 +296,11 @@ func differencesOfCopy(leaf origin.Leaf) (lines []string) {
 		}
 		return lines
 	}
-	for _, c := range merge.Changes(original, leaf.Value) {
-		if !merge.IsAbsent(c.Before) {
+	for _, c := range treediff.Changes(original, leaf.Value) {
+		if !treediff.IsAbsent(c.Before) {
 			lines = append(lines, "-   "+itempath.String(c.Path)+": "+longValue(c.Before))
 		}
-		if !merge.IsAbsent(c.After) {
+		if !treediff.IsAbsent(c.After) {
 			lines = append(lines, "+   "+itempath.String(c.Path)+": "+longValue(c.After))
 		}
 	}

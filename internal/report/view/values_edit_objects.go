@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -105,9 +105,9 @@ func fateOf(o result.Object) string {
 	for _, r := range o.Risks {
 		details := phrase.Join("; ", r.Detail, r.Condition, r.Reason, r.Next)
 		switch r.Kind {
-		case assess.Restart:
+		case syncrisk.Restart:
 			fates = append(fates, phrase.Join(": ", "restarts", details))
-		case assess.Prune:
+		case syncrisk.Prune:
 			fates = append(fates, phrase.Join(": ", "is pruned", details))
 		}
 	}
@@ -120,9 +120,9 @@ func fateOf(o result.Object) string {
 // withoutObjectRisks returns a copy of apps without the risks that the list of objects already shows. These are
 // restarts, prunes and changed images.
 func (v View) withoutObjectRisks(apps []result.App) []result.App {
-	isListed := func(r assess.Risk) bool {
-		isFate := r.Kind == assess.Restart || r.Kind == assess.Prune
-		return isFate || (r.Kind == assess.Image && !v.Wide) // With Wide, the images get a table.
+	isListed := func(r syncrisk.Risk) bool {
+		isFate := r.Kind == syncrisk.Restart || r.Kind == syncrisk.Prune
+		return isFate || (r.Kind == syncrisk.Image && !v.Wide) // With Wide, the images get a table.
 	}
 	apps = slices.Clone(apps)
 	for i, a := range apps {

@@ -4,21 +4,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // withoutPlace describes each edit that no layer can take: what a person has to write, and the places where that can go.
 // Apps with the same edit and the same places share their groups.
-func (v View) withoutPlace(edits *overrides.Edits) (groups []report.Group) {
-	unplaced := group.Where(edits.Apps, func(a *overrides.EditResult) bool { return a.NoPlace != nil })
-	for _, same := range group.By(unplaced, func(a *overrides.EditResult) string { return phrase.JSON(a.NoPlace) }) {
+func (v View) withoutPlace(edits *appedit.Edits) (groups []report.Group) {
+	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
+	for _, same := range group.By(unplaced, func(a *appedit.EditResult) string { return phrase.JSON(a.NoPlace) }) {
 		noPlace := same[0].NoPlace
-		wanted := report.Group{Title: "THE EDIT OF " + v.list(report.Distinct(same, func(a *overrides.EditResult) string { return a.App }))}
+		wanted := report.Group{Title: "THE EDIT OF " + v.list(report.Distinct(same, func(a *appedit.EditResult) string { return a.App }))}
 		if noPlace.Values != "" {
 			wanted.Diff = strings.Split(strings.TrimSuffix(noPlace.Values, "\n"), "\n")
 		}
@@ -47,15 +47,15 @@ func whyNotWritten(place argoapps.Place) string {
 }
 
 // stepsWithoutPlace suggests the file that changes the fewest apps, if --file can name one for all edited apps.
-func stepsWithoutPlace(edits *overrides.Edits) []string {
-	unplaced := group.Where(edits.Apps, func(a *overrides.EditResult) bool { return a.NoPlace != nil })
+func stepsWithoutPlace(edits *appedit.Edits) []string {
+	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
 	if len(unplaced) == 0 {
 		return nil
 	}
 	offered := group.Where(unplaced[0].NoPlace.Places, func(p argoapps.Place) bool { return p.IsShared() || p.IsMissing() })
 	var best *argoapps.Place
 	for _, place := range offered {
-		lacksPlace := func(a *overrides.EditResult) bool {
+		lacksPlace := func(a *appedit.EditResult) bool {
 			return a.NoPlace == nil || !slices.ContainsFunc(a.NoPlace.Places, func(p argoapps.Place) bool { return p.File == place.File })
 		}
 		isLaterFile := best != nil && len(place.Apps) == len(best.Apps) && place.Field == ""

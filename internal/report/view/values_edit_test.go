@@ -7,9 +7,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -93,7 +93,7 @@ func TestEditedFile(t *testing.T) {
 			[]string{"+   9 | ***", "  replicas: 3   (custom custom.yaml:9)"},
 		},
 	} {
-		groups := View{}.editedFiles(&overrides.EditResult{Report: &origin.Report{Values: c.leaves, Change: &origin.Change{Lines: c.lines}}})
+		groups := View{}.editedFiles(&appedit.EditResult{Report: &origin.Report{Values: c.leaves, Change: &origin.Change{Lines: c.lines}}})
 		if diff := cmp.Diff(c.want, groups[0].Diff); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
@@ -108,15 +108,15 @@ func restartedByChecksum() *result.Report {
 			Fields: []result.Field{{Path: "data.checksum", Before: `"off"`, After: `"on"`}},
 		},
 		{
-			ID: manifest.ID{Kind: "Deployment", Name: "web"}, Change: manifest.Changed, Risks: []assess.Risk{{Kind: assess.Restart}},
+			ID: manifest.ID{Kind: "Deployment", Name: "web"}, Change: manifest.Changed, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart}},
 			Fields: []result.Field{{Path: `spec.template.metadata.annotations["checksum/config"]`, Before: `"0a1b"`, After: `"2c3d"`}},
 		},
 	}}}}
 }
 
-func editWith(effect *result.Report, findings ...finding.Finding) *overrides.Edits {
+func editWith(effect *result.Report, findings ...finding.Finding) *appedit.Edits {
 	edited := &origin.Report{App: "shop/web", Change: &origin.Change{File: "custom.yaml", Findings: findings}}
-	return &overrides.Edits{Apps: []*overrides.EditResult{{Report: edited}}, Effect: effect}
+	return &appedit.Edits{Apps: []*appedit.EditResult{{Report: edited}}, Effect: effect}
 }
 
 func asText(r *report.Report) string { return new(report.Text).Render(r) }
@@ -171,7 +171,7 @@ func TestWhatIsNormalIsNoWarning(t *testing.T) {
 
 func TestCauseComesBeforeChanges(t *testing.T) {
 	effect := restartedByChecksum()
-	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []assess.Risk{{Kind: assess.DataLoss}}}
+	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}
 	effect.Apps[0].Objects = append(effect.Apps[0].Objects, claim)
 	r := View{}.Edits(editWith(effect))
 	r.Outcome = "Nothing was written."

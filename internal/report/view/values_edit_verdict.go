@@ -5,18 +5,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/overrides/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // editVerdict returns the first line of an edit's report. The line starts with "Refused", "Incomplete", "Warning" or
 // "OK", whichever is the worst that applies.
-func (v View) editVerdict(edits *overrides.Edits, effect *result.Report, found sortedFindings) string {
+func (v View) editVerdict(edits *appedit.Edits, effect *result.Report, found sortedFindings) string {
 	if edits.Refused() {
 		return "Refused: " + v.refusal(edits, len(found.errors)) + "."
 	}
@@ -34,7 +34,7 @@ func (v View) editVerdict(edits *overrides.Edits, effect *result.Report, found s
 }
 
 // refusal says why an edit is refused.
-func (v View) refusal(edits *overrides.Edits, errors int) string {
+func (v View) refusal(edits *appedit.Edits, errors int) string {
 	var refusing []string
 	for _, a := range edits.Apps {
 		if a.Change.Refused {
@@ -54,11 +54,11 @@ func (v View) refusal(edits *overrides.Edits, errors int) string {
 
 // editWarning returns a phrase for the most serious problem of an edit that is not refused, or "" if there is no
 // problem.
-func editWarning(edits *overrides.Edits, effect *result.Report, warnings []finding.Finding) string {
-	unread := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return len(a.Unknown) > 0 })
-	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == state.RuleIdle })
-	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return assess.DoubtsArrival(f.Rule) })
-	assumed := slices.IndexFunc(edits.Apps, func(a *overrides.EditResult) bool { return a.WhyAssumed() != "" })
+func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding.Finding) string {
+	unread := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return len(a.Unknown) > 0 })
+	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == overridestate.RuleIdle })
+	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return syncrisk.DoubtsArrival(f.Rule) })
+	assumed := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.WhyAssumed() != "" })
 	switch danger := Danger(effect); {
 	case danger != "":
 		return "this change " + danger
@@ -118,12 +118,12 @@ func Danger(effect *result.Report) string {
 }
 
 // extent counts what an edit does, as in "changes 1 object of shop/web, and restarts 1 workload".
-func (v View) extent(edits *overrides.Edits, effect *result.Report) string {
+func (v View) extent(edits *appedit.Edits, effect *result.Report) string {
 	var objects []result.Object
 	for _, a := range effect.Apps {
 		objects = append(objects, a.Objects...)
 	}
-	edited := v.someApps(report.Distinct(edits.Apps, func(a *overrides.EditResult) string { return a.App }))
+	edited := v.someApps(report.Distinct(edits.Apps, func(a *appedit.EditResult) string { return a.App }))
 	switch {
 	case len(objects) == 0 && effect.Uncertain():
 		return "edits " + edited
@@ -132,10 +132,10 @@ func (v View) extent(edits *overrides.Edits, effect *result.Report) string {
 	}
 	changed := v.someApps(appNames(effect.Apps, func(a result.App) bool { return len(a.Objects) > 0 }))
 	parts := []string{"changes " + finding.Count(len(objects), "object") + " of " + changed}
-	if pruned := countWithRisk(objects, assess.Prune, assess.DataLoss); pruned > 0 {
+	if pruned := countWithRisk(objects, syncrisk.Prune, syncrisk.DataLoss); pruned > 0 {
 		parts = append(parts, "prunes "+finding.Count(pruned, "object"))
 	}
-	if restarted := countWithRisk(objects, assess.Restart); restarted > 0 {
+	if restarted := countWithRisk(objects, syncrisk.Restart); restarted > 0 {
 		parts = append(parts, "restarts "+finding.Count(restarted, "workload"))
 	}
 	if last := len(parts) - 1; last > 0 {
@@ -153,9 +153,9 @@ func (v View) someApps(names []string) string {
 }
 
 // countWithRisk counts the objects that have a risk of one of the kinds.
-func countWithRisk(objects []result.Object, kinds ...assess.RiskKind) (count int) {
+func countWithRisk(objects []result.Object, kinds ...syncrisk.RiskKind) (count int) {
 	for _, o := range objects {
-		if slices.ContainsFunc(o.Risks, func(r assess.Risk) bool { return slices.Contains(kinds, r.Kind) }) {
+		if slices.ContainsFunc(o.Risks, func(r syncrisk.Risk) bool { return slices.Contains(kinds, r.Kind) }) {
 			count++
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
@@ -69,7 +69,7 @@ func firstBlock(lines []origin.Line) []origin.Line {
 		line := lines[i]
 		isItemOfKey := isKey && startsItem(line.Text) && indentOf(line.Text) == indentOf(head)
 		switch {
-		case line.Text == "", line.Text == redact.Mask: // This line is in the block only if a later line is.
+		case line.Text == "", line.Text == urlmask.Mask: // This line is in the block only if a later line is.
 		case isItemOfKey, indentOf(line.Text) > indentOf(head):
 			end = i + 1
 		default:

@@ -9,7 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	apphistory "github.com/kubectl-apl/kubectl-apl/internal/overrides/history"
+	apphistory "github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

@@ -17,7 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -215,8 +215,8 @@ func (u *unattended) submit() {
 
 // holdPassword has one round of the operator change two apps, and the next one remove the password.
 func (u *unattended) holdPassword() {
-	helm := kube.NestedMap(u.operator.release("observe-telemetry").Object, "spec", "source", "helm")
-	recorded := kube.NestedString(helm, "values")
+	helm := kubefields.NestedMap(u.operator.release("observe-telemetry").Object, "spec", "source", "helm")
+	recorded := kubefields.NestedString(helm, "values")
 	u.operator.change(func() { helm["values"] = recorded + "admin: {password: " + appPassword + "}\n" })
 	settings := u.setApp("wiki", "resources: {limits: {cpu: 900m}}")
 	u.reaches("docs", "wiki", "cpu:900m")
@@ -252,9 +252,9 @@ func (u *unattended) changeSyncPolicy() {
 	u.waitUntilSynced()
 	u.check(contains(field(u.app(argocd.RootApp), "spec", "syncPolicy", "automated"), "selfHeal:true"))
 	before := u.git.Head(u.t)
-	policy := kube.NestedMap(u.operator.release(name).Object, "spec", "syncPolicy")
+	policy := kubefields.NestedMap(u.operator.release(name).Object, "spec", "syncPolicy")
 	u.operator.change(func() {
-		policy["syncOptions"] = append(kube.Nested[[]any](policy, "syncOptions"), option)
+		policy["syncOptions"] = append(kubefields.Nested[[]any](policy, "syncOptions"), option)
 		u.operator.lastRound = time.Time{}
 	})
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(name)), option) })

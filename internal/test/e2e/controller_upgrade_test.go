@@ -16,9 +16,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -70,14 +70,14 @@ func (u *unattended) upgradeTo(from, to string, meanwhile ...func()) (result upg
 	u.run(`cd platform; for chart in charts/*; do sed 's/chart: ` + firstVersion + `/chart: ` + to + `/' ../probe.yaml >$chart/templates/probe.yaml; done
 		git commit -qam Upgrade; git tag ` + to + `; git push -q --tags ` + u.charts.Dir + " main")
 
-	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": "true"}}}`)
+	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+appspec.SkipReconcile+`": "true"}}}`)
 	result.settings = u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), from, to, 1))
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(hookApp)), to) })
 	u.awaitPoll()
 	for _, run := range meanwhile {
 		run()
 	}
-	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": null}}}`)
+	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+appspec.SkipReconcile+`": null}}}`)
 
 	u.eventually(func() (err error) {
 		runs := map[string]string{}
@@ -105,7 +105,7 @@ func (u *unattended) upgradeTo(from, to string, meanwhile ...func()) (result upg
 	}
 	result.mixtures = append(result.mixtures, u.mixedHistory(applications(), to)...)
 	for _, app := range slices.DeleteFunc(u.list(), isSuspended) {
-		if app.GetAnnotations()[argo.SkipReconcile]+app.GetAnnotations()[argo.Paused] != "" {
+		if app.GetAnnotations()[appspec.SkipReconcile]+app.GetAnnotations()[appspec.Paused] != "" {
 			u.t.Errorf("%s is still paused", app.GetName())
 		}
 	}
@@ -119,7 +119,7 @@ func (u *unattended) awaitPoll() {
 	u.eventually(func() error {
 		head := u.git.Head(u.t)
 		readers := slices.DeleteFunc(u.list(), func(app unstructured.Unstructured) bool {
-			return lastRepo(&app, "spec") != u.git.URL || app.GetAnnotations()[argo.SkipReconcile] != ""
+			return lastRepo(&app, "spec") != u.git.URL || app.GetAnnotations()[appspec.SkipReconcile] != ""
 		})
 		if len(readers) == 0 {
 			return errors.New("no Application polls the values repo")
@@ -140,13 +140,13 @@ func (u *unattended) mixedHistory(events []watch.Event, version string) []string
 	var found []string // the managed files that were synced with another chart, as COMMIT:PATH
 	for _, event := range events {
 		object := event.Object.(*unstructured.Unstructured)
-		for _, entry := range kube.Nested[[]any](object.Object, "status", "history") {
+		for _, entry := range kubefields.Nested[[]any](object.Object, "status", "history") {
 			synced := object.DeepCopy()
 			synced.Object["status"] = map[string]any{"history": []any{entry}}
 			a, err := argocd.New(synced.Object)
 			u.check(err)
 			deployed, _ := a.Deployed()
-			if deployed.Commit == "" || argo.ShortRevision(pause.ChartOf(deployed.Application).Revision) == version {
+			if deployed.Commit == "" || appspec.ShortRevision(pause.ChartOf(deployed.Application).Revision) == version {
 				continue
 			}
 			id, err := a.ID()

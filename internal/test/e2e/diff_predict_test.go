@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // predict runs the command on the work tree, and returns its result in the form of changes.
@@ -62,9 +62,9 @@ type state struct {
 func (f *fleet) snapshot() map[string]state {
 	wanted := map[string]bool{}
 	for _, app := range f.list() {
-		for _, r := range kube.Nested[[]any](app.Object, "status", "resources") {
-			key := kube.NestedString(r, "kind") + " " + kube.NestedString(r, "namespace") + "/" + kube.NestedString(r, "name")
-			wanted[key] = !kube.Nested[bool](r, "requiresPruning")
+		for _, r := range kubefields.Nested[[]any](app.Object, "status", "resources") {
+			key := kubefields.NestedString(r, "kind") + " " + kubefields.NestedString(r, "namespace") + "/" + kubefields.NestedString(r, "name")
+			wanted[key] = !kubefields.Nested[bool](r, "requiresPruning")
 		}
 	}
 	groups, err := f.Client.Discovery().ServerPreferredResources()
@@ -130,17 +130,17 @@ func idle(app *unstructured.Unstructured) bool {
 	if app.Object["operation"] != nil || status != "OutOfSync" {
 		return app.Object["operation"] == nil && status == "Synced"
 	}
-	for _, r := range kube.Nested[[]any](app.Object, "status", "resources") {
-		if kube.NestedString(r, "status") != "Synced" && !kube.Nested[bool](r, "requiresPruning") {
+	for _, r := range kubefields.Nested[[]any](app.Object, "status", "resources") {
+		if kubefields.NestedString(r, "status") != "Synced" && !kubefields.Nested[bool](r, "requiresPruning") {
 			return false
 		}
 	}
 	// The status can be older than the sync, and still list what that has pruned.
 	pruned := map[string]bool{}
-	for _, r := range kube.Nested[[]any](app.Object, "status", "operationState", "syncResult", "resources") {
-		pruned[kube.NestedString(r, "name")] = kube.NestedString(r, "status") == "Pruned"
+	for _, r := range kubefields.Nested[[]any](app.Object, "status", "operationState", "syncResult", "resources") {
+		pruned[kubefields.NestedString(r, "name")] = kubefields.NestedString(r, "status") == "Pruned"
 	}
-	stale := slices.ContainsFunc(kube.Nested[[]any](app.Object, "status", "resources"), func(r any) bool { return pruned[kube.NestedString(r, "name")] })
+	stale := slices.ContainsFunc(kubefields.Nested[[]any](app.Object, "status", "resources"), func(r any) bool { return pruned[kubefields.NestedString(r, "name")] })
 	synced := field(app, "status", "operationState", "syncResult", "revision") == field(app, "status", "sync", "revision")
 	return field(app, "spec", "syncPolicy", "automated", "prune") == "" || synced && !stale
 }

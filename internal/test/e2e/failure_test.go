@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // logControllerIfFailed shows whether a change has reached git, and what the controller did last. It writes to the
@@ -53,8 +53,8 @@ func describeApplication(app *unstructured.Unstructured) string {
 		{"compared with", lastRepo(app, "status", "sync", "comparedTo")},
 		{"syncing from", lastRepo(app, "operation", "sync")},
 		{"last sync", field(app, "status", "operationState", "message")},
-		{"refresh", app.GetAnnotations()[argo.Refresh]},
-		{"paused", app.GetAnnotations()[argo.SkipReconcile]},
+		{"refresh", app.GetAnnotations()[appspec.Refresh]},
+		{"paused", app.GetAnnotations()[appspec.SkipReconcile]},
 		{"conditions", field(app, "status", "conditions")},
 	} {
 		if detail[1] != "" {
@@ -66,10 +66,10 @@ func describeApplication(app *unstructured.Unstructured) string {
 
 // lastRepo returns the URL of the last source at a path. For a moved app, that is the values repo.
 func lastRepo(app *unstructured.Unstructured, path ...string) string {
-	parent := kube.NestedMap(app.Object, path...)
-	source := kube.NestedMap(parent, "source")
-	for _, item := range kube.Nested[[]any](parent, "sources") {
+	parent := kubefields.NestedMap(app.Object, path...)
+	source := kubefields.NestedMap(parent, "source")
+	for _, item := range kubefields.Nested[[]any](parent, "sources") {
 		source, _ = item.(map[string]any)
 	}
-	return kube.NestedString(source, "repoURL")
+	return kubefields.NestedString(source, "repoURL")
 }

@@ -18,8 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/fieldtypes"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/argotypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -64,7 +64,7 @@ func TestArgoFieldTypes(t *testing.T) {
 			for _, value := range []any{nil, "text", true, int64(3), 3.5, []any{}, map[string]any{}, smallestValue(field.schema)} {
 				tried++
 				object := field.wrap(value)
-				problems := fieldtypes.Problems(object)
+				problems := argotypes.Problems(object)
 				refused := len(problems) > 0
 				if refused != field.refuses(value) || refused && !problems[0].At.HasPrefix(field.at) {
 					t.Errorf("%s with %s: %#v has the problems %v", kind, field.at, value, problems)
@@ -90,21 +90,21 @@ func specOfCRD(t *testing.T, kind string, text []byte) crdField {
 	if err := yaml.Unmarshal(text, &crd); err != nil {
 		t.Fatal(err)
 	}
-	version := kube.Nested[[]any](crd, "spec", "versions")[0]
+	version := kubefields.Nested[[]any](crd, "spec", "versions")[0]
 	wrap := func(spec any) map[string]any {
 		return map[string]any{"apiVersion": "argoproj.io/v1alpha1", "kind": kind, "metadata": map[string]any{"name": "probe"}, "spec": spec}
 	}
-	return crdField{kube.NestedMap(version, "schema", "openAPIV3Schema", "properties", "spec"), values.Path{{Key: "spec"}}, true, wrap}
+	return crdField{kubefields.NestedMap(version, "schema", "openAPIV3Schema", "properties", "spec"), values.Path{{Key: "spec"}}, true, wrap}
 }
 
 func (f crdField) withDescendants() []crdField {
 	all := []crdField{f}
-	if items := kube.NestedMap(f.schema, "items"); items["type"] != nil {
+	if items := kubefields.NestedMap(f.schema, "items"); items["type"] != nil {
 		wrap := func(value any) map[string]any { return f.wrap([]any{value}) }
 		all = append(all, crdField{items, f.at.Index(0), true, wrap}.withDescendants()...)
 	}
-	properties := kube.NestedMap(f.schema, "properties")
-	if others := kube.NestedMap(f.schema, "additionalProperties"); others != nil {
+	properties := kubefields.NestedMap(f.schema, "properties")
+	if others := kubefields.NestedMap(f.schema, "additionalProperties"); others != nil {
 		properties = map[string]any{"any": others}
 	}
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
@@ -113,8 +113,8 @@ func (f crdField) withDescendants() []crdField {
 			parent[name] = value
 			return f.wrap(parent)
 		}
-		required := slices.Contains(kube.Nested[[]any](f.schema, "required"), any(name))
-		all = append(all, crdField{kube.NestedMap(properties, name), f.at.Key(name), required, wrap}.withDescendants()...)
+		required := slices.Contains(kubefields.Nested[[]any](f.schema, "required"), any(name))
+		all = append(all, crdField{kubefields.NestedMap(properties, name), f.at.Key(name), required, wrap}.withDescendants()...)
 	}
 	return all
 }
@@ -123,7 +123,7 @@ func (f crdField) refuses(value any) bool {
 	if value == nil {
 		return f.required
 	}
-	want := kube.NestedString(f.schema, "type")
+	want := kubefields.NestedString(f.schema, "type")
 	intOrString := f.schema["x-kubernetes-int-or-string"] == true
 	if want == "" && !intOrString {
 		return false
@@ -159,9 +159,9 @@ func smallestValue(of map[string]any) any {
 
 func smallestMap(of map[string]any) map[string]any {
 	out := map[string]any{}
-	for _, required := range kube.Nested[[]any](of, "required") {
+	for _, required := range kubefields.Nested[[]any](of, "required") {
 		name, _ := required.(string)
-		out[name] = smallestValue(kube.NestedMap(of, "properties", name))
+		out[name] = smallestValue(kubefields.NestedMap(of, "properties", name))
 	}
 	return out
 }

@@ -17,12 +17,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/clustersecret"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -73,8 +73,8 @@ func (f *fleet) generators(server string) {
 		f.eventually(func() error {
 			live, err := f.sets.Get(f.t.Context(), name, metav1.GetOptions{})
 			f.check(err)
-			if !slices.ContainsFunc(kube.Nested[[]any](live.Object, "status", "conditions"), func(c any) bool {
-				return kube.NestedString(c, "type") == "ErrorOccurred" && (kube.NestedString(c, "status") == "True") == fails
+			if !slices.ContainsFunc(kubefields.Nested[[]any](live.Object, "status", "conditions"), func(c any) bool {
+				return kubefields.NestedString(c, "type") == "ErrorOccurred" && (kubefields.NestedString(c, "status") == "True") == fails
 			}) {
 				return fmt.Errorf("%s: want failure: %t, got %s", name, fails, field(live, "status", "conditions"))
 			}
@@ -103,12 +103,12 @@ func complete(tree any, url string) any {
 		for _, item := range v {
 			complete(item, url)
 		}
-		if git := kube.NestedMap(v, "git"); git != nil {
+		if git := kubefields.NestedMap(v, "git"); git != nil {
 			git["repoURL"], git["revision"] = url, "HEAD"
 		}
-		if template := kube.NestedMap(v, "template"); template != nil {
+		if template := kubefields.NestedMap(v, "template"); template != nil {
 			template["spec"] = values.Merge(map[string]any{"project": "default", "source": map[string]any{"repoURL": url, "path": "none"},
-				"destination": map[string]any{"server": "https://kubernetes.default.svc"}}, kube.NestedMap(template, "spec"))
+				"destination": map[string]any{"server": "https://kubernetes.default.svc"}}, kubefields.NestedMap(template, "spec"))
 		}
 	}
 	return tree
@@ -116,9 +116,9 @@ func complete(tree any, url string) any {
 
 // declared returns the fields of an Application or a set that its controller does not write, as YAML.
 func (f *fleet) declared(object map[string]any) string {
-	out := map[string]any{"spec": argo.NormalizeSpec(kube.NestedMap(object, "spec"))}
+	out := map[string]any{"spec": appspec.NormalizeSpec(kubefields.NestedMap(object, "spec"))}
 	for _, key := range []string{"namespace", "labels", "annotations", "finalizers"} {
-		out[key] = kube.NestedMap(object, "metadata")[key]
+		out[key] = kubefields.NestedMap(object, "metadata")[key]
 	}
 	text, err := yaml.Marshal(out)
 	f.check(err)

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/assess"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -117,7 +117,7 @@ spec:
 	for _, app := range report.Apps {
 		name, object := app.Name, app.Objects[0]
 		want := "Succeeded"
-		if slices.ContainsFunc(object.Risks, func(r assess.Risk) bool { return r.Kind == assess.Immutable || r.Kind == assess.Refused }) {
+		if slices.ContainsFunc(object.Risks, func(r syncrisk.Risk) bool { return r.Kind == syncrisk.Immutable || r.Kind == syncrisk.Refused }) {
 			want = "Failed"
 		}
 		if first[name] != "Succeeded" || second[name] != want {

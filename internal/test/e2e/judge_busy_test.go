@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/judge"
 )
 
@@ -45,7 +45,7 @@ func refreshed(o *unstructured.Unstructured) bool {
 	if o.GetDeletionTimestamp() != nil {
 		return true
 	}
-	conditions := kube.Nested[[]any](o.Object, "status", "conditions")
+	conditions := kubefields.Nested[[]any](o.Object, "status", "conditions")
 	failed := judge.Status(o) != ""
 	return len(conditions) > 0 && (o.GetAnnotations()[setRefresh] == "" || failed)
 }
@@ -78,8 +78,8 @@ func needsConfirmation(app *unstructured.Unstructured) bool {
 		// Argo CD 3.4 starts this message in lower case.
 		return strings.HasPrefix(strings.ToLower(field(app, "status", "operationState", "message")), "waiting for pruning confirmation")
 	}
-	guarded := slices.ContainsFunc(kube.Nested[[]any](app.Object, "status", "resources"), func(resource any) bool {
-		return kube.Nested[bool](resource, "requiresDeletionConfirmation")
+	guarded := slices.ContainsFunc(kubefields.Nested[[]any](app.Object, "status", "resources"), func(resource any) bool {
+		return kubefields.Nested[bool](resource, "requiresDeletionConfirmation")
 	})
 	return deletesItsObjects(app) && guarded
 }
@@ -100,8 +100,8 @@ func waitsForItself(app *unstructured.Unstructured) bool {
 // inProgress reports whether a controller of Kubernetes has work to do on a deployed object.
 func inProgress(o *unstructured.Unstructured, all []*unstructured.Unstructured) bool {
 	if o.GetKind() == "StatefulSet" {
-		stale := kube.Nested[int64](o.Object, "status", "observedGeneration") != o.GetGeneration()
-		if stale || kube.Nested[int64](o.Object, "status", "replicas") != kube.Nested[int64](o.Object, "spec", "replicas") {
+		stale := kubefields.Nested[int64](o.Object, "status", "observedGeneration") != o.GetGeneration()
+		if stale || kubefields.Nested[int64](o.Object, "status", "replicas") != kubefields.Nested[int64](o.Object, "spec", "replicas") {
 			return true
 		}
 	}

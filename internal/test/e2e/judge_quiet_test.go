@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/judge"
 )
@@ -75,9 +75,9 @@ func (r *trial) awaitSynced() {
 // seesDeletedObject reports whether an Application would still prune something that is gone.
 func (r *trial) seesDeletedObject(live judge.Snapshot) bool {
 	for _, app := range r.declarations() {
-		for _, resource := range kube.Nested[[]any](app.Object, "status", "resources") {
-			key := judge.Key(kube.NestedString(resource, "kind"), kube.NestedString(resource, "namespace"), kube.NestedString(resource, "name"))
-			if kube.Nested[bool](resource, "requiresPruning") && live[key].UID == "" {
+		for _, resource := range kubefields.Nested[[]any](app.Object, "status", "resources") {
+			key := judge.Key(kubefields.NestedString(resource, "kind"), kubefields.NestedString(resource, "namespace"), kubefields.NestedString(resource, "name"))
+			if kubefields.Nested[bool](resource, "requiresPruning") && live[key].UID == "" {
 				return true
 			}
 		}

@@ -21,8 +21,8 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -114,7 +114,7 @@ func (o *operator) round(ctx context.Context, commit string) error {
 	if err != nil {
 		return err
 	}
-	tag := kube.NestedString(settings, "version")
+	tag := kubefields.NestedString(settings, "version")
 	version := strings.TrimPrefix(tag, "v")
 	status := map[string]string{"status": "deploying", "deployingTag": tag, "deployingVersion": version}
 	if err := o.report(ctx, "apl-operator-begin", status); err != nil {
@@ -183,9 +183,9 @@ func (o *operator) report(ctx context.Context, manager string, data map[string]s
 }
 
 func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *unstructured.Unstructured) error {
-	source := kube.NestedMap(app.Object, "spec", "source")
-	helm := kube.NestedMap(source, "helm")
-	owner, isArtifacts := strings.CutSuffix(kube.NestedString(helm, "releaseName"), "-artifacts")
+	source := kubefields.NestedMap(app.Object, "spec", "source")
+	helm := kubefields.NestedMap(source, "helm")
+	owner, isArtifacts := strings.CutSuffix(kubefields.NestedString(helm, "releaseName"), "-artifacts")
 	settings, err := o.settings(ctx, commit, layout.AppsDir+"/"+owner+".yaml")
 	if err != nil {
 		return err
@@ -198,7 +198,7 @@ func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *un
 			return err
 		}
 	}
-	recorded, err := values.DecodeObject("helm.values", []byte(cmp.Or(kube.NestedString(helm, "values"), "{}")))
+	recorded, err := values.DecodeObject("helm.values", []byte(cmp.Or(kubefields.NestedString(helm, "values"), "{}")))
 	if err != nil {
 		return err
 	}
@@ -233,7 +233,7 @@ func compute(recorded, settings map[string]any, tag string) map[string]any {
 	if tag != firstVersion {
 		out = values.Merge(out, map[string]any{"global": map[string]any{"platformVersion": tag}})
 	}
-	return values.Merge(out, kube.NestedMap(settings, "_rawValues"))
+	return values.Merge(out, kubefields.NestedMap(settings, "_rawValues"))
 }
 
 // artifactsSettings turns an app's settings into those of its -artifacts release. Only the setting notice reaches that
@@ -245,7 +245,7 @@ func artifactsSettings(recorded, settings map[string]any) map[string]any {
 	notice := map[string]any{
 		"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "notice"}, "data": map[string]any{"text": settings["notice"]},
 	}
-	return map[string]any{"resources": append([]any{notice}, kube.Nested[[]any](recorded, "resources")...)}
+	return map[string]any{"resources": append([]any{notice}, kubefields.Nested[[]any](recorded, "resources")...)}
 }
 
 // applyFolders applies an Application for each folder of manifests, and deletes those whose folder is gone.
@@ -259,8 +259,8 @@ func (o *operator) applyFolders(ctx context.Context, commit string) error {
 		name, namespace := argocd.FolderAppOf(folder + "/file.yaml")
 		app := argocd.FolderApp{Name: name, Namespace: "argocd", Destination: namespace,
 			RepoURL: o.url, Revision: "refs/heads/main", Path: folder, Automated: true}.Object()
-		policy := kube.NestedMap(app, "spec", "syncPolicy")
-		policy["syncOptions"] = slices.Insert(kube.Nested[[]any](policy, "syncOptions"), 1, any(argocd.StallOption))
+		policy := kubefields.NestedMap(app, "spec", "syncPolicy")
+		policy["syncOptions"] = slices.Insert(kubefields.Nested[[]any](policy, "syncOptions"), 1, any(argocd.StallOption))
 		if err := o.apply(ctx, &unstructured.Unstructured{Object: app}); err != nil {
 			return err
 		}
@@ -298,7 +298,7 @@ func (o *operator) settings(ctx context.Context, commit, file string) (map[strin
 		return nil, ctx.Err()
 	}
 	object, err := values.DecodeObject(file, []byte(text))
-	return kube.NestedMap(object, "spec"), err
+	return kubefields.NestedMap(object, "spec"), err
 }
 
 func (o *operator) git(ctx context.Context, args ...string) (string, error) {

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -68,8 +68,8 @@ func (u *unattended) platformSets(domain, service string, variables ...string) {
 
 // editRelease changes the values that the operator computes for a release.
 func (u *unattended) editRelease(name string, change func(map[string]any)) {
-	helm := kube.NestedMap(u.operator.release(name).Object, "spec", "source", "helm")
-	tree, err := values.DecodeObject(name, []byte(kube.NestedString(helm, "values")))
+	helm := kubefields.NestedMap(u.operator.release(name).Object, "spec", "source", "helm")
+	tree, err := values.DecodeObject(name, []byte(kubefields.NestedString(helm, "values")))
 	u.check(err)
 	change(tree)
 	text, err := values.Marshal(tree)
@@ -85,7 +85,7 @@ func (u *unattended) setReleases(domain, service string, variables ...string) {
 	}
 	u.editRelease("observe-telemetry", func(tree map[string]any) { values.Put(tree, values.Path{}.Key("collector").Key("env"), env) })
 	u.editRelease(routerArtifacts, func(tree map[string]any) {
-		route := kube.NestedMap(kube.Nested[[]any](tree, "resources")[1], "spec")
+		route := kubefields.NestedMap(kubefields.Nested[[]any](tree, "resources")[1], "spec")
 		route["host"] = "console." + domain
 		route["service"] = "platform/" + service
 	})
@@ -164,8 +164,8 @@ func TestRemovedKey(t *testing.T) {
 func (u *unattended) platformSetsTelemetry(cpu, domain string) {
 	u.operator.change(func() {
 		u.editRelease("observe-telemetry", func(tree map[string]any) {
-			kube.NestedMap(tree, "agent", "resources", "limits")["cpu"] = cpu
-			kube.NestedMap(tree, "collector")["extraConfig"] = fmt.Sprintf("allow: [%s]\nissuer: %[1]s\n", domain)
+			kubefields.NestedMap(tree, "agent", "resources", "limits")["cpu"] = cpu
+			kubefields.NestedMap(tree, "collector")["extraConfig"] = fmt.Sprintf("allow: [%s]\nissuer: %[1]s\n", domain)
 		})
 		u.operator.lastRound = time.Time{}
 	})

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // TestEditsOfEachLayer pushes two edits to each kind of layer of an ordinary repository: one sets a field, and one removes a
@@ -139,10 +139,10 @@ func (f *fleet) hasDeployments(want map[string]deployed) error {
 	f.check(err)
 	got := map[string]deployed{}
 	for _, d := range list.Items {
-		container := kube.Nested[[]any](d.Object, "spec", "template", "spec", "containers")[0]
+		container := kubefields.Nested[[]any](d.Object, "spec", "template", "spec", "containers")[0]
 		got[d.GetName()] = deployed{
 			Replicas: field(&d, "spec", "replicas"), Generation: d.GetGeneration(),
-			CPU: kube.NestedString(container, "resources", "limits", "cpu"), Image: kube.NestedString(container, "image"),
+			CPU: kubefields.NestedString(container, "resources", "limits", "cpu"), Image: kubefields.NestedString(container, "image"),
 		}
 	}
 	if diff := cmp.Diff(want, got); diff != "" {

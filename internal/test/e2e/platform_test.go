@@ -19,10 +19,10 @@ import (
 	"k8s.io/client-go/restmapper"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -186,7 +186,7 @@ func (p *platform) waitUntilSynced() {
 }
 
 func isSuspended(app unstructured.Unstructured) bool {
-	return app.GetAnnotations()[argo.Suspended] != ""
+	return app.GetAnnotations()[appspec.Suspended] != ""
 }
 
 // objects returns every object that an Application deploys, and the Applications, by "Kind namespace/name".

@@ -19,10 +19,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -133,7 +133,7 @@ func (u *unattended) makeLostRepo() {
 		u.operator.releases = append(u.operator.releases, own)
 		derived, err := u.deriveValues(u.t.Context(), "main", id.Name())
 		u.check(err)
-		kube.NestedMap(made, "spec", "source", "helm")["values"] = phrase.JSON(derived)
+		kubefields.NestedMap(made, "spec", "source", "helm")["values"] = phrase.JSON(derived)
 		live = append(live, made)
 	}
 	u.write("live.json", phrase.JSON(map[string]any{"apiVersion": "v1", "kind": "List", "items": live}))

@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -53,7 +53,7 @@ func (p *platform) stall(name, old string, field ...string) {
 // awaitRefusal refreshes the root app until a command prints the API server's refusal of a field.
 func (p *platform) awaitRefusal(command, field string) {
 	p.eventually(func() error {
-		p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argo.Refresh+`":"normal"}}}`)
+		p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+appspec.Refresh+`":"normal"}}}`)
 		return contains(p.run("! kubectl-apl "+command), field+": Required value")
 	})
 }
@@ -140,7 +140,7 @@ func (p *platform) handOffAfterPush() {
 	p.run(`cd values; printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: notes}\n' >` + file + "; git add -A; git commit -qm 'Add notes'")
 	p.push()
 	p.waitUntilSynced()
-	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argo.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
+	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+appspec.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
 	p.waitUntilSynced()
 	report := p.run("cd values; git rm -q " + file + "; git commit -qm 'Remove notes'; git push -q; ! kubectl-apl handoff apps")
 	p.check(contains(report, "the first sync would prune: ConfigMap notes"))

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // TestWorstDay has things go wrong on a moved platform, and follows the manual out of them.
@@ -208,7 +208,7 @@ func (u *unattended) enabledAgain() {
 	const custom = "env/values/mail/mailer-cache/values.custom.yaml"
 	u.consoleCommit(custom, "persistence: {size: 20Gi}\n")
 	u.operator.change(func() { // The operator writes inline values only, and they change while the app is disabled.
-		helm := kube.NestedMap(u.operator.release(disabledApp).Object, "spec", "source", "helm")
+		helm := kubefields.NestedMap(u.operator.release(disabledApp).Object, "spec", "source", "helm")
 		delete(helm, "valuesObject")
 		helm["values"] = "persistence: {storageClass: new}\n"
 	})

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 )
 
 // registryDir holds the cluster Secrets. An Application of its own applies them.

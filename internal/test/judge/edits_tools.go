@@ -1,6 +1,6 @@
 package judge
 
-import "github.com/kubectl-apl/kubectl-apl/internal/group"
+import "github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 
 // The edits in this file need a certain tool or generator.
 

@@ -3,7 +3,7 @@ package judge
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 )
 
 // The kinds of fault about whether an Application syncs.

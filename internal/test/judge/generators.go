@@ -3,7 +3,7 @@ package judge
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 )
 
 // generator is how a set learns of its members. A new generator implements it, and gets a line in randomGenerator.

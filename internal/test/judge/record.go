@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
 // Record is a change with what Argo CD did. A report can be judged against it without a cluster.
@@ -58,9 +58,9 @@ func NewSnapshot(objects []*unstructured.Unstructured) Snapshot {
 	// Argo CD does not annotate a CRD, but lists it in the Application's status.
 	listedBy := map[string][]string{}
 	for _, o := range objects {
-		for _, r := range kube.Nested[[]any](o.Object, "status", "resources") {
-			if kube.NestedString(r, "kind") == kindCRD {
-				key := Key(kindCRD, "", kube.NestedString(r, "name"))
+		for _, r := range kubefields.Nested[[]any](o.Object, "status", "resources") {
+			if kubefields.NestedString(r, "kind") == kindCRD {
+				key := Key(kindCRD, "", kubefields.NestedString(r, "name"))
 				listedBy[key] = append(listedBy[key], applicationKey(o.GetName()))
 			}
 		}
@@ -122,14 +122,14 @@ func digest(o *unstructured.Unstructured) string {
 }
 
 func reads(o *unstructured.Unstructured) (paths []string) {
-	spec := kube.NestedMap(o.Object, "spec")
-	for _, src := range append(slices.Clone(kube.Nested[[]any](spec, "sources")), spec["source"]) {
-		dir := kube.NestedString(src, "path")
-		if dir == "" || kube.NestedString(src, "targetRevision") == OtherBranch {
+	spec := kubefields.NestedMap(o.Object, "spec")
+	for _, src := range append(slices.Clone(kubefields.Nested[[]any](spec, "sources")), spec["source"]) {
+		dir := kubefields.NestedString(src, "path")
+		if dir == "" || kubefields.NestedString(src, "targetRevision") == OtherBranch {
 			continue
 		}
 		paths = append(paths, dir, sharedDir(dir), commonDir)
-		for _, file := range kube.Nested[[]any](src, "helm", "valueFiles") {
+		for _, file := range kubefields.Nested[[]any](src, "helm", "valueFiles") {
 			name := strings.TrimPrefix(fmt.Sprint(file), "$values")
 			if path.IsAbs(name) {
 				paths = append(paths, name[1:])
@@ -141,14 +141,14 @@ func reads(o *unstructured.Unstructured) (paths []string) {
 
 // generatorReads returns the folders that the generators of a set, a matrix or a merge read.
 func generatorReads(parent any) (paths []string) {
-	for _, generator := range kube.Nested[[]any](parent, "generators") {
-		if kube.NestedMap(generator, "clusters") != nil {
+	for _, generator := range kubefields.Nested[[]any](parent, "generators") {
+		if kubefields.NestedMap(generator, "clusters") != nil {
 			paths = append(paths, registryDir)
 		}
-		paths = append(paths, generatorReads(kube.NestedMap(generator, "matrix"))...)
-		paths = append(paths, generatorReads(kube.NestedMap(generator, "merge"))...)
-		for _, pattern := range slices.Concat(kube.Nested[[]any](generator, "git", "directories"), kube.Nested[[]any](generator, "git", "files")) {
-			paths = append(paths, path.Dir(kube.NestedString(pattern, "path")))
+		paths = append(paths, generatorReads(kubefields.NestedMap(generator, "matrix"))...)
+		paths = append(paths, generatorReads(kubefields.NestedMap(generator, "merge"))...)
+		for _, pattern := range slices.Concat(kubefields.Nested[[]any](generator, "git", "directories"), kubefields.Nested[[]any](generator, "git", "files")) {
+			paths = append(paths, path.Dir(kubefields.NestedString(pattern, "path")))
 		}
 	}
 	return paths
@@ -156,11 +156,11 @@ func generatorReads(parent any) (paths []string) {
 
 // Status returns the sync status, the last operation and the errors of an Application or a set.
 func Status(o *unstructured.Unstructured) string {
-	status := kube.NestedMap(o.Object, "status")
-	parts := []string{kube.NestedString(status, "sync", "status"), kube.NestedString(status, "operationState", "message")}
-	for _, condition := range kube.Nested[[]any](status, "conditions") {
-		if strings.Contains(kube.NestedString(condition, "type"), "Error") && kube.NestedString(condition, "status") != "False" {
-			parts = append(parts, kube.NestedString(condition, "message"))
+	status := kubefields.NestedMap(o.Object, "status")
+	parts := []string{kubefields.NestedString(status, "sync", "status"), kubefields.NestedString(status, "operationState", "message")}
+	for _, condition := range kubefields.Nested[[]any](status, "conditions") {
+		if strings.Contains(kubefields.NestedString(condition, "type"), "Error") && kubefields.NestedString(condition, "status") != "False" {
+			parts = append(parts, kubefields.NestedString(condition, "message"))
 		}
 	}
 	return strings.Join(group.Where(parts, func(part string) bool { return part != "" }), "; ")
@@ -170,11 +170,11 @@ func Status(o *unstructured.Unstructured) string {
 // prune all objects. That is no failure: the objects stay, which the judge compares by itself.
 func fails(o *unstructured.Unstructured) bool {
 	isError := func(condition any) bool {
-		isHeldBack := strings.Contains(kube.NestedString(condition, "message"), "will wipe out all resources")
-		return strings.HasSuffix(kube.NestedString(condition, "type"), "Error") && !isHeldBack
+		isHeldBack := strings.Contains(kubefields.NestedString(condition, "message"), "will wipe out all resources")
+		return strings.HasSuffix(kubefields.NestedString(condition, "type"), "Error") && !isHeldBack
 	}
-	phase := kube.NestedString(o.Object, "status", "operationState", "phase")
-	hasFailed := phase == "Failed" || phase == "Error" || slices.ContainsFunc(kube.Nested[[]any](o.Object, "status", "conditions"), isError)
+	phase := kubefields.NestedString(o.Object, "status", "operationState", "phase")
+	hasFailed := phase == "Failed" || phase == "Error" || slices.ContainsFunc(kubefields.Nested[[]any](o.Object, "status", "conditions"), isError)
 	return o.GetKind() == kindApplication && o.GetDeletionTimestamp() == nil && hasFailed
 }
 

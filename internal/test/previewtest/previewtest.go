@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
@@ -88,7 +88,7 @@ func Open(t *testing.T, options source.Options, base, change Files) *source.Repo
 
 // Graph returns the graph of a repo, without nodes. Kustomize and Jsonnet run in the test's own process.
 func Graph(repo *source.Repo, options graph.Options) *graph.Graph {
-	inProcess := tools.New("")
+	inProcess := runner.New("")
 	loader := &render.Loader{KubeVersion: helmtemplate.Kubernetes, Kustomize: inProcess, Jsonnet: inProcess, Assume: true}
 	return graph.New(repo, changeset.New(repo), loader, options)
 }

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/restmapper"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 )
 
@@ -23,8 +23,8 @@ func (c *Cluster) awaitDefinitions(t testing.TB, objects []*unstructured.Unstruc
 			continue
 		}
 		kind := schema.GroupKind{
-			Group: kube.NestedString(object.Object, "spec", "group"),
-			Kind:  kube.NestedString(object.Object, "spec", "names", "kind"),
+			Group: kubefields.NestedString(object.Object, "spec", "group"),
+			Kind:  kubefields.NestedString(object.Object, "spec", "names", "kind"),
 		}
 		await.Until(t, "the server to serve "+kind.String(), func() bool {
 			_, err := c.mapper(t).RESTMapping(kind)

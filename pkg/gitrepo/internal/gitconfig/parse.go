@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 )
 
 // ErrSyntax means that git would reject a setting. The wrapping error gives its location.

@@ -1,4 +1,0 @@
-package blame
-
-// Renders counts the renders of charts that have CRDs.
-func (r *Repo) Renders() int { return len(r.renders) }

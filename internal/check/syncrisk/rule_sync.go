@@ -1,0 +1,112 @@
+package syncrisk
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// This file says whether a sync follows a change, and whether the pods follow that sync.
+
+// RuleManualSync notes an app that has no automated sync. That is normal, so no report warns of it.
+const RuleManualSync = "sync-manual"
+
+// syncNotes returns what keeps the changed objects of an app from arriving by themselves, in the order of the steps that it takes.
+func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
+	if !s.keepsApp() || len(assessed.Objects) == 0 {
+		return nil
+	}
+	add := func(rule, message, next string) {
+		notes = append(notes, Note{Finding: finding.Finding{Rule: rule, Severity: finding.Info, Message: message, Next: next}, Tree: s.After.App.Object()})
+	}
+	app := s.After.App
+	if s.policy.IsSkipped && app.Annotation(appspec.AwaitsOperator) == "" { // That pause is ours, and ends by itself.
+		add(RuleNoSync, "Argo CD skips the app, because it has the annotation "+appspec.SkipReconcile, "remove that annotation from the Application")
+	}
+	sync := SyncCommand(syncName(app))
+	isSyncedByHand := !s.policy.Automated && !s.IsAssumed && !s.IsSyncedBySet
+	switch {
+	case s.missesFiles():
+		message := "Argo CD can miss the change, because no changed file is in the app's annotation " + argocd.RefreshPaths
+		add(RuleNoSync, message, "add the path there, or after the push run argocd app get "+syncName(app)+" --hard-refresh && "+sync)
+	case changesOnlyHooks(assessed.Objects):
+		add(RuleNoSync, "only hooks change, and those run with the next sync", "to run them now, push and run "+sync)
+	case isSyncedByHand && assessed.Starts():
+		add(RuleManualSync, "the app has no automated sync", sync)
+	}
+	for _, e := range assessed.Edits {
+		notes = append(notes, s.heldRollout(e)...)
+	}
+	return notes
+}
+
+// SyncCommand returns the command that syncs some apps. It takes their names as words of a shell, or such commands themselves.
+func SyncCommand(apps ...string) string {
+	const start = "argocd app sync "
+	var names []string
+	for _, app := range apps {
+		names = append(names, strings.TrimPrefix(app, start))
+	}
+	return start + strings.Join(group.Once(names), " ")
+}
+
+// syncName returns the name of an Application as the program argocd takes it.
+func syncName(app *argocd.Application) string {
+	if namespace := app.Namespace(); namespace != "" && namespace != argocd.Namespace {
+		return phrase.ShellQuote(namespace + "/" + app.Name())
+	}
+	return phrase.ShellQuote(app.Name())
+}
+
+// missesFiles reports whether the app's manifest-generate-paths hides the change, so that Argo CD keeps its cached manifests.
+// Other sources always get new ones.
+func (s *syncing) missesFiles() bool {
+	before, _, errBefore := s.Before.App.Sources()
+	after, _, errAfter := s.After.App.Sources()
+	if errBefore != nil || errAfter != nil || !reflect.DeepEqual(before, after) {
+		return false
+	}
+	rendered := group.Where(after, argocd.Source.Renders)
+	isWatched := func(source argocd.Source) bool {
+		return appspec.Refreshes(s.After.App.Annotation(argocd.RefreshPaths), source.Path, s.Files)
+	}
+	return len(rendered) > 0 && !slices.ContainsFunc(rendered, isWatched)
+}
+
+// changesOnlyHooks reports whether a hook changes that a sync runs, and nothing that makes the app out of sync.
+func changesOnlyHooks(objects []Object) bool {
+	runs := func(o Object) bool { return o.Hook && o.After != nil && syncrules.RunsInSync(o.After) }
+	return !startsSync(objects) && slices.ContainsFunc(objects, runs)
+}
+
+// deletePods is the step for a workload that does not replace its pods.
+const deletePods = "after the sync, delete its pods one at a time"
+
+// heldRollout notes a workload whose pods would be replaced, if its spec did not keep them.
+func (s *syncing) heldRollout(e Edit) []Note {
+	hold := workload.HoldOf(e.After)
+	if hold.Setting == "" || e.Change != manifest.Changed || e.After.Hook {
+		return nil
+	}
+	c := s.changeOf(e)
+	if c.recreatedFor != "" || !slices.ContainsFunc(workload.PodFields(e.After), c.changes) {
+		return nil
+	}
+	next := "remove that setting with kubectl apl edit " + phrase.ShellQuote(workload.NameOf(e.ID))
+	if !s.IsAssumed {
+		next += " --app " + phrase.ShellQuote(s.After.App.Name())
+	}
+	if hold.EndsWithPod {
+		next = deletePods
+	}
+	return []Note{e.note(RuleRolloutHeld, finding.Info, "it has "+hold.Setting+", so its pods stay as they are", next)}
+}

@@ -1,0 +1,64 @@
+package controllerstatus
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// Reason is a code that stands beside a message, for scripts. A released code never changes.
+type Reason string
+
+// The results of a round.
+const (
+	Succeeded        Reason = "Succeeded"
+	Suspended        Reason = "Suspended"
+	GitSecretInvalid Reason = "GitSecretInvalid"
+	FetchFailed      Reason = "FetchFailed"
+	ConfigInvalid    Reason = "ConfigInvalid"
+	PushFailed       Reason = "PushFailed"
+	ReconcileFailed  Reason = "ReconcileFailed"
+	MoveFailed       Reason = "MoveFailed"
+	PublishFailed    Reason = "PublishFailed"
+	CollectFailed    Reason = "CollectFailed"
+	StateUnreadable  Reason = "StateUnreadable"
+	StateDamaged     Reason = "StateDamaged"
+)
+
+// The reasons why an app is behind, in the order of a change's way from apl-operator to the cluster.
+const (
+	Held         Reason = "Held"
+	NotPushed    Reason = "NotPushed"
+	FilesMissing Reason = "FilesMissing"
+	RepoDiffers  Reason = "RepoDiffers"
+	NotApplied   Reason = "NotApplied"
+	Paused       Reason = "Paused"
+	SyncFailing  Reason = "SyncFailing"
+	Refused      Reason = "Refused"
+	NotSynced    Reason = "NotSynced"
+	Unconfirmed  Reason = "Unconfirmed"
+)
+
+// Lag explains why an app is behind.
+type Lag struct {
+	App     string `json:"app"`
+	Reason  Reason `json:"reason"`
+	Message string `json:"message"`
+	// Next is the fix. It is empty if the Application's own status gives the cause.
+	Next string `json:"next,omitempty"`
+	// Synced is the result of SyncedOf at the time, if a further sync can end the lag. A reader that finds another result
+	// is ahead of the controller.
+	Synced string `json:"synced,omitempty"`
+}
+
+// SyncedOf names the commit of the values and the revision of the chart that Argo CD last synced.
+// The Application is nil if it does not exist.
+func SyncedOf(a *argocd.Application) string {
+	if a == nil {
+		return "nothing"
+	}
+	deployed, ok := a.Deployed()
+	if !ok || deployed.Commit == "" { // A sync from before the move read no commit.
+		return "nothing"
+	}
+	return deployed.Commit + " with chart " + pause.ChartOf(deployed.Application).Revision
+}

@@ -1,0 +1,56 @@
+// Package liveapps looks up Applications in a cluster, and finds other controllers that write to those Applications.
+package liveapps
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+// Getter reads one Application.
+type Getter interface {
+	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
+}
+
+// Get returns an Application. It returns nil and no error if the Application does not exist.
+func Get(ctx context.Context, c Getter, namespace, name string) (*argocd.Application, error) {
+	live, err := c.Application(ctx, namespace, name)
+	if errors.Is(err, cluster.ErrNotFound) {
+		return nil, nil
+	}
+	return live, err
+}
+
+// Named reports whether any of the given names refers to the app, either by its ID or by its Application's name.
+func Named(id app.ID, names ...string) bool {
+	return slices.Contains(names, id.String()) || slices.Contains(names, id.Name())
+}
+
+// lister is an optional interface. Adding its method to handoff.Cluster or remove.Cluster would break their API.
+type lister interface {
+	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
+}
+
+// Suggest returns a "did you mean" hint from the live platform apps. It returns "" if client cannot list Applications.
+func Suggest(ctx context.Context, client any, namespace, typed string) string {
+	return appname.Similar(typed, Known(ctx, client, namespace))
+}
+
+// Known returns the live platform apps whose Applications are named after them. It returns none if client cannot list
+// Applications.
+func Known(ctx context.Context, client any, namespace string) []app.ID {
+	l, ok := client.(lister)
+	if !ok {
+		return nil
+	}
+	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // After an error, no app is known.
+	return appname.Platform(slices.DeleteFunc(list, func(a *argocd.Application) bool {
+		id, err := a.ID()
+		return err != nil || id.Name() != a.Name()
+	}))
+}

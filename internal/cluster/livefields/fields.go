@@ -1,0 +1,170 @@
+package livefields
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// comparison compares the versions of an object with the live one, as diff --manifests does.
+type comparison struct {
+	left manifest.Left
+	live map[string]any
+	// trusted holds the managers whose fields Argo CD ignores.
+	trusted []string
+}
+
+// missing returns the edited fields whose change has not reached the live object. before and after are the object's
+// manifests around the edit. For a new object, before is nil.
+func (c comparison) missing(before, after map[string]any) (missing []Missing, err error) {
+	now, drift, err := c.drift(after)
+	if err != nil {
+		return nil, err
+	}
+	edits := treediff.Changes(deepcopy.WithoutNulls(before), deepcopy.WithoutNulls(after))
+	for _, d := range drift {
+		if slices.ContainsFunc(edits, func(edit treediff.Change) bool { return concerns(d, edit) }) {
+			missing = append(missing, Missing{Object: c.left.ID, Field: d.Path, Managers: namesOf(ownersOf(c.live, d.Path))})
+		}
+	}
+	if missing != nil || before == nil {
+		return missing, nil
+	}
+	// A sync would change no edited field. But a field that the edit has removed may still be in the live object.
+	_, driftFromBefore, err := c.drift(before)
+	for _, edit := range edits {
+		field := beforeIndex(edit.Path) // For an edit inside a list, this is the whole list.
+		// The comparison leaves out a false that the API omits, as with hostNetwork, and takes the live true for a default.
+		if edit.After == false && treediff.At(now, edit.Path) == true {
+			missing = append(missing, Missing{Object: c.left.ID, Field: edit.Path, Managers: namesOf(ownersOf(c.live, edit.Path))})
+			continue
+		}
+		isRemoved := treediff.IsAbsent(treediff.At(after, field))
+		// If the live value differs from the earlier manifest too, it is not a leftover of that manifest.
+		hasNewValue := slices.ContainsFunc(driftFromBefore, func(d treediff.Change) bool { return overlap(d.Path, field) })
+		if !isRemoved || tree.IsEmpty(treediff.At(now, field)) || hasNewValue {
+			continue
+		}
+		// A sync does not remove a field that another manager has put back. Such a field looks like a default,
+		// except that it has an owner in managedFields.
+		unexpectedOwners := slices.DeleteFunc(ownersOf(c.live, field), c.mayKeep)
+		if len(unexpectedOwners) > 0 {
+			missing = append(missing, Missing{Object: c.left.ID, Field: field, Managers: namesOf(unexpectedOwners)})
+		}
+	}
+	return missing, err
+}
+
+// drift returns the live object without the fields that Argo CD ignores, and the changes that a sync of the rendered
+// manifest would make to it. A change from one empty value to another is left out.
+func (c comparison) drift(rendered map[string]any) (now map[string]any, changes []treediff.Change, err error) {
+	now, synced, err := c.left.Applied(rendered, c.live)
+	if err != nil {
+		return nil, nil, err
+	}
+	isNoChange := func(d treediff.Change) bool { return tree.IsEmpty(d.Before) && tree.IsEmpty(d.After) }
+	return now, slices.DeleteFunc(treediff.Changes(now, synced), isNoChange), nil
+}
+
+// mayKeep reports whether a field manager is allowed to keep a field that was removed in git. That is true of Argo CD, of
+// a trusted manager, and of a manager that writes to a subresource, as an autoscaler does.
+func (c comparison) mayKeep(m manager) bool {
+	return m.subresource != "" || IsArgoCD(m.name) || slices.Contains(c.trusted, m.name)
+}
+
+// IsArgoCD reports whether a field manager is Argo CD's.
+func IsArgoCD(manager string) bool {
+	return manager == appspec.FieldManager || manager == "argocd-application-controller"
+}
+
+// concerns reports whether a difference from the live object is related to an edit. drift is the change that a sync would
+// make to the live object. edit is the change between two manifests.
+func concerns(drift, edit treediff.Change) bool {
+	if !overlap(drift.Path, edit.Path) {
+		return false
+	}
+	if !tree.IsEmpty(drift.After) {
+		return true
+	}
+	// Only the live object has the field, so it may be a default. It counts only if the edit has removed it.
+	isEditInList := len(beforeIndex(edit.Path)) < len(edit.Path)
+	// Removing a list item moves the next one to its index. So a difference below that index belongs to another item.
+	isInOtherItem := isEditInList && len(drift.Path) > len(edit.Path)
+	return tree.IsEmpty(edit.After) && !isInOtherItem
+}
+
+// overlap reports whether two paths are equal, or one lies below the other. It compares the paths only up to their first
+// list index, since the items of a list can move: args[0] overlaps args[1].
+func overlap(a, b treediff.Path) bool {
+	a, b = beforeIndex(a), beforeIndex(b)
+	shared := min(len(a), len(b))
+	return itempath.String(a[:shared]) == itempath.String(b[:shared])
+}
+
+// beforeIndex cuts a path at its first list index: spec.args[0] becomes spec.args.
+func beforeIndex(path treediff.Path) treediff.Path {
+	if i := slices.IndexFunc(path, func(s treediff.Step) bool { return s.IsIndex }); i >= 0 {
+		return path[:i]
+	}
+	return path
+}
+
+// manager is an entry of metadata.managedFields.
+type manager struct{ name, subresource string }
+
+func namesOf(managers []manager) (names []string) {
+	for _, m := range managers {
+		names = append(names, m.name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// ownersOf returns the managers of a field of a live object, or of the whole list around the field if the list is atomic.
+func ownersOf(live map[string]any, field treediff.Path) (owners []manager) {
+	for _, item := range kubefields.Nested[[]any](live, "metadata", "managedFields") {
+		entry, _ := item.(map[string]any)
+		if covers(kubefields.NestedMap(entry, "fieldsV1"), live, field) {
+			owners = append(owners, manager{name: kubefields.NestedString(entry, "manager"), subresource: kubefields.NestedString(entry, "subresource")})
+		}
+	}
+	return owners
+}
+
+// covers reports whether a manager owns the given field of value. set is the manager's FieldsV1 tree from managedFields.
+// In that tree, "f:name" is a key of a map, and "k:{...}" selects a list item. An entry without children owns all below it.
+func covers(set map[string]any, value any, field treediff.Path) bool {
+	part := treediff.At(value, field[:1])
+	for element := range set {
+		kind, name, _ := strings.Cut(element, ":")
+		isKey := kind == "f" && name == field[0].Key
+		isItem := kind == "k" && selects(name, part)
+		if !isKey && !isItem {
+			continue
+		}
+		children := kubefields.NestedMap(set, element)
+		return len(children) == 0 || len(field) == 1 || covers(children, part, field[1:])
+	}
+	return false
+}
+
+// selects reports whether a list item has all the fields and values of key, which is JSON such as {"name":"web"}.
+func selects(key string, item any) bool {
+	var wanted map[string]any
+	fields, isMap := item.(map[string]any)
+	if !isMap || jsonnum.Decode([]byte(key), &wanted) != nil {
+		return false
+	}
+	// The item has the wanted fields if merging them in changes nothing.
+	merged := values.Merge(fields, wanted)
+	return values.Equal(merged, fields)
+}

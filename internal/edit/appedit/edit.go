@@ -1,0 +1,271 @@
+package appedit
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// EditRequest is an edit, with how it is previewed and written.
+type EditRequest struct {
+	valuesedit.Request
+	// Write says how the edit is going to be written. Its DryRun is set if it is not.
+	Write move.Write
+	// Reason is the user's part of the commit message.
+	Reason string
+	// Mark is a last line for the commit message, or "".
+	Mark string
+	// Command is the same for two runs that ask for the same edit, however they write it. See Unfinished.
+	Command string
+	// Manifests adds the diff of each changed object to the effect.
+	Manifests bool
+	// AllowImmutable accepts an edit for which objects have to be created again.
+	AllowImmutable bool
+}
+
+// EditResult is the edit of one app, which is checked but not written.
+type EditResult struct {
+	*origin.Report
+	// Effect and Pushed are copies from Edits, if no other app was named.
+	Effect *result.Report `json:"effect,omitempty"`
+	// Choices is nil unless the edit changes overrides.yaml.
+	Choices *ChoicesChange `json:"overrides,omitempty"`
+	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan.
+	NewSecrets []string `json:"newSecrets,omitempty"`
+	Pushed     string   `json:"pushed,omitempty"`
+	// Only an app outside a values repo has these three. OtherFiles holds the edited files after that of Change. NoPlace is set
+	// if the edit is refused because no layer can take it.
+	OtherFiles []EditedFile `json:"otherFiles,omitempty"`
+	NoPlace    *NoPlace     `json:"noPlace,omitempty"`
+	Notes      []string     `json:"notes,omitempty"`
+
+	// Changes is true if the edit is accepted and changes a file. Sets is false if it only removes keys.
+	Changes bool `json:"-"`
+	Sets    bool `json:"-"`
+
+	// After is the app after the edit. Without a chart, it can lack the user's values, and so can before.
+	After App `json:"-"`
+	// Previewed holds the objects of the app in the preview, or nil.
+	Previewed []manifest.Text `json:"-"`
+	// Chosen is the content of overrides.yaml after the edit.
+	Chosen overridestate.Choices `json:"-"`
+	Hidden Hider                 `json:"-"`
+
+	before App
+	files  appFiles
+	// listed holds the files whose changed lines the report has, by their paths.
+	listed map[string]file
+	// owned holds the names that the preview gives the app and those that it owns. It is nil in a values repo.
+	owned []string
+	// writtenKeys holds the keys that the edit writes to the user's values.
+	writtenKeys []values.Path
+	clauses     []valuesedit.Clause
+	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
+	isValid bool
+	// checkFindingCount counts the findings of the checks, which come first in Change. The later findings only describe the edit.
+	checkFindingCount int
+	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
+	isForUpgrade bool
+}
+
+// EditedFile is a file with the lines that an edit adds and removes.
+type EditedFile struct {
+	File  string        `json:"file"`
+	Lines []origin.Line `json:"lines"`
+}
+
+// placedEdit is an edit that has been written to the texts of an app's layers, and is not checked yet.
+type placedEdit struct {
+	after   App
+	applied *valuesedit.Edit
+	files   appFiles
+	notes   []string
+	// secrets and shown are those of a FileEdit.
+	secrets secret.Texts
+	shown   []string
+	// unplaced is nil unless no layer can take the edit. The app after it then has the new values in a layer without a file.
+	unplaced *unplacedEdit
+}
+
+// placer chooses the layers that take an edit, and edits their texts in memory.
+type placer func(context.Context, App, valuesedit.Request) (placedEdit, error)
+
+// placeInLast is the placer of an app whose last layer takes every edit.
+func placeInLast(ctx context.Context, before App, request valuesedit.Request) (placedEdit, error) {
+	after, applied, err := apply(ctx, before, request)
+	if err != nil {
+		return placedEdit{}, err
+	}
+	return placedEdit{after: after, applied: applied, files: filesOf(before, after)}, nil
+}
+
+// edit places an edit in the layers of an app, and checks the app that those layers give.
+func edit(ctx context.Context, before App, request EditRequest, place placer) (*EditResult, error) {
+	if err := checkSingleDocument(before.last(), request); err != nil {
+		return nil, err
+	}
+	hidden := hiderBeforeEdit(ctx, before, request.Request)
+	suspectsBefore := suspectedSecretTexts(before)
+	before = before.unparsed()
+	placed, err := place(ctx, before, request.Request)
+	if err != nil {
+		return nil, err
+	}
+	after, applied, unplaced := placed.after, placed.applied, placed.unplaced
+	editedKeys := slices.Concat(applied.Paths, applied.Shown, request.Paths())
+	hidden, newSecrets := hiderAfterEdit(ctx, hidden, after.forTrials(), editedKeys, suspectsBefore)
+	hidden = hidden.with(placed.secrets)
+	hidden.shown = placed.shown
+	if err := checkReason(request.Reason, before.Detector, hidden.texts); err != nil {
+		return nil, err
+	}
+	edited := &EditResult{
+		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0, Notes: placed.notes,
+		NoPlace: unplaced.describe(after, hidden), before: before, After: after, files: placed.files, Hidden: hidden,
+		writtenKeys: applied.Set, clauses: applied.Clauses, Chosen: applied.Choices,
+	}
+	if err := edited.check(ctx, request.Request, applied); err != nil {
+		return nil, err
+	}
+	if !edited.Change.Refused && edited.changesAnyFile() {
+		edited.Changes = true
+		edited.NewSecrets = newSecrets
+	}
+	return edited, nil
+}
+
+// WhyAssumed says what git does not show of the edited app, or returns "" if its Application is known.
+func (e *EditResult) WhyAssumed() string {
+	switch a := e.before.Argo; {
+	case a == nil || !a.IsAssumed():
+		return ""
+	case a.Pair.Root().Variant != "":
+		return "git does not show which apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " this reaches"
+	case a.Pair.Root().StandsFor != nil:
+		return "this is for all apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " that git does not show"
+	default:
+		return "no known Application applies " + a.Pair.Root().Name()
+	}
+}
+
+// changesAnyFile reports whether a file of the app differs after the edit.
+func (e *EditResult) changesAnyFile() bool { return slices.ContainsFunc(e.files.all(), file.differs) }
+
+// checkSingleDocument returns an error if, with Helm 4, the request writes to a file that has several YAML documents.
+func checkSingleDocument(layer Layer, request EditRequest) error {
+	hasMoreDocuments := layer.Document != nil && layer.MoreDocuments
+	if hasMoreDocuments && request.Writes() && request.Helm.Is4() {
+		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layer.File)
+	}
+	return nil
+}
+
+// checkReason returns an error if the user's part of the commit message holds a secret.
+func checkReason(reason string, detector *secret.Detector, knownSecrets secret.Texts) error {
+	if move.HasSecret(detector, reason) || mask.HideInSentence(knownSecrets, reason) != reason {
+		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+	}
+	return nil
+}
+
+// apply applies a request to the app's last layer in memory. It returns the edited app, and the record of what the request did. It does
+// not validate the new values.
+func apply(ctx context.Context, before App, request valuesedit.Request) (App, *valuesedit.Edit, error) {
+	layer := before.last()
+	request.Chart = before.Chart
+	request.File = layer.File
+	request, err := withChoices(before, request)
+	if err != nil {
+		return App{}, nil, err
+	}
+	applied, err := limit.Cancellable(ctx, func() (*valuesedit.Edit, error) { return request.Apply(ctx, before.split(), layer.Text) })
+	if err != nil {
+		return App{}, nil, err
+	}
+	after := before.withLayer(len(before.Layers)-1, applied.Text, applied.App.Custom)
+	applied.App.Custom = nil // Only the returned App holds the parsed file, so that withoutPositions can free it.
+	after, err = withRemovals(after, request, applied)
+	return after, applied, err
+}
+
+// check validates an applied edit, and fills e.Report with the resulting values, the changed lines and the findings.
+func (e *EditResult) check(ctx context.Context, request valuesedit.Request, applied *valuesedit.Edit) error {
+	keys := applied.Set
+	if len(keys) == 0 { // The values are set already, so the report tells where they come from.
+		keys = request.Paths()
+	}
+	shown := applied.Shown
+	if len(shown) == 0 {
+		shown = keys
+	}
+	var notes []finding.Finding
+	if len(keys) > 0 {
+		after := e.After.forTrials()
+		notes = after.Locate(after.Checks.Notes(after.Source, after.Chart, after.ID, after.Custom(), keys))
+	}
+	notes = append(notes, leftInConsole(e.After, slices.Concat(request.Unset, applied.Unset))...)
+	shownKeys := slices.Concat(shown, request.Unset, applied.Unset)
+	report, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return e.reportValues(ctx, shownKeys) })
+	if err != nil {
+		return err
+	}
+	e.Report = report
+	e.listLines()
+	switch {
+	case e.NoPlace != nil: // No file has the new values.
+		e.Change.Refused = true
+		e.Values = []origin.Leaf{}
+		e.Removed = nil
+	case e.After.Chart != nil:
+		e.validate(ctx, applied)
+	case e.After.hasOnlyFiles(): // It has no values to check.
+		e.isValid = true
+	}
+	if !e.Change.Refused {
+		e.Change.Findings = slices.Concat(e.Change.Findings, applied.Findings, notes)
+	}
+	e.Hidden.findings(e.Change.Findings)
+	return nil
+}
+
+// listLines gives the report the changed lines of each file.
+func (e *EditResult) listLines() {
+	e.Change = &origin.Change{File: e.files.editable().path, Lines: changedLines(e.files.editable(), e.Hidden)}
+	e.listed = map[string]file{e.Change.File: e.files.editable()}
+	for _, f := range e.files.furtherLayers() {
+		e.listed[f.path] = f
+		e.OtherFiles = append(e.OtherFiles, EditedFile{File: f.path, Lines: changedLines(f, e.Hidden)})
+	}
+}
+
+// reportValues returns a report of the values at the edited keys. The report lists a key as unknown only if the chart
+// neither defines nor reads it. Finding out what the chart reads takes a render, which is not needed if the chart defines
+// all the keys.
+func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*origin.Report, error) {
+	undefined := UndefinedKeys(prunedTo(e.After.forTrials(), keys))
+	report, err := traceAt(e.After, e.Hidden, keys, undefined)
+	if err != nil {
+		return nil, err
+	}
+	e.After = e.After.withoutPositions() // Free memory first, because a render copies the values twice.
+	unread := KeysOf(UnreadKeys(ctx, e.After.forTrials(), undefined))
+	isRead := func(key origin.Key) bool {
+		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
+		return !slices.ContainsFunc(unread, hasSamePath)
+	}
+	report.Unknown = slices.DeleteFunc(report.Unknown, isRead)
+	return report, nil
+}

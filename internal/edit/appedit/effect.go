@@ -1,0 +1,190 @@
+package appedit
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// maxPreviewed is the largest file, in bytes, whose edit is previewed. The preview holds both sides in memory.
+const maxPreviewed = 1 << 20
+
+// previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
+// Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
+func (e *Edits) previewBase(ctx context.Context, repo Repo, write move.Write) (string, error) {
+	if !write.Push {
+		return "", nil
+	}
+	clone, err := repo.Deps.Repo()
+	if err != nil {
+		return "", err
+	}
+	branch, err := move.ReadBranch(ctx, clone)
+	if err != nil {
+		return "", err
+	}
+	hasEarlierCommits := branch.Ahead > 0
+	if err := e.checkCommitted(ctx, repo, move.WorkTree{Repo: clone}, hasEarlierCommits); err != nil {
+		return "", err
+	}
+	if !hasEarlierCommits {
+		return "", nil
+	}
+	repo.Deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
+	return branch.TrackingRef(), nil
+}
+
+// checkCommitted returns an error if a file that the checks have read has uncommitted changes. It looks at the files of the
+// edited apps, or of all apps if allApps is set, and at .apl.yaml if that file lists accepted secrets. It skips the files
+// that the edit writes, because Override checks those.
+func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree move.WorkTree, allApps bool) error {
+	var files, written []string
+	for _, edited := range e.Apps {
+		files = append(files, edited.files.onlyRead()...)
+		written = append(written, pathsOf(edited.files.written())...)
+	}
+	files = append(files, e.Uncommitted()...)
+	if allApps {
+		var err error
+		files, err = repo.uncommittedOfAll(ctx, tree)
+		if err != nil {
+			return err
+		}
+	}
+	files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(written, file) })
+	settings, err := move.ReadConfig(tree.Repo)
+	if err != nil {
+		return err
+	}
+	if len(settings.Secrets) > 0 {
+		files = append(files, layout.ConfigFile)
+	}
+	return tree.CheckCommitted(files)
+}
+
+// Uncommitted returns the files that the edited apps are made from, and that may have uncommitted changes.
+func (e *Edits) Uncommitted() (files []string) {
+	for _, edited := range e.Apps {
+		files = append(files, e.source.uncommitted(edited.before)...)
+	}
+	return files
+}
+
+// effect previews what the edited files change in the rendered objects. If no preview is possible, it returns a report that
+// lists one edited app as not compared, with the reason.
+func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
+	for _, edited := range e.Apps {
+		layer := edited.files.editable()
+		switch {
+		case edited.before.Chart == nil && !edited.before.hasOnlyFiles():
+			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
+		case max(len(layer.before), len(layer.after)) > maxPreviewed:
+			const format = "%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
+			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, layer.path, maxPreviewed>>20)), nil
+		}
+	}
+	report, err := e.compare(ctx, repo, request, base)
+	if err != nil {
+		return e.Apps[0].notCompared(result.CauseOther, err.Error()), ctx.Err()
+	}
+	return report, nil
+}
+
+// notCompared returns the effect of an edit that cannot be previewed.
+func (e *EditResult) notCompared(cause result.Cause, reason string) *result.Report {
+	return result.Unknown(result.App{Name: e.App, File: e.files.application}, cause, reason)
+}
+
+// compare previews the edit for all apps, because another app can read the same file.
+func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
+	before, after := map[string][]byte{}, map[string][]byte{}
+	for _, edited := range e.Apps {
+		for _, f := range edited.files.all() {
+			if f.differs() || f.path == edited.files.editable().path {
+				before[f.path] = f.before
+				after[f.path] = f.after
+			}
+		}
+	}
+	options, known := repo.preview(ctx, repo, e.Apps, base != "")
+	known.Manifests = request.Manifests
+	known.KeysChecked = true
+	options.Base = base
+	options.MergeBase = base != ""
+	sides, err := source.OpenEdit(ctx, options, before, after)
+	if err != nil {
+		return nil, err
+	}
+	defer sides.Close()
+	report, err := touchedApps(ctx, sides, known)
+	if err != nil {
+		return nil, err
+	}
+	if request.Write.Push {
+		known.Workers = nil // The repo may be closed before the push.
+		e.Override.shown = newShownEffect(report, options, known)
+	}
+	return report, nil
+}
+
+// touchedApps previews a change, and leaves out the apps that it does not concern.
+func touchedApps(ctx context.Context, sides *source.Repo, request preview.Request) (*result.Report, error) {
+	report, err := preview.Run(ctx, sides, request)
+	if err != nil {
+		return nil, err
+	}
+	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
+	return report, nil
+}
+
+// OwnEffect splits the Effect. The report has the edited apps and the readers of their files, and decides the first line and
+// the question before a push. The rest has what is only assumed of their owners, and the other apps that could not be rendered.
+// The report is nil if the Effect is.
+func (e *Edits) OwnEffect() (own *result.Report, rest []result.App) {
+	if e.Effect == nil {
+		return nil, nil
+	}
+	own = new(*e.Effect)
+	own.Apps = nil
+	for _, a := range e.Effect.Apps {
+		if a.IsBystander {
+			rest = append(rest, a)
+			continue
+		}
+		hadObjects := len(a.Objects) > 0
+		a.Objects = slices.DeleteFunc(slices.Clone(a.Objects), e.holdsInlineValues)
+		onlyPassesOn := hadObjects && len(a.Objects)+len(a.Risks)+len(a.Findings)+len(a.Settings) == 0
+		if onlyPassesOn {
+			continue
+		}
+		if a.OfOwners != nil {
+			rest = append(rest, result.App{Name: a.Name, Assumptions: a.OfOwners})
+			isOwn := func(one result.Assumption) bool { return !slices.Contains(a.OfOwners, one) }
+			a.Assumptions = slices.Concat(group.Where(a.Assumptions, isOwn)) // It has to be nil if it is empty.
+		}
+		own.Apps = append(own.Apps, a)
+	}
+	return own, rest
+}
+
+// holdsInlineValues reports whether a changed object is the Application of an edited app, whose own entry shows the change.
+func (e *Edits) holdsInlineValues(o result.Object) bool {
+	return e.isEditedApplication(o) && len(o.Risks) == 0
+}
+
+func (e *Edits) isEditedApplication(o result.Object) bool {
+	isEdited := func(edited *EditResult) bool {
+		return edited.before.Argo != nil && edited.before.Argo.Pair.After.Name == o.Name
+	}
+	return o.Kind == argocd.Kind && o.Change == manifest.Changed && slices.ContainsFunc(e.Apps, isEdited)
+}

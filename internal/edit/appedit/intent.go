@@ -1,0 +1,162 @@
+package appedit
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	ruleNull   = "override-null"
+	ruleDotted = "override-dotted-key"
+	ruleGoMap  = "override-go-map"
+)
+
+// maxTried limits the keys of one edit for which the app is rendered again.
+const maxTried = 20
+
+// intent finds where an edit does something else than its author can have meant. Most edits need no render for that.
+type intent struct {
+	// app is the app after the edit.
+	app           App
+	before, after cause.App
+	// written holds the leaves that the edit writes to the user's values.
+	written []values.Leaf
+}
+
+// checkIntent returns findings where an edit probably does not do what its author meant, such as a null that removes
+// nothing. It skips a file that is longer than maxPreviewed bytes.
+func checkIntent(ctx context.Context, before, after App, applied *valuesedit.Edit) []finding.Finding {
+	if len(applied.Text) > maxPreviewed {
+		return nil
+	}
+	i := &intent{app: after, before: before.Release(), after: after.Release(), written: leavesAt(after, applied.Set)}
+	parsed := &helmengine.Parsed{} // Both sides share the parsed templates.
+	i.before.Engine.Parsed = parsed
+	i.after.Engine.Parsed = parsed
+	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, applied.Removed), i.newMaps(ctx))
+}
+
+// leavesAt returns the leaves that the user's values have at or below some keys.
+func leavesAt(a App, keys []values.Path) (leaves []values.Leaf) {
+	custom := a.Custom()
+	for _, key := range keys {
+		if value, isSet := values.Lookup(custom.Values, key); isSet {
+			leaves = append(leaves, values.Leaves(value, key)...)
+		}
+	}
+	return leaves
+}
+
+// FindingAt returns a finding about a key of the user's values.
+func FindingAt(a App, key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
+	f := finding.Finding{
+		Rule: rule, Severity: severity, App: a.Name, File: a.EditFile, Path: overridestate.ShownKey(a.Detector, key).String(),
+		Message: message, Next: next,
+	}
+	return a.Locate([]finding.Finding{f})[0]
+}
+
+// changedObjects renders before and after, and returns the old and the new version of the objects that differ. It returns
+// nil maps if either render fails.
+func changedObjects(ctx context.Context, before, after cause.App) (old, now map[manifest.ID]manifest.Object) {
+	_, earlier, errBefore := before.TryPinned(ctx)
+	_, later, errAfter := after.TryPinned(ctx)
+	if errBefore != nil || errAfter != nil { // The effect reports that.
+		return nil, nil
+	}
+	// Each call skips the documents that are the same in its second argument.
+	return syncrisk.IndexObjects(earlier.Texts, later.Texts, false), syncrisk.IndexObjects(later.Texts, earlier.Texts, false)
+}
+
+// keptNulls returns a warning for each null that the edit writes, if the null stays in the effective values and changes a
+// rendered object. Helm drops a null only where it removes a default of the chart.
+func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
+	nulls := slices.DeleteFunc(slices.Clone(i.written), func(leaf values.Leaf) bool { return leaf.Value != nil })
+	if len(nulls) == 0 {
+		return nil
+	}
+	effective, _ := i.app.Chart.Effective(i.after.Values) // The check of the schema reports this error.
+	for _, leaf := range nulls[:min(len(nulls), maxTried)] {
+		if _, isKept := values.Lookup(effective, leaf.Path); !isKept {
+			continue
+		}
+		without := i.after
+		without.Values = tree.Without(i.after.Values, leaf.Path)
+		if _, changed := changedObjects(ctx, without, i.after); len(changed) > 0 {
+			ids := slices.Collect(maps.Keys(changed))
+			kind := slices.MinFunc(ids, syncrisk.CompareIDs).Kind
+			found = append(found, FindingAt(i.app, leaf.Path, ruleNull, finding.Warning,
+				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
+				"remove the key with --remove "+phrase.ShellQuote(overridestate.ShownKey(i.app.Detector, leaf.Path).String())))
+		}
+	}
+	return found
+}
+
+// neededKeys returns an error finding if the edit removes keys, and a template then writes an empty value into an object.
+func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []finding.Finding {
+	if len(removed) == 0 {
+		return nil
+	}
+	kind, field := firstEmptiedField(changedObjects(ctx, i.before, i.after))
+	if field == nil {
+		return nil
+	}
+	message := "the chart needs the key: without it, a " + kind + " has an empty value at " + overridestate.ShownKey(i.app.Detector, field).String()
+	refusal := FindingAt(i.app, removed[0], ruleNull, finding.Error, message, "give it another value with --set")
+	if len(removed) > 1 {
+		refusal.Path = ""
+		refusal.Next = "remove one key at a time, to find it; " + refusal.Next
+	}
+	return []finding.Finding{refusal}
+}
+
+// firstEmptiedField returns the first field that a change of objects leaves empty, and the kind of its object. The field is nil if there is none.
+func firstEmptiedField(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
+	for _, id := range slices.SortedFunc(maps.Keys(now), syncrisk.CompareIDs) {
+		for _, changed := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
+			if losesValue(tree.At(old[id].Tree, changed), tree.At(now[id].Tree, changed)) {
+				return id.Kind, changed
+			}
+		}
+	}
+	return "", nil
+}
+
+// emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
+var emptySetting = regexp.MustCompile(`[:=] *(""|''|null|<nil>)?,?$`)
+
+// losesValue reports whether a scalar field has lost its value. That is so if the new value is null or "", or if it gains a
+// line without a value, such as "limit:".
+func losesValue(before, after any) bool {
+	switch before.(type) {
+	case nil, treediff.Absent, map[string]any, []any:
+		return false // A null in place of these is the same as no field.
+	}
+	if after == nil || after == "" {
+		return true
+	}
+	text, _ := after.(string)
+	oldLines := treediff.SplitLines(fmt.Sprint(before))
+	return slices.ContainsFunc(treediff.SplitLines(text), func(line string) bool {
+		// A line such as "limit:" may have had a comma before. It was without a value then too.
+		isOld := slices.Contains(oldLines, line) || slices.Contains(oldLines, line+",")
+		return emptySetting.MatchString(line) && !isOld
+	})
+}

@@ -1,0 +1,69 @@
+package appedit
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// NoPlace describes an edit that no layer of the app can take. Secrets are masked.
+type NoPlace struct {
+	// Reason says why, as in "config/all.yaml sets replicas, and other apps read it".
+	Reason string `json:"reason"`
+	// Values has the YAML to add, and Remove the keys to take out.
+	Values string   `json:"values,omitempty"`
+	Remove []string `json:"remove,omitempty"`
+	// Places holds the places that could have the values, lowest precedence first.
+	Places []argoapps.Place `json:"places"`
+}
+
+// unplacedEdit holds the changes that no layer can take, with the cause.
+type unplacedEdit struct {
+	cause   argoapps.NoPlaceError
+	changes []argoapps.Change
+	unset   []values.Path
+}
+
+// assigned returns the values that some changes set.
+func assigned(changes []argoapps.Change) map[string]any {
+	added := map[string]any{}
+	for _, c := range changes {
+		if !treediff.IsAbsent(c.Value) {
+			values.Put(added, c.Key, c.Value)
+		}
+	}
+	return added
+}
+
+// describe says what a person has to write, and where. It returns nil for a nil edit.
+func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
+	if u == nil {
+		return nil
+	}
+	described := &NoPlace{Reason: u.cause.Error(), Places: u.cause.Places, Remove: keyNames(after.Detector, u.unset)}
+	if decides := u.cause.Decides; decides != nil {
+		why := cmp.Or(decides.Obstacle, "no later place can take the edit")
+		if decides.IsShared() {
+			why = "other apps read it"
+		}
+		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.Path(itempath.Of(u.cause.Key)), why)
+	}
+	for _, c := range u.changes {
+		if treediff.IsAbsent(c.Value) {
+			described.Remove = append(described.Remove, hidden.Path(itempath.Of(c.Key)))
+		}
+	}
+	if added := assigned(u.changes); len(added) > 0 {
+		masker := mask.New(after.Detector, after.Supplied())
+		masker.AddTexts(hidden.texts)
+		masked, _ := masker.Tree(nil, added).(map[string]any)
+		text, _ := values.Marshal(masked) // These values were parsed from YAML.
+		described.Values = string(text)
+	}
+	return described
+}

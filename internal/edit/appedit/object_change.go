@@ -1,0 +1,64 @@
+package appedit
+
+// This file has what package objects adds to the report of an edit.
+
+// ObjectChange says how the objects that a user has named get their wanted fields.
+type ObjectChange struct {
+	// Changed holds the objects that an edit can give their fields. Unchanged holds the objects that have them already.
+	Changed   []ObjectName `json:"changed"`
+	Unchanged []ObjectName `json:"unchanged,omitempty"`
+	// Missed holds the fields that no edit gives to the other objects.
+	Missed []MissedField `json:"missed,omitempty"`
+	// Others holds the further objects that the edit changes.
+	Others []ObjectName `json:"others,omitempty"`
+	// PassedOver holds the DaemonSets that keep their nodes, because only their app was named.
+	PassedOver []ObjectName `json:"passedOver,omitempty"`
+	// UnknownKinds holds the custom resources with pod settings that stay, because only their app was named.
+	UnknownKinds []ObjectName `json:"unknownKinds,omitempty"`
+	// Notes holds sentences about where the objects have their fields from.
+	Notes []string `json:"notes,omitempty"`
+	// Moved holds the images that move to a mirror.
+	Moved []MovedImage `json:"moved,omitempty"`
+	// Untagged holds the names below an old registry that stay, because they lack a tag and so may be no images.
+	Untagged []UntaggedName `json:"untagged,omitempty"`
+	// RegistriesInUse holds the hosts of the images that are not at a mirror after set registry --all.
+	RegistriesInUse []string `json:"registriesInUse,omitempty"`
+	// OnlyMoved is true if all apps of a values repo were asked for. An app that is still inline has no files to edit.
+	OnlyMoved bool `json:"onlyMoved,omitempty"`
+	// Commands make the same edit by its keys.
+	Commands []string `json:"commands,omitempty"`
+	// Settings names the platform's own settings for the same purpose.
+	Settings []string `json:"settings,omitempty"`
+}
+
+// ObjectName is a rendered object, as KIND/NAME. Object is "" for all objects of an app.
+type ObjectName struct {
+	App    string `json:"app"`
+	Object string `json:"object,omitempty"`
+}
+
+// MissedField is a wanted field that is not set. Field is "" if the reason holds for the whole object.
+type MissedField struct {
+	ObjectName
+	Field  string `json:"field,omitempty"`
+	Reason string `json:"reason"`
+	// Next may be a command that helps.
+	Next string `json:"next,omitempty"`
+	// Images holds the images in the field that do not move to their mirror.
+	Images []string `json:"images,omitempty"`
+}
+
+// MovedImage is an image of an app that moves to a mirror.
+type MovedImage struct {
+	App  string `json:"app"`
+	From string `json:"from"`
+	To   string `json:"to"`
+	// PinnedBy is the key that now holds the image with its tag, or "" if the tag still follows the chart and the platform.
+	PinnedBy string `json:"pinnedBy,omitempty"`
+}
+
+// UntaggedName is a name in an argument, a variable or a ConfigMap that begins like an image, but has no tag.
+type UntaggedName struct {
+	ObjectName
+	Name string `json:"name"`
+}

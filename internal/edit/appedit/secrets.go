@@ -1,0 +1,180 @@
+package appedit
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Hider masks the secrets in what a report says about an app.
+type Hider struct {
+	detector *secret.Detector
+	// texts holds the secrets that no scan of the parsed files finds, such as a value that only a render shows to reach a Secret.
+	texts secret.Texts
+	// shown holds values that the report shows anyway, as fields of objects.
+	shown []string
+}
+
+// with returns a hider that also masks some texts.
+func (h Hider) with(texts ...secret.Texts) Hider {
+	h.texts = slices.Concat(h.texts, slices.Concat(texts...))
+	return h
+}
+
+// Text returns a text with a mask in place of each secret.
+func (h Hider) Text(text string) string { return h.texts.Hide(text) }
+
+// Name is like Text for the name of an app, an object or a key. A plain word stays there, although a password has it too.
+func (h Hider) Name(name string) string { return mask.HideInName(h.texts, name) }
+
+// Sentence is like Text for a message or a command, which can have both names and values.
+func (h Hider) Sentence(text string) string { return mask.HideInSentence(h.texts, text) }
+
+// Path returns a path as a report shows it.
+func (h Hider) Path(path treediff.Path) string {
+	return h.Name(itempath.String(itempath.Mask(path, h.detector.MaskPath)))
+}
+
+// findings masks the secrets of findings in place.
+func (h Hider) findings(found []finding.Finding) {
+	for i := range found {
+		f := &found[i]
+		f.Path = h.Name(f.Path)
+		f.Message = h.Sentence(f.Message)
+		f.Next = h.Sentence(f.Next)
+	}
+}
+
+// keyNames returns some keys as text, with a mask in place of each name that the scan takes for a secret.
+func keyNames(detector *secret.Detector, keys []values.Path) (names []string) {
+	for _, key := range keys {
+		names = append(names, detector.MaskPath(key).String())
+	}
+	return names
+}
+
+// everyKey returns the path that all keys are below.
+func everyKey() []values.Path { return []values.Path{nil} }
+
+// generatedSecrets returns the values that look generated, such as random passwords, and that end up in a rendered Secret.
+// It searches all the user's values, and the lower layers only at keys. If the app does not render, it returns every
+// value that may be secret, and isKnown is false.
+func generatedSecrets(ctx context.Context, a App, keys []values.Path) (found []marker.Value, isKnown bool) {
+	return secretvalues.Find(ctx, a.searchedForSecrets(), a.Release().Input, keys)
+}
+
+// secretWords returns the values at keys that look like plain words, but are entries of the app's rendered Secrets.
+func secretWords(ctx context.Context, a App, keys []values.Path) secret.Texts {
+	isRendered := a.cache != nil && a.cache.output != nil
+	if isRendered && !secrets.HasWords(a.searchedForSecrets(), a.cache.output, keys) {
+		return nil
+	}
+	return secrets.Words(ctx, a.searchedForSecrets(), a.Release().Input, keys)
+}
+
+// hiderForAll returns the hider for a report that can show any value of an app.
+func hiderForAll(ctx context.Context, a App) Hider {
+	generated, _ := generatedSecrets(ctx, a, everyKey())
+	return Hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, everyKey()), a.overriddenSecrets())
+}
+
+// hiderBeforeEdit returns a hider for the secrets that an edit is about to replace.
+func hiderBeforeEdit(ctx context.Context, a App, request valuesedit.Request) Hider {
+	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
+	hidden := Hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
+	if parsed := a.Custom(); parsed != nil {
+		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
+		return hidden.with(a.Detector.Texts(parsed.Values))
+	}
+	return hidden
+}
+
+// hiderAfterEdit looks for secrets among the edited values, and returns two things.
+// The hider also masks the edited values that end up in a Secret.
+// newSecrets has the keys of the secrets that are not in git yet and that the detector misses. The caller must warn about
+// them, because nothing else keeps their values out of git.
+func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []values.Path, inGit map[string]bool) (_ Hider, newSecrets []string) {
+	words := secretWords(ctx, after, edited)
+	generated, isKnown := generatedSecrets(ctx, after, edited)
+	hidden = hidden.with(words, secretvalues.Texts(generated), after.overriddenSecrets())
+	if len(generated) == 0 || !isKnown {
+		return hidden, nil
+	}
+	scanned := after.Detector.Texts(after.Custom().Values)
+	for _, value := range generated {
+		if !inGit[value.Text()] && !scanned.In(value.Text()) {
+			newSecrets = append(newSecrets, hidden.Name(after.Detector.MaskPath(value.Path).String()))
+		}
+	}
+	return hidden, newSecrets
+}
+
+// suspectedSecretTexts returns the set of the values in an app's layers that look generated, such as random passwords.
+func suspectedSecretTexts(a App) map[string]bool {
+	texts := map[string]bool{}
+	for _, parsed := range DocumentsOf(a.LayersWithDefaults()) {
+		for _, value := range secretvalues.Generated(parsed.Values) {
+			texts[value.Text()] = true
+		}
+	}
+	return texts
+}
+
+// searchedForSecrets returns the values in which a report looks for secrets. They include the Defaults.
+func (a App) searchedForSecrets() inventory.App {
+	pair := a.split()
+	pair.Managed = cmp.Or(pair.Managed, a.Defaults.Document)
+	return pair
+}
+
+// overriddenSecrets returns the secrets that one of the user's layers has, and that the merged values may lack. No render shows
+// whether an overridden value is secret, so each one that looks generated counts.
+func (a App) overriddenSecrets() (texts secret.Texts) {
+	if a.holdsPositions() { // Nothing overrides that one file.
+		return nil
+	}
+	supplied := a.Supplied()
+	for _, layer := range a.own() {
+		isApplied := func(v marker.Value) bool { return !tree.Differs(layer.Values, supplied, v.Path) }
+		overridden := slices.DeleteFunc(secretvalues.Suspects(layer.Values), isApplied)
+		texts = slices.Concat(texts, a.Detector.Texts(layer.Values), secretvalues.Texts(overridden))
+	}
+	return texts
+}
+
+// Hider returns the hider for the names and messages that an app's templates print. It also masks a generated
+// secret in lower case, because a template has to convert it for a name.
+func (a App) Hider(ctx context.Context) Hider {
+	hidden := hiderForAll(ctx, a).with(a.Detector.Texts(a.Supplied()))
+	if a.Layers == nil {
+		for _, chart := range a.KustomizedCharts() {
+			hidden = hidden.with(chart.Hider(ctx).texts)
+		}
+	}
+	for _, text := range secretvalues.Texts(secretvalues.Generated(a.Supplied())) {
+		if slices.Contains(hidden.texts, text) {
+			hidden.texts = append(hidden.texts, strings.ToLower(text))
+		}
+	}
+	return hidden
+}
+
+// GeneratedSecrets returns all values of the app that look generated, and that may end up in a Secret.
+func (a App) GeneratedSecrets(ctx context.Context) []marker.Value {
+	generated, _ := generatedSecrets(ctx, a, everyKey())
+	return generated
+}

@@ -1,0 +1,126 @@
+package appedit
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// unfinishedName is the file in a clone's git folder that describes an edit from its commit until its command has
+// succeeded. Some commands, such as undo or the removal of a list's first item, do something else when they run again.
+// Nothing in the repo shows whether the last run has failed after its push, as a wait can.
+const unfinishedName = "kubectl-apl-unfinished.json"
+
+// unfinishedEdit is the content of the file unfinishedName. It has no values.
+type unfinishedEdit struct {
+	// Command is the digest of EditRequest.Command.
+	Command string `json:"command"`
+	// Files has the digest of each file that an edit can change, as the edit commits it.
+	Files map[string]string `json:"files"`
+	// Apps holds the names of the edited apps. An older note lacks them, and has the overrides.yaml of each among its files.
+	Apps []string `json:"apps,omitempty"`
+}
+
+func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(charset.LF(text))) }
+
+// unfinishedFile returns the path of the file unfinishedName. In a linked work tree, .git is a file that names the git folder.
+func unfinishedFile(repo *gitrepo.Repo) string {
+	dir := filepath.Join(repo.Root(), ".git")
+	link, _ := os.ReadFile(dir) // In most clones, it is a folder.
+	if linked, isLinked := strings.CutPrefix(strings.TrimSpace(string(link)), "gitdir: "); isLinked {
+		dir = linked
+	}
+	if !filepath.IsAbs(dir) {
+		dir = filepath.Join(repo.Root(), dir)
+	}
+	return filepath.Join(dir, unfinishedName)
+}
+
+// noteUnfinished writes the file unfinishedName for the edit that is about to be committed. It records digests of the
+// command and of the edited files, so that a later run can tell that it repeats a failed command.
+func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
+	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}}
+	for _, edited := range r.edits {
+		note.Apps = append(note.Apps, edited.App)
+		for _, f := range edited.files.all() {
+			note.Files[f.path] = digest(f.after)
+		}
+	}
+	if len(note.Files) == 0 { // The run only pushes, so an earlier note still describes the commit.
+		return nil
+	}
+	path := unfinishedFile(repo)
+	if err := os.WriteFile(path+".new", []byte(phrase.JSON(note)), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(path+".new", path)
+}
+
+// readUnfinished returns the note that noteUnfinished wrote for command. It returns an empty note if the last edit has
+// succeeded, or if another command made that edit.
+func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
+	text, _ := os.ReadFile(unfinishedFile(repo)) // Mostly there is no such file.
+	if json.Unmarshal(text, &note) != nil || note.Command != digest([]byte(command)) {
+		return unfinishedEdit{}
+	}
+	return note
+}
+
+// Unfinished returns the apps that an earlier run of the given command edited and committed before it failed.
+// It returns nil if the edited files have changed in HEAD since. The command is EditRequest.Command.
+func Unfinished(repo *gitrepo.Repo, command string) []string {
+	if repo == nil {
+		return nil
+	}
+	note := readUnfinished(repo, command)
+	apps := note.Apps
+	for file, want := range note.Files {
+		text, _, err := repo.HeadFile(file)
+		if err != nil || digest(text) != want {
+			return nil
+		}
+		if id, isOverridesFile := appflags.OverridesOf(file); isOverridesFile {
+			apps = append(apps, id.String())
+		}
+	}
+	slices.Sort(apps)
+	return slices.Compact(apps)
+}
+
+// HasFailed reports whether the last edit in the clone was begun by the given command, and has not succeeded.
+func HasFailed(repo *gitrepo.Repo, command string) bool {
+	return repo != nil && readUnfinished(repo, command).Files != nil
+}
+
+// HasUnpushed reports whether HEAD has another text in one of some files than the upstream branch had when it was last fetched.
+func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, files []string) bool {
+	if repo == nil {
+		return false
+	}
+	upstream, _, err := repo.Tracked(ctx)
+	ahead, _ := repo.Ahead(ctx) // A push reports the error.
+	if err != nil || ahead == 0 {
+		return false
+	}
+	log := repo.FileLog()
+	return slices.ContainsFunc(files, func(file string) bool { return !log.SameAt(upstream, log.Head, file) })
+}
+
+// isUnpushedEdit reports whether an earlier run of a command has made one of the commits that the upstream branch lacks.
+func isUnpushedEdit(ctx context.Context, repo *gitrepo.Repo, command string) bool {
+	if Unfinished(repo, command) == nil {
+		return false
+	}
+	return HasUnpushed(ctx, repo, slices.Collect(maps.Keys(readUnfinished(repo, command).Files)))
+}

@@ -1,0 +1,299 @@
+// Package applist describes the apps of a values repo from their files. It needs no cluster and no chart.
+package applist
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const apiVersion = "kubectl-apl/v1"
+
+// List has the form of a Kubernetes list, so that kubectl's printers take it.
+type List struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Items      []App  `json:"items"`
+}
+
+// App describes one app. It has keys, but no values.
+type App struct {
+	APIVersion string   `json:"apiVersion"`
+	Kind       string   `json:"kind"`
+	Metadata   Metadata `json:"metadata"`
+	App        string   `json:"app"`
+	// Application and the fields of the chart are empty for a disabled app, which has only its value files.
+	Application string `json:"application,omitempty"`
+	Chart       string `json:"chart,omitempty"`
+	// Version is the targetRevision. For a chart in apl-core, that is the version of the platform.
+	Version string `json:"version,omitempty"`
+	// AppVersion is the version of the program that the chart installs. It is empty unless the chart is at hand.
+	AppVersion string `json:"appVersion,omitempty"`
+	RepoURL    string `json:"repoURL,omitempty"`
+	Path       string `json:"path,omitempty"`
+	// Overrides holds the keys of the custom file. It is nil if that cannot be read.
+	Overrides []string `json:"overrides"`
+	// NeedAttention counts the overrides whose state is a warning. Read leaves it 0.
+	NeedAttention int   `json:"needAttention,omitempty"`
+	Files         Files `json:"files"`
+	// LastChange is the newest commit that changes one of the files. Uncommitted is true if one has changed since.
+	LastChange  *history.Commit   `json:"lastChange,omitempty"`
+	Uncommitted bool              `json:"uncommitted,omitempty"`
+	Findings    []finding.Finding `json:"findings,omitempty"`
+
+	source chart.Source
+}
+
+// Metadata names the app's Helm release.
+type Metadata struct {
+	Name      string `json:"name"`
+	Namespace string `json:"namespace"`
+}
+
+// Files holds the paths of those files of an app that exist.
+type Files struct {
+	Application string `json:"application,omitempty"`
+	Managed     string `json:"managed,omitempty"`
+	Custom      string `json:"custom,omitempty"`
+	Overrides   string `json:"overrides,omitempty"`
+}
+
+// Select returns the named apps, or all of them. If a namespace is given, only its apps count, so that a release name
+// needs to be unique only there.
+func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, error) {
+	if namespace == "" {
+		return repo.Select(appname.WithoutPatterns(names, repo.Apps()))
+	}
+	var files, namespaces []string
+	for _, id := range repo.Apps() {
+		namespaces = append(namespaces, id.Namespace)
+		if id.Namespace == namespace {
+			files = append(files, layout.ManagedFile(id))
+		}
+	}
+	if files == nil {
+		hint := "leave out -n"
+		if nearest := schema.Nearest(namespace, namespaces); nearest != "" {
+			hint = "did you mean " + nearest + "?"
+		}
+		return nil, fmt.Errorf("no app is deployed to namespace %q; %s", namespace, hint)
+	}
+	ids, err := Select(inventory.Repo{Files: files}, names, "")
+	if err != nil {
+		return nil, fmt.Errorf("namespace %s: %w", namespace, err)
+	}
+	return ids, nil
+}
+
+// Read describes apps of a repo whose Files are sorted. A file that cannot be read gives a finding. The managed files
+// are not read at all.
+func Read(ctx context.Context, repo inventory.Repo, ids []app.ID) (*List, error) {
+	list := &List{APIVersion: apiVersion, Kind: "AppList", Items: make([]App, len(ids))}
+	detector := secret.New()
+	err := concurrent.Each(ctx, ids, func(i int, id app.ID) {
+		a := App{APIVersion: apiVersion, Kind: "App", App: id.String(), Metadata: Metadata{Name: id.Release, Namespace: id.Namespace}}
+		a.Files = Files{
+			Application: existing(repo, layout.ApplicationFile(id)),
+			Managed:     existing(repo, layout.ManagedFile(id)),
+			Custom:      existing(repo, layout.CustomFile(id)),
+			Overrides:   existing(repo, appflags.OverridesFile(id)),
+		}
+		a.report(check.RuleShape, a.readApplication(repo))
+		a.report(check.RuleParse, a.readOverrides(repo, detector))
+		list.Items[i] = a
+	})
+	return list, err
+}
+
+func existing(repo inventory.Repo, file string) string {
+	if _, found := slices.BinarySearch(repo.Files, file); !found {
+		return ""
+	}
+	return file
+}
+
+// ID returns the app's identity.
+func (a *App) ID() app.ID { return app.ID{Namespace: a.Metadata.Namespace, Release: a.Metadata.Name} }
+
+func (a *App) report(rule string, err error) {
+	if err == nil {
+		return
+	}
+	f := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
+	f.Rule = rule
+	f.App = a.App
+	a.Findings = append(a.Findings, f)
+}
+
+// Application returns an app's Application, or nil if it has none. It reads no value file.
+func Application(repo inventory.Repo, id app.ID) (*argocd.Application, error) {
+	read := repo.Read
+	repo.Read = func(file string) ([]byte, error) {
+		if strings.HasPrefix(file, layout.ValuesDir+"/") {
+			return nil, fs.ErrNotExist
+		}
+		return read(file)
+	}
+	found, err := repo.App(id)
+	return found.Application, err
+}
+
+func (a *App) readApplication(repo inventory.Repo) error {
+	application, err := Application(repo, a.ID())
+	if err != nil || application == nil {
+		return err
+	}
+	a.Application = application.Name()
+	a.Files.Application = application.File
+	source, err := application.ChartSource()
+	if err != nil {
+		return fmt.Errorf("%s: %w", application.File, err)
+	}
+	a.reportMissing(source)
+	a.RepoURL = argocd.RedactURL(source.RepoURL)
+	a.source = live.ChartSource(source)
+	a.Path = source.Path
+	a.Chart = cmp.Or(source.Chart, path.Base(path.Join(a.RepoURL, source.Path)))
+	a.Version = cmp.Or(source.TargetRevision, "HEAD")
+	return nil
+}
+
+// reportMissing reports the app's own value files that its chart's source names, but that do not exist.
+func (a *App) reportMissing(source argocd.Source) {
+	named, _ := source.Helm()["valueFiles"].([]any)
+	present := []string{a.Files.Managed, a.Files.Custom}
+	for _, entry := range layout.ValueFiles(a.ID()) {
+		_, file, _ := strings.Cut(entry, "/")
+		if slices.Contains(named, any(entry)) && !slices.Contains(present, file) {
+			a.Findings = append(a.Findings, finding.Finding{
+				Rule: check.RuleFileMissing, Severity: finding.Error, App: a.App,
+				Message: file + " not found: Argo CD cannot sync the app", Next: "restore the file, and run kubectl apl validate",
+			})
+		}
+	}
+}
+
+func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) error {
+	if a.Files.Custom == "" {
+		a.Overrides = []string{}
+		return nil
+	}
+	text, err := repo.Read(a.Files.Custom)
+	if err != nil {
+		return fmt.Errorf("%s: %w", a.Files.Custom, err)
+	}
+	custom, err := valuesinput.For(repo.Helm).Skim(a.Files.Custom, text)
+	if err != nil {
+		return err
+	}
+	a.Overrides = []string{}
+	for _, leaf := range values.Leaves(custom.Values, nil) {
+		if len(leaf.Path) > 0 {
+			a.Overrides = append(a.Overrides, overridestate.ShownKey(detector, leaf.Path).String())
+		}
+	}
+	if a.Files.Overrides == "" {
+		return nil
+	}
+	choices, _ := overridestate.Read(a.ID(), repo.Read) // The states of the overrides report this error.
+	for _, key := range choices.For(custom.Values).Removed() {
+		a.Overrides = append(a.Overrides, overridestate.ShownKey(detector, key).String())
+	}
+	return nil
+}
+
+// AddLastChanges fills in the last change of each app, from the clone at dir that has the given work tree. The
+// messages argument is that of history.LastRequest.
+func (l *List) AddLastChanges(ctx context.Context, dir string, workTree inventory.Repo, messages bool) error {
+	clone, err := history.Open(ctx, dir)
+	if err != nil {
+		return err
+	}
+	owners := map[string]app.ID{}
+	for _, a := range l.Items {
+		for _, file := range (history.Request{App: a.ID(), ApplicationFile: a.Files.Application}).Files() {
+			owners[file] = a.ID()
+		}
+	}
+	last, err := clone.LastCommits(ctx, history.LastRequest{Owners: owners, Messages: messages, WorkTree: workTree})
+	if err != nil {
+		return err
+	}
+	files, err := clone.Uncommitted(ctx, layout.ValuesDir, layout.ApplicationsDir)
+	if err != nil {
+		return err
+	}
+	uncommitted := map[app.ID]bool{}
+	for _, file := range files {
+		uncommitted[owners[file]] = true
+	}
+	for i := range l.Items {
+		a := &l.Items[i]
+		a.LastChange = last[a.ID()]
+		a.Uncommitted = uncommitted[a.ID()]
+	}
+	return nil
+}
+
+// AddAppVersions fills in the appVersion of each chart that the store has. It reads only their Chart.yaml.
+func (l *List) AddAppVersions(ctx context.Context, store *chart.Store) {
+	var versions concurrent.Cache[chart.Source, string]
+	for i := range l.Items {
+		if a := &l.Items[i]; a.Chart != "" {
+			a.AppVersion = versions.Get(a.source, func() string { return appVersion(ctx, store, a.source) })
+		}
+	}
+}
+
+// appVersion returns "" after any error, since the list needs no chart.
+func appVersion(ctx context.Context, store *chart.Store, source chart.Source) string {
+	located, err := store.Locate(ctx, source)
+	if err != nil {
+		return ""
+	}
+	const file = "Chart.yaml"
+	text, _ := located.ReadFile(file)
+	metadata, _ := values.DecodeObject(file, text)
+	if metadata["appVersion"] == nil {
+		return ""
+	}
+	return fmt.Sprint(metadata["appVersion"])
+}
+
+// Find returns the listed app with an ID, or nil.
+func (l *List) Find(id string) *App {
+	if i := slices.IndexFunc(l.Items, func(a App) bool { return a.App == id }); i >= 0 {
+		return &l.Items[i]
+	}
+	return nil
+}
+
+// Findings returns the findings of all apps.
+func (l *List) Findings() (findings []finding.Finding) {
+	for _, a := range l.Items {
+		findings = append(findings, a.Findings...)
+	}
+	return findings
+}

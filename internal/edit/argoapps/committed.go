@@ -1,0 +1,80 @@
+package argoapps
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// atHead returns the index from which an edit starts that is going to be committed. Each file that can take an edit has the
+// text of HEAD there, because a killed run can have left its changes in the work tree. The commit later accepts uncommitted
+// changes only if they are exactly this edit. If HEAD's texts give other apps, the index stays that of the work tree.
+func (x *Index) atHead(ctx context.Context, in Input) *Index {
+	if in.Committed == nil || len(x.uncommitted) == 0 {
+		return x
+	}
+	replaced := x.committedPlaces(in)
+	if len(replaced) == 0 {
+		return x
+	}
+	maps.Copy(replaced, x.replaced)
+	committed, err := x.find(ctx, replaced)
+	if err != nil {
+		return x
+	}
+	isSameApp := func(a, b *App) bool { return a.Name == b.Name && (a.failure() == nil) == (b.failure() == nil) }
+	if !slices.EqualFunc(x.Apps, committed.Apps, isSameApp) {
+		committed.found.Close()
+		return x
+	}
+	x.found.Close()
+	return committed
+}
+
+// committedPlaces returns HEAD's text of each uncommitted file that can take an edit. A file that an edit can create has none.
+func (x *Index) committedPlaces(in Input) map[string][]byte {
+	texts := map[string][]byte{}
+	apps := slices.Clone(x.Apps)
+	for _, file := range x.uncommitted {
+		apps = append(apps, group.Where(x.ReadersOf(file), (*App).IsAssumed)...)
+	}
+	for _, a := range slices.Concat(ChartsAmong(apps...), group.Where(apps, func(a *App) bool { return !a.IsChart() })) {
+		if len(a.Uncommitted()) == 0 {
+			continue
+		}
+		for _, place := range a.uncommittedPlaces() {
+			if place.Obstacle != "" {
+				continue
+			}
+			inHead, isCommitted, errHead := in.Committed(place.File)
+			onDisk, errDisk := in.Read(place.File)
+			isValueFile := a.IsChart() && place.kind == valueFile
+			mayBeCreated := isValueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
+			switch {
+			case errHead != nil, errDisk != nil, a.IsChart() && (!isYAML(inHead) || !isYAML(onDisk)):
+			case isCommitted, mayBeCreated:
+				texts[place.File] = inHead
+			}
+		}
+	}
+	return texts
+}
+
+func (a *App) uncommittedPlaces() (places []Place) {
+	isUncommitted := func(file string) bool { return slices.Contains(a.index.uncommitted, file) }
+	if a.IsChart() {
+		return group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })
+	}
+	for _, file := range group.Where(a.Files(), isUncommitted) {
+		places = append(places, a.PlaceOf(file))
+	}
+	return places
+}
+
+func isYAML(text []byte) bool {
+	_, err := values.Parse("", text)
+	return err == nil
+}

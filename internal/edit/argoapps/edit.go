@@ -1,0 +1,281 @@
+package argoapps
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Change gives a key a value: a scalar, a whole list or an empty map. treediff.Absent removes the key from all layers.
+type Change struct {
+	Key   values.Path
+	Value any
+}
+
+// NoPlaceError means that no layer can take a change.
+type NoPlaceError struct {
+	Key values.Path
+	// Decides is the place that has the last word on the key, or nil if no layer sets it.
+	Decides *Place
+	// Places holds the places from there on, lowest precedence first.
+	Places []Place
+}
+
+func (NoPlaceError) Error() string { return "no file of the app's own can take the edit" }
+
+// Edit is a stack after some changes.
+type Edit struct {
+	*Stack
+	// Notes holds sentences about what the changes do besides.
+	Notes []string
+	// HasFollowers is true if further keys have changed, because they share an anchor with an edited one.
+	HasFollowers bool
+}
+
+// editor collects the texts of the files that an edit of a stack changes.
+type editor struct {
+	*Stack
+	// named is the file that the user has named, or "".
+	named string
+	// changes holds what each layer is to get, by the layer's index.
+	changes      map[int][]Change
+	notes        []string
+	hasFollowers bool
+}
+
+func (s *Stack) newEditor(named string) (*editor, error) {
+	if doubt := s.App.Pair.After.DoubtOfRepo(); doubt != nil && named == "" { // The edit would pass over the app's own files.
+		return nil, doubt
+	}
+	hasFile := func(l Layer) bool { return l.Place.File == named }
+	if named == "" || slices.ContainsFunc(s.Layers, hasFile) {
+		return &editor{Stack: s, named: named, changes: map[int][]Change{}}, nil
+	}
+	var files []string
+	for _, place := range s.layerPlaces() {
+		canBeNamed := place.Obstacle == "" || place.IsMissing()
+		if canBeNamed && !slices.Contains(files, place.File) {
+			files = append(files, place.File)
+		}
+	}
+	if files == nil {
+		return nil, fmt.Errorf("--file %s is no value file of %s, which has none in this repository; leave out --file", named, s.App.Name)
+	}
+	return nil, fmt.Errorf("--file %s is no value file of %s; name one of %s", named, s.App.Name, phrase.List(files, maxNamed))
+}
+
+// Set returns the stack with each change written to the layer that takes it. If the user has named a file, only its layers
+// take changes, even if other apps read it. The error is a NoPlaceError if a change has no such layer.
+func (s *Stack) Set(ctx context.Context, changes []Change, named string) (Edit, error) {
+	e, err := s.newEditor(named)
+	if err != nil {
+		return Edit{}, err
+	}
+	for _, c := range changes {
+		place := e.set
+		if treediff.IsAbsent(c.Value) {
+			place = e.remove
+		}
+		if err := place(c); err != nil {
+			return Edit{}, err
+		}
+	}
+	return e.apply(ctx)
+}
+
+// Unset returns the stack with each key removed from the highest layer that has it, or from the named file. A lower layer
+// then decides the key. The chart's defaults stay, unless they are the app's overrides.
+func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Edit, error) {
+	e, err := s.newEditor(named)
+	if err != nil {
+		return Edit{}, err
+	}
+	for _, key := range keys {
+		for i, layer := range slices.Backward(s.Layers) {
+			_, isSet := values.Lookup(layer.Values, key)
+			isOtherFile := named != "" && !layer.Place.takesEdit(named)
+			if !isSet || isOtherFile || e.isOnlyDefault(layer, key) {
+				continue
+			}
+			if err := e.give(i, Change{Key: key, Value: treediff.Absent{}}); err != nil {
+				return Edit{}, err
+			}
+			break
+		}
+	}
+	return e.apply(ctx)
+}
+
+// RemoveFromChart returns the stack without some keys in the chart's values.yaml, as far as they are the app's overrides. A
+// null in a later layer would not do, because Helm can pass that on to a dependency.
+func (s *Stack) RemoveFromChart(ctx context.Context, keys []values.Path, named string) (Edit, error) {
+	e := &editor{Stack: s, named: named, changes: map[int][]Change{}}
+	lowest := s.Layers[0]
+	for _, key := range keys {
+		if _, isSet := values.Lookup(lowest.Values, key); isSet && lowest.IsDefaults() && !e.isOnlyDefault(lowest, key) {
+			e.changes[0] = append(e.changes[0], Change{Key: key, Value: treediff.Absent{}})
+		}
+	}
+	return e.apply(ctx)
+}
+
+// isOnlyDefault reports whether a layer is the chart's values.yaml, and an edit of a key belongs above it. The next copy of a
+// chart replaces the defaults of its own templates, so those are edited only if the app has no better place.
+func (e *editor) isOnlyDefault(layer Layer, key values.Path) bool {
+	switch {
+	case !layer.IsDefaults():
+		return false
+	case !layer.Place.takesEdit(e.named):
+		return true
+	}
+	isBestPlace := placeForNewKey(e.layerPlaces(), e.named) == 0
+	isValueFile := slices.ContainsFunc(e.Layers[1:], e.holdsDefaults)
+	return !isBestPlace && !isValueFile && !e.isForDependency(key)
+}
+
+// holdsDefaults reports whether a layer is the chart's values.yaml, which an Application can also name as a value file.
+func (s *Stack) holdsDefaults(layer Layer) bool {
+	return s.Layers[0].IsDefaults() && layer.Place.File == s.Layers[0].Place.File
+}
+
+// set gives a change to the layer that takes it.
+func (e *editor) set(c Change) error {
+	chosen, highest := e.choose(c, len(e.Layers))
+	switch {
+	case chosen < 0:
+		return e.noPlace(c.Key, highest)
+	case c.Value == nil:
+		return e.setNull(c, chosen)
+	}
+	e.noteCopy(c, chosen, highest)
+	return e.give(chosen, c)
+}
+
+// choose returns the one of the first layers that takes a change, and the highest of them that sets its key. Each can be -1. It
+// chooses that highest layer, or else the best of those after it.
+func (e *editor) choose(c Change, first int) (chosen, highest int) {
+	highest = (&Stack{Layers: e.Layers[:first]}).highestThatSets(c.Key)
+	if highest >= 0 && e.canTake(highest, c) && !e.isOnlyDefault(e.Layers[highest], c.Key) {
+		return highest, highest
+	}
+	later := placeForNewKey(e.layerPlaces()[highest+1:first], e.named)
+	if later < 0 {
+		return -1, highest
+	}
+	return highest + 1 + later, highest
+}
+
+// remove takes a key out of each layer of user-supplied values that has it.
+func (e *editor) remove(c Change) error {
+	for i, layer := range e.Layers {
+		if _, isSet := values.Lookup(layer.Values, c.Key); !isSet || layer.IsDefaults() {
+			continue
+		}
+		if err := e.give(i, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// give records a change for a layer, or returns a NoPlaceError if the layer cannot take it.
+func (e *editor) give(layer int, c Change) error {
+	if !e.canTake(layer, c) {
+		return e.noPlace(c.Key, layer)
+	}
+	e.changes[layer] = append(e.changes[layer], c)
+	for _, later := range e.Layers[layer+1:] {
+		if later.Place.Obstacle == isEncrypted {
+			e.note(later.File + " comes later and is encrypted, so it may override the edit.")
+		}
+	}
+	return nil
+}
+
+// canTake reports whether a layer may be written. Parameters take only a scalar, and only for the key of one of them.
+func (e *editor) canTake(layer int, c Change) bool {
+	place := e.Layers[layer].Place
+	if !place.takesEdit(e.named) {
+		return false
+	}
+	if place.kind != parameters {
+		return true
+	}
+	switch c.Value.(type) {
+	case map[string]any, []any:
+		return false
+	}
+	return rendered.ParameterOf(helmOptions(e.chart)[render.FieldParameters], c.Key) >= 0
+}
+
+// noteCopy says so if a change replaces a list that a lower layer, or a chart of another repo, has items in.
+func (e *editor) noteCopy(c Change, chosen, highest int) {
+	if _, isList := c.Value.([]any); !isList || chosen == highest {
+		return
+	}
+	effective, _ := e.Release.Chart.Effective(e.Release.Values) // The checks of the edit report this error.
+	if items, _ := tree.At(effective, c.Key).([]any); len(items) == 0 {
+		return
+	}
+	owner := "the chart"
+	if highest >= 0 {
+		owner = e.Layers[highest].Place.String()
+	}
+	key := e.App.index.Request.Detector.MaskPath(c.Key)
+	e.note(fmt.Sprintf("Helm merges no lists, so %s now replaces the list of %s, whose later changes do not arrive.", key, owner))
+}
+
+func (e *editor) note(text string) {
+	if !slices.Contains(e.notes, text) {
+		e.notes = append(e.notes, text)
+	}
+}
+
+func (e *editor) noPlace(key values.Path, decides int) error {
+	err := NoPlaceError{Key: key, Places: e.layerPlaces()[max(decides, 0):]}
+	if decides >= 0 {
+		err.Decides = &e.Layers[decides].Place
+	}
+	return err
+}
+
+func (s *Stack) layerPlaces() (places []Place) {
+	for _, layer := range s.Layers {
+		places = append(places, layer.Place)
+	}
+	return places
+}
+
+// apply edits the texts of the layers that get changes, and loads the app from them.
+func (e *editor) apply(ctx context.Context) (Edit, error) {
+	if len(e.changes) == 0 {
+		return Edit{Stack: e.Stack}, nil
+	}
+	texts := map[string][]byte{}
+	maps.Copy(texts, e.Edited)
+	for _, i := range slices.Sorted(maps.Keys(e.changes)) {
+		place := e.placeToWrite(i)
+		text, isEdited := texts[place.File]
+		var err error
+		if !isEdited {
+			text, err = e.Text(place.File)
+		}
+		if err != nil {
+			return Edit{}, err
+		}
+		texts[place.File], err = e.editText(place, text, e.changes[i])
+		if err != nil {
+			return Edit{}, err
+		}
+	}
+	edited, err := e.WithFiles(ctx, texts)
+	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers}, err
+}

@@ -1,0 +1,128 @@
+package argoapps
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
+)
+
+// This file is for an app without a chart, which has files in place of layers.
+
+// Files returns the files of this repo that can set a field of the app's objects.
+func (a *App) Files() []string {
+	if a.Input == nil {
+		return nil
+	}
+	return rendered.FilesOf(a.Pair.After, a.Input)
+}
+
+// Lines returns the input of a search in the app's files, some of which may be edited. It has no Access.
+func (a *App) Lines(ctx context.Context, edited linesearch.Texts) (linesearch.App, error) {
+	lines, err := rendered.Lines(ctx, a.Pair.After, a.Input, a.Text, edited)
+	return lines, a.withoutSecrets(err)
+}
+
+// PlaceOf returns one of the app's Files with its readers.
+func (a *App) PlaceOf(file string) Place {
+	n := a.Pair.After
+	if file == n.File && !slices.Contains(a.Input.Reads.Paths, file) {
+		return a.placeOfField(render.ToolKustomize, inlineValues)
+	}
+	place := a.placeWith(file, valueFile, a.index.ReadersOf(file))
+	slices.Sort(place.Apps)
+	place.Obstacle = obstacleOf(n, a.Input, file, true)
+	if slices.ContainsFunc(a.Input.Overrides, func(f render.File) bool { return f.Name == file }) {
+		place.Obstacle = isOverrideFile
+	}
+	return place
+}
+
+// AccessTo returns the right to edit one of the app's Files, in a command that edits some apps. named is the file of --file, or "".
+func (a *App) AccessTo(file, named string, apps []string) linesearch.Access {
+	switch place := a.PlaceOf(file); {
+	case place.Obstacle == hasGeneratedHeader:
+		return linesearch.Shared
+	case place.Obstacle != "":
+		return linesearch.Closed
+	case place.takesEdit(named):
+		return linesearch.Own
+	case named == "" && FileOfOnly([]Place{place}, apps) != "":
+		return linesearch.Joint
+	}
+	return linesearch.Shared
+}
+
+// WhyNoFiles says why no file of the app is ever edited, or returns "".
+func (a *App) WhyNoFiles() string {
+	switch doubt := a.Pair.After.DoubtOfRepo(); {
+	case a.Input.Tool == render.ToolPlugin:
+		return fmt.Sprintf("its source is %s, whose result is not known here; edit the files there", a.Source())
+	case doubt != nil:
+		return doubt.Error()
+	case a.Files() == nil && a.Pair.After.OtherURL() != nil:
+		return a.Pair.After.OtherURL().Error()
+	case a.Files() == nil:
+		return fmt.Sprintf("its source is %s, at %s; edit the files there", a.Source(), cmp.Or(a.Input.TargetRevision, "HEAD"))
+	}
+	return ""
+}
+
+// WhyNoLine names what else can set a field for which no line of the app's Files was found.
+func (a *App) WhyNoLine() string {
+	var causes []string
+	add := func(isPossible bool, cause string) {
+		if isPossible {
+			causes = append(causes, cause)
+		}
+	}
+	in := a.Input
+	add(in.HasJsonnet, "Jsonnet")
+	add(in.HasRemoteBase || !a.isInThisRepo(), "a remote base")
+	add(in.Encrypted != nil, "an encrypted file")
+	add(in.Charts != nil, "a chart")
+	written, _ := a.Pair.After.Written()
+	add(written == nil && rendered.HasKustomizeOptions(a.Pair.After, in), "the template of the Application in "+a.Pair.After.File)
+	for _, file := range a.Files() {
+		text, _ := a.Text(file) // The app has been rendered from it.
+		add(changeset.IsData(file) && !utf8.Valid(text), file+", which is not UTF-8")
+	}
+	add(causes == nil, "a patch, a generator or a transformer")
+	return "it may come from " + strings.Join(causes, ", or ")
+}
+
+// editFolder returns the folder whose files take the edits of an app without a chart. It returns "" if an edit can go elsewhere,
+// as to a base that no other app reads, and if the folder is shared.
+func (a *App) editFolder() string {
+	if a.Input == nil || a.IsChart() || !a.isInThisRepo() {
+		return ""
+	}
+	hasOnlyJsonnet := a.Input.HasJsonnet && len(a.Input.Manifests) == 0
+	if hasOnlyJsonnet || a.WhyNoFiles() != "" {
+		return ""
+	}
+	folder := path.Clean(a.Input.Path)
+	hasOwnFile := false
+	for _, file := range a.Files() {
+		isInside := changeset.Paths{folder: true}.Covers(file)
+		if (isInside && hasOwnFile) || !a.PlaceOf(file).takesEdit("") {
+			continue
+		}
+		if !isInside {
+			return ""
+		}
+		hasOwnFile = true
+	}
+	if !hasOwnFile {
+		return ""
+	}
+	return folder
+}

@@ -1,0 +1,128 @@
+package argoapps
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// List has the form of a Kubernetes list, so that kubectl's printers take it.
+type List struct {
+	APIVersion string   `json:"apiVersion"`
+	Kind       string   `json:"kind"`
+	Items      []Listed `json:"items"`
+	// Assumed holds the apps that no known Application deploys, and those that sets have for what git does not show.
+	Assumed []Listed `json:"assumed,omitempty"`
+}
+
+// Applications counts the Applications of the items.
+func (l *List) Applications() int {
+	return len(group.By(l.Items, func(item Listed) *graph.Pair { return item.pair }))
+}
+
+// Listed is one source of an Application.
+type Listed struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	App        string `json:"app"`
+	// File and Line are the place of the Application, or of the set or chart that generates it.
+	File string `json:"file"`
+	Line int    `json:"line,omitempty"`
+	// Set is the ApplicationSet of an assumed app.
+	Set string `json:"set,omitempty"`
+	// Tool is helm, kustomize, directory or plugin. It is "" if the source's folder is not available, and no option tells.
+	Tool string `json:"tool,omitempty"`
+	// RepoURL is "" for a folder of this repo.
+	RepoURL  string `json:"repoURL,omitempty"`
+	Path     string `json:"path,omitempty"`
+	Chart    string `json:"chart,omitempty"`
+	Revision string `json:"revision,omitempty"`
+	// Cluster is "" for the cluster that Argo CD runs in.
+	Cluster   string `json:"cluster,omitempty"`
+	Namespace string `json:"namespace,omitempty"`
+	// EditFile takes the edit of a key that no layer sets yet. It is "" if the app has no such file of its own.
+	EditFile string `json:"editFile,omitempty"`
+	// EditFolder is the folder of an app without a chart, if that has all files which can take an edit.
+	EditFolder string `json:"editFolder,omitempty"`
+	// Problem says why the app cannot be rendered, as far as its files show that. Broken is true if Argo CD cannot either.
+	Problem string `json:"problem,omitempty"`
+	Broken  bool   `json:"broken,omitempty"`
+
+	// HasValues is true if the source has Helm values.
+	HasValues bool `json:"-"`
+	pair      *graph.Pair
+}
+
+// ListApps describes some apps. It loads no chart.
+func ListApps(apps []*App) *List {
+	list := &List{APIVersion: apiVersion, Kind: "SourceList", Items: []Listed{}}
+	for _, a := range apps {
+		switch {
+		case a.IsAssumed():
+			list.Assumed = append(list.Assumed, a.describe())
+		case assume.IsKnownApp(a.Pair):
+			list.Items = append(list.Items, a.describe())
+		}
+	}
+	return list
+}
+
+// ListOthers describes the apps that are not known, as far as that takes no loading.
+func (x *Index) ListOthers() (items []Listed) {
+	for _, p := range x.found.Map.Others() {
+		item := describePair(p, p.LongName())
+		if p.After.App != nil {
+			sources, _ := render.Sources(p.After.App) // An invalid Application has none.
+			for _, s := range sources[:min(len(sources), 1)] {
+				item.setSource(s)
+			}
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+const apiVersion = "kubectl-apl/v1"
+
+func describePair(p *graph.Pair, name string) Listed {
+	n := p.After
+	item := Listed{APIVersion: apiVersion, Kind: "Source", App: name, File: n.File, Line: n.Line, pair: p}
+	if p.StandsFor != nil {
+		item.Set = p.StandsFor.Name()
+	}
+	if !n.Guessed || p.StandsFor != nil { // Any other destination is made up.
+		item.Cluster = argocd.RedactURL(n.Cluster())
+		item.Namespace = kubefields.NestedString(n.Destination(), "namespace")
+	}
+	return item
+}
+
+func (item *Listed) setSource(s argocd.Source) {
+	item.Path, item.Chart, item.Revision = s.Path, s.Chart, s.TargetRevision
+	if s.Chart != "" || !item.pair.After.Side.Own(s.RepoURL, s.TargetRevision) {
+		item.RepoURL = argocd.RedactURL(s.RepoURL)
+	}
+}
+
+func (a *App) describe() Listed {
+	item := describePair(a.Pair, a.Name)
+	item.EditFolder = a.editFolder()
+	item.HasValues = ChartsAmong(a) != nil
+	if a.Input != nil {
+		item.setSource(a.Input.Source.Source)
+	}
+	if a.Input != nil && !a.Input.IsToolUnknown {
+		item.Tool = a.Input.Tool
+	}
+	if place, exists := a.PlaceForNewKey(); exists && a.Pair.After.DoubtOfRepo() == nil {
+		item.EditFile = place.File
+	}
+	if failure := a.failure(); failure != nil {
+		item.Problem = a.Err().Error()
+		item.Broken = !graph.IsSkipped(failure) && !a.IsAssumed()
+	}
+	return item
+}

@@ -1,0 +1,309 @@
+package argoapps
+
+import (
+	"cmp"
+	"io/fs"
+	"path"
+	"regexp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Place is where a layer of an app's values is written: a file of values, or a field of the Application in its file.
+type Place struct {
+	File string `json:"file"`
+	// Field is the field of the Application's Helm options, or "" for a file of values.
+	Field string `json:"field,omitempty"`
+	// Apps holds all apps that read the place.
+	Apps []string `json:"apps"`
+	// UnknownAppsOf names an ApplicationSet whose apps for the clusters that git does not show read the place too.
+	UnknownAppsOf string `json:"unknownAppsOf,omitempty"`
+	// Assumed holds the folders and value files among the readers that no known Application deploys.
+	Assumed []string `json:"assumed,omitempty"`
+	// Obstacle says why the place is never written, as in "it is encrypted", or is "".
+	Obstacle string `json:"obstacle,omitempty"`
+
+	kind    placeKind
+	readers []*App
+	// isNew is true for an optional value file that does not exist yet.
+	isNew bool
+}
+
+// placeKind is the rank of a place for a key that no layer sets yet. The lowest takes the edit.
+type placeKind int
+
+const (
+	valueFile placeKind = iota
+	inlineValues
+	chartDefaults
+	// newValuesObject is an Application that has no inline values yet.
+	newValuesObject
+	// parameters only takes the keys that it has.
+	parameters
+)
+
+// The obstacles that callers tell apart.
+const (
+	isEncrypted    = "it is encrypted"
+	isOverrideFile = "it overrides the Application, and tools such as Argo CD Image Updater write it"
+	isMissing      = "it does not exist yet"
+	isElsewhere    = "it is in another repository or revision, or behind a symbolic link"
+)
+
+// String returns the file, with the field if there is one.
+func (p Place) String() string {
+	if p.Field == "" {
+		return p.File
+	}
+	return render.FieldName(p.Field) + " in " + p.File
+}
+
+// IsShared reports whether the only thing that keeps the place from taking an edit is that other apps read it.
+func (p Place) IsShared() bool { return p.Obstacle == "" && len(p.Apps) > 1 }
+
+// IgnoreAdvice says how to take the Assumed readers off the map, or returns "" if there are none.
+func (p Place) IgnoreAdvice() string {
+	if len(p.Assumed) == 0 {
+		return ""
+	}
+	return result.IgnoreAdvice(p.Assumed[0])
+}
+
+// IsPlainText reports whether this repository has the values of the place, and not in an encrypted form.
+func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstacle != isElsewhere }
+
+// IsMissing reports whether the place is a file that does not exist, and that --file can create.
+func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
+
+// takesEdit reports whether a place may be written. If the user has named a file, only the places in it may.
+func (p Place) takesEdit(named string) bool {
+	if named != "" {
+		return p.File == named && p.Obstacle == ""
+	}
+	return p.Obstacle == "" && !p.IsShared()
+}
+
+// inWorkTree returns the app's chart without any edit.
+func (a *App) inWorkTree() rendered.Chart {
+	return rendered.Chart{ChartInput: a.chart, Of: a.Pair.After.WithLines(), In: a.Input}
+}
+
+// places returns the places of a chart's values, lowest precedence first: its values.yaml if this repo has the chart, and
+// then one for each of its slots. It loads no chart.
+func (a *App) places(c rendered.Chart) (places []Place) {
+	if file := c.DefaultsFile(); file != "" {
+		places = append(places, a.placeOfFile(c, file, chartDefaults))
+	}
+	for _, slot := range c.Slots {
+		switch {
+		case slot.IsMissing:
+			places = append(places, a.placeOfOptionalFile(c, slot.Name))
+		case !slot.IsInline:
+			places = append(places, a.placeOfFile(c, slot.Name, valueFile))
+		case c.Kustomization != "":
+			places = append(places, a.placeInKustomization(c))
+		default:
+			places = append(places, a.placeInApplication(c))
+		}
+	}
+	return places
+}
+
+func (a *App) placeInApplication(c rendered.Chart) Place {
+	switch helm := helmOptions(c); {
+	case helm[render.FieldValuesObject] != nil:
+		return a.placeOfField(render.FieldValuesObject, inlineValues)
+	case kubefields.NestedString(helm, render.FieldValues) != "":
+		return a.placeOfField(render.FieldValues, inlineValues)
+	}
+	return a.placeOfField(render.FieldValuesObject, newValuesObject)
+}
+
+// placeInKustomization returns the place of valuesInline.
+func (a *App) placeInKustomization(c rendered.Chart) Place {
+	place := a.placeOfFile(c, c.Kustomization, newValuesObject)
+	place.Field = render.FieldValuesInline
+	text, _ := c.Of.Side.Tree.ReadFile(place.File) // The place has an obstacle then.
+	kustomization, _ := values.DecodeObject(place.File, text)
+	field := c.InlinePath()
+	entry, isEntry := values.Lookup(kustomization, field[:len(field)-1])
+	if !isEntry {
+		place.Obstacle = cmp.Or(place.Obstacle, "the chart is a generator, and no entry of helmCharts")
+	}
+	if kubefields.NestedMap(entry, place.Field) != nil {
+		place.kind = inlineValues
+	}
+	return place
+}
+
+// forSecrets matches the names of the files that teams encrypt.
+var forSecrets = regexp.MustCompile(`(?i)(^|[-_.])(secrets?|sops|enc|encrypted)[-_.]`)
+
+// placeOfOptionalFile returns the place of a missing file that Argo CD skips. An edit creates it, unless it is named for secrets.
+func (a *App) placeOfOptionalFile(c rendered.Chart, file string) Place {
+	place := a.placeOfFile(c, file, valueFile)
+	place.isNew = true
+	if place.IsMissing() && !forSecrets.MatchString(path.Base(file)) {
+		place.Obstacle = ""
+	}
+	return place
+}
+
+// helmOptions returns the Helm options of a source as its Application has them, or nil.
+func helmOptions(c rendered.Chart) map[string]any {
+	source, _ := values.Lookup(c.Of.Tree, graph.PathOf(c.In.Source.Source))
+	return kubefields.NestedMap(source, "helm")
+}
+
+func (a *App) placeOfFile(c rendered.Chart, file string, kind placeKind) Place {
+	readers := []*App{a}
+	isOfWorkTree := a.reads(file)
+	if isOfWorkTree {
+		readers = a.index.ReadersOf(file)
+	}
+	place := a.placeWith(file, kind, readers)
+	place.Obstacle = obstacleOf(c.Of, c.In, file, isOfWorkTree)
+	return place
+}
+
+// obstacleOf says why a file of a source is never written, or returns "".
+func obstacleOf(n *graph.Node, in *graph.Input, file string, isOfWorkTree bool) string {
+	info, err := n.Side.Tree.Lstat(file)
+	text, _ := n.Side.Tree.ReadFile(file) // Loading the app reports this error.
+	_, isWhollyEncrypted := valuesinput.Encrypted(file, text)
+	switch {
+	case slices.ContainsFunc(in.Encrypted, func(e render.EncryptedFile) bool { return e.Name == file }):
+		return isEncrypted
+	case !isOfWorkTree:
+		return isElsewhere
+	case err != nil:
+		return isMissing
+	case info.Mode().Type() == fs.ModeSymlink:
+		return "it is a symbolic link"
+	case isWhollyEncrypted:
+		return isEncrypted
+	case isGenerated(text):
+		return hasGeneratedHeader
+	}
+	return ""
+}
+
+// placeOfField returns the place of a field of the Application's Helm options.
+func (a *App) placeOfField(field string, kind placeKind) Place {
+	n := a.Pair.After
+	readers := []*App{a}
+	written, _ := n.Written()
+	if written != nil {
+		for _, other := range a.index.found.Map.AlsoMadeFrom(a.Pair) {
+			readers = append(readers, a.index.appsOf(other)...)
+		}
+	}
+	place := a.placeWith(n.File, kind, readers)
+	place.Field = field
+	text, _ := n.Side.Tree.ReadFile(n.File) // A missing file has no manifest.
+	switch override := overrideOf(a.Input, field); {
+	case override != "":
+		place.File = override
+		place.Obstacle = isOverrideFile
+	case a.Pair.StandsFor != nil:
+		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.StandsFor.Name()
+	case a.Pair.HasSetAsOwner():
+		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.Owner.Name()
+		place.setReaders(a.withSiblings())
+	case written == nil && a.Pair.Owner != nil:
+		place.Obstacle = a.Pair.Owner.Name() + " generates the Application"
+		place.setReaders(a.withSiblings())
+	case written == nil:
+		place.Obstacle = "the Application is not in this repository"
+	case isGenerated(text):
+		place.Obstacle = hasGeneratedHeader
+	}
+	return place
+}
+
+// withSiblings returns the known apps that have the app's owner, or else the app itself.
+func (a *App) withSiblings() []*App {
+	if siblings := a.index.owned[a.Pair.Owner]; siblings != nil {
+		return siblings
+	}
+	return []*App{a}
+}
+
+func (p *Place) setReaders(readers []*App) {
+	p.readers = readers
+	p.Apps = Names(readers)
+}
+
+// overrideOf returns the last override file, such as .argocd-source.yaml, that replaces a field of the Helm options, or "".
+func overrideOf(in *graph.Input, field string) string {
+	fields := []string{render.FieldValues, render.FieldValuesObject} // Argo CD takes only one of them.
+	if field == render.FieldParameters {
+		fields = []string{field}
+	}
+	for _, file := range slices.Backward(in.Overrides) {
+		override, _ := values.DecodeObject(file.Name, file.Text) // Loading the app reports this error.
+		if slices.ContainsFunc(fields, func(name string) bool { return kubefields.NestedMap(override, "helm")[name] != nil }) {
+			return file.Name
+		}
+	}
+	return ""
+}
+
+const hasGeneratedHeader = "its header says that it is generated"
+
+var (
+	// header matches the comments and blank lines at the start of a YAML file.
+	header = regexp.MustCompile(`\A\x{feff}?(?:[ \t]*(?:#.*|---[ \t]*)?\r?\n)*`)
+	// generatedNote matches how generators mark their output. A sentence about a generated password does not count.
+	generatedNote = regexp.MustCompile(`(?im)^\W*(?:warning\W+|note\W+)?(?:code |this (?:file )?(?:is|was|has been) (?:an? )?)?` +
+		`(?:auto\w*[- ]?)?generated\b|\bdo(?: not|n't) (?:manually |hand-)?(?:edit|modify)\b`)
+)
+
+func isGenerated(text []byte) bool { return generatedNote.Match(header.Find(text)) }
+
+// placeForNewKey returns the index of the place that takes a key which none of the places sets, or -1. Among value files, the
+// last one comes first.
+func placeForNewKey(places []Place, named string) int {
+	best := -1
+	for i, p := range places {
+		takesNewKey := p.takesEdit(named) && p.kind != parameters
+		ranksFirst := best < 0 || p.kind <= places[best].kind
+		if takesNewKey && ranksFirst {
+			best = i
+		}
+	}
+	return best
+}
+
+// FileOfOnly returns the best of some shared places that no apps read but the given ones, or "". A chart's defaults never count.
+func FileOfOnly(places []Place, apps []string) (file string) {
+	for _, p := range places {
+		hasOtherReader := slices.ContainsFunc(p.Apps, func(name string) bool { return !slices.Contains(apps, name) })
+		ranksFirst := file == "" || p.kind == valueFile
+		mayTake := p.IsShared() && p.kind != chartDefaults
+		if mayTake && !hasOtherReader && ranksFirst {
+			file = p.File
+		}
+	}
+	return file
+}
+
+// PlaceForNewKey returns the place that takes a key which no layer sets yet, and reports whether the app has one.
+func (a *App) PlaceForNewKey() (Place, bool) {
+	charts := ChartsAmong(a)
+	if len(charts) != 1 {
+		return Place{}, false
+	}
+	places := charts[0].places(charts[0].inWorkTree())
+	if i := placeForNewKey(places, ""); i >= 0 {
+		return places[i], true
+	}
+	return Place{}, false
+}

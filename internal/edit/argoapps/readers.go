@@ -1,0 +1,84 @@
+package argoapps
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+)
+
+// This file gives the readers of the map the names of apps.
+
+// ReadersOf returns the apps of all kinds that read a file. A kustomization with several helmCharts gives way to those of them
+// that take values from the file.
+func (x *Index) ReadersOf(file string) (apps []*App) {
+	takesValues := func(entry *App) bool {
+		isSlot := slices.ContainsFunc(entry.chart.Slots, func(s render.Slot) bool { return s.Name == file })
+		return isSlot || file == path.Join(entry.chart.Folder, render.DefaultsFile)
+	}
+	for _, reader := range x.found.Map.Readers(file) {
+		for _, a := range x.appsOf(reader.Pair) {
+			switch entries := group.Where(a.Kustomized, takesValues); {
+			case reader.Input != nil && reader.Input != a.Input:
+			case len(a.Kustomized) > 1 && len(entries) > 0:
+				apps = append(apps, entries...)
+			default:
+				apps = append(apps, a)
+			}
+		}
+	}
+	return apps
+}
+
+// placeWith returns a place of the app that some apps read.
+func (a *App) placeWith(file string, kind placeKind, readers []*App) Place {
+	place := Place{File: file, kind: kind, readers: readers}
+	for _, reader := range readers {
+		if slices.Contains(place.Apps, reader.Name) {
+			continue
+		}
+		place.Apps = append(place.Apps, reader.Name)
+		switch root := reader.Pair.Root(); {
+		case reader.Pair == a.Pair:
+		case root.StandsFor != nil:
+			place.UnknownAppsOf = cmp.Or(place.UnknownAppsOf, root.StandsFor.Name())
+		case reader.IsAssumed() && !slices.Contains(place.Assumed, root.Name()):
+			place.Assumed = append(place.Assumed, root.Name())
+		}
+	}
+	return place
+}
+
+// reads reports whether the app's source takes a file from the work tree.
+func (a *App) reads(file string) bool {
+	isOwn := func(reader *App) bool { return reader.Input == a.Input }
+	return slices.ContainsFunc(a.index.ReadersOf(file), isOwn) || slices.Contains(a.Input.Reads.Paths, file)
+}
+
+// Others returns the apps that are not known, and that may have an object of a name: each of its words is in the app's name or
+// files, or the app does not load.
+func (x *Index) Others(object string) []*App {
+	return group.Where(x.load(x.found.Map.Others()), func(a *App) bool {
+		if a.failure() != nil {
+			return true
+		}
+		lacksWord := func(word string) bool { return !strings.Contains(a.Name, word) && !a.mentions(word) }
+		return a.IsChart() || !slices.ContainsFunc(strings.Split(object, "-"), lacksWord)
+	})
+}
+
+func (a *App) mentions(word string) bool {
+	return a.Input != nil && a.Pair.After.Side.Graph.Loader.Mentions(a.Input.Source, word)
+}
+
+// Mentioning returns the other sources of all kinds that may deploy to the app's cluster, and whose files have a word.
+func (a *App) Mentioning(word string) []*App {
+	x := a.index
+	return group.Where(slices.Concat(x.Apps, x.load(x.found.Map.Others())), func(other *App) bool {
+		mayShareCluster := a.IsAssumed() || other.IsAssumed() || other.Pair.After.Cluster() == a.Pair.After.Cluster()
+		return other.Input != a.Input && mayShareCluster && other.mentions(word)
+	})
+}

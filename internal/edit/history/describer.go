@@ -1,0 +1,22 @@
+package history
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// Describer says what commits tell about an app, without replaying them.
+type Describer struct{ masker *masker }
+
+// NewDescriber returns a Describer that hides the secrets of the given Masker in messages.
+func NewDescriber(secrets *mask.Masker) Describer {
+	return Describer{&masker{Masker: secrets, detector: secret.New(), texts: map[string]string{}}}
+}
+
+// Describe returns the author, the cause and the message of a commit.
+func (d Describer) Describe(c filelog.Commit, id app.ID) *Commit {
+	logged := &commit{id: c.ID, author: c.Author, message: c.Message, date: c.Date, isCut: c.IsCut}
+	return new(logged.describe(id, d.masker.text))
+}

@@ -1,0 +1,109 @@
+package history
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// Recent lists the latest commits that change any app, newest first. Secrets are masked.
+type Recent struct {
+	APIVersion string        `json:"apiVersion"`
+	Kind       string        `json:"kind"`
+	Entries    []RecentEntry `json:"entries"`
+}
+
+// RecentEntry is a commit with the apps whose files it changes.
+type RecentEntry struct {
+	Commit
+	Apps []string `json:"apps"`
+	// Undo is the command that takes back a change of overrides. It is empty for any other commit.
+	Undo string `json:"undo,omitempty"`
+}
+
+// Recent returns the latest commits that change the files of an app, without merges. It reads at most maxCommits commits.
+func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits int) (*Recent, error) {
+	dirs := []string{layout.ValuesDir, layout.ApplicationsDir}
+	commits, err := r.log(ctx, dirs, "--no-merges", "--max-count="+strconv.Itoa(maxCommits))
+	if err != nil {
+		return nil, err
+	}
+	recent := &Recent{APIVersion: "kubectl-apl/v1", Kind: "RepoHistory", Entries: []RecentEntry{}}
+	known := workTree.Apps()
+	for _, c := range commits {
+		owners := c.owners(known)
+		commitByApp := map[app.ID]*commit{} // The changed apps, in the form that secretsAround takes.
+		for _, id := range owners {
+			commitByApp[id] = c
+		}
+		if len(commitByApp) == 0 {
+			continue
+		}
+		m := newMasker(nil)
+		if c.cause() == Edit { // Only a person's message can repeat a secret.
+			m.AddTexts(r.secretsAround(ctx, commitByApp, LastRequest{Owners: owners, WorkTree: workTree}, m.detector))
+		}
+		changedApps := slices.SortedFunc(maps.Keys(commitByApp), app.Compare)
+		entry := RecentEntry{Commit: c.describe(app.ID{}, m.text), Apps: phrase.Strings(changedApps)}
+		if apps := c.overridden(known); apps != nil {
+			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
+		}
+		recent.Entries = append(recent.Entries, entry)
+	}
+	return recent, ctx.Err()
+}
+
+// UndoCommand returns the command line that previews the undo of a commit. The command names the apps, unless there are more
+// than maxNamed.
+func UndoCommand(commit string, apps []string) string {
+	if len(apps) > maxNamed {
+		apps = nil
+	}
+	return phrase.Join(" ", "kubectl apl undo", strings.Join(apps, " "), fmt.Sprintf("--commit %.10s", commit))
+}
+
+// owners returns the app that each changed file belongs to, by path. It covers all value files, and the Application files of
+// the known apps.
+func (c *commit) owners(known []app.ID) map[string]app.ID {
+	owners := map[string]app.ID{}
+	for _, file := range c.files {
+		// Apps derives the apps from the names of the value files, so this gives the file's app, if any.
+		onlyThisFile := inventory.Repo{Files: []string{file.path}}
+		for _, id := range onlyThisFile.Apps() {
+			owners[file.path] = id
+		}
+		if i := slices.IndexFunc(known, func(id app.ID) bool { return layout.ApplicationFile(id) == file.path }); i >= 0 {
+			owners[file.path] = known[i]
+		}
+	}
+	return owners
+}
+
+// overridden returns the apps in known whose overrides a person has edited in the commit. It leaves out an app whose managed
+// file the commit adds or deletes, because the commit then adds or removes the whole app.
+func (c *commit) overridden(known []app.ID) (apps []app.ID) {
+	if cause := c.cause(); cause != Edit && cause != Submission {
+		return nil
+	}
+	for _, id := range known {
+		isEdited := func(file fileChange) bool {
+			return file.path == appflags.OverridesFile(id) || file.path == layout.CustomFile(id)
+		}
+		addsOrRemovesApp := func(file fileChange) bool {
+			return file.path == layout.ManagedFile(id) && (file.before == "" || file.after == "")
+		}
+		if slices.ContainsFunc(c.files, isEdited) && !slices.ContainsFunc(c.files, addsOrRemovesApp) {
+			apps = append(apps, id)
+		}
+	}
+	return apps
+}

@@ -1,0 +1,169 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file has the search of an app without a chart, whose fields come from lines and not from keys.
+
+// sharedFiles holds the apps without a chart that one command edits, and the files that they have edited so far.
+type sharedFiles struct {
+	apps  []string
+	texts linesearch.Texts
+}
+
+func newSharedFiles(apps []*appChange) *sharedFiles {
+	shared := &sharedFiles{texts: linesearch.Texts{}}
+	for _, a := range apps {
+		shared.apps = append(shared.apps, a.Name)
+	}
+	return shared
+}
+
+// searchLines finds the edits of the app's files for some objects, and stores the result in a.
+func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
+	lines, err := a.Argo.Lines(ctx, shared.texts)
+	if err != nil {
+		return fmt.Errorf("%s: %w", a.Name, err)
+	}
+	if named := a.repo.File; named != "" && lines.Files[named] == nil && named != lines.Application.File {
+		return fmt.Errorf("--file %s is no file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
+	}
+	lines.Access = func(file string) linesearch.Access { return a.Argo.AccessTo(file, a.repo.File, shared.apps) }
+	for _, w := range wanted {
+		secrets, err := w.maskedTexts(ctx)
+		if err != nil {
+			return err
+		}
+		a.files.Secrets = append(a.files.Secrets, secrets...)
+	}
+	result, err := lines.Find(ctx, wantsOf(wanted), wanted[0].mirrors != nil)
+	if err != nil {
+		return fmt.Errorf("%s: %w", a.Name, err)
+	}
+	maps.Copy(shared.texts, result.Edited)
+	a.files.Texts = result.Edited
+	for _, list := range result.Copied {
+		const format = "The patch of %s has a copy of %s, which no longer follows the base."
+		a.files.Notes = append(a.files.Notes, fmt.Sprintf(format, a.objectName(list.Object), a.shownPath(list.Field[len(list.Field)-1:])))
+	}
+	for _, w := range wanted {
+		var missed []treediff.Path
+		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
+			a.outcome.Missed = append(a.outcome.Missed, w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(miss))))
+			missed = append(missed, miss.Field)
+		}
+		if rest, isWanted := w.without(missed); isWanted {
+			a.reached = append(a.reached, rest)
+			a.describeFields(rest)
+		}
+	}
+	for _, id := range result.Others {
+		a.outcome.Others = append(a.outcome.Others, appedit.ObjectName{App: a.Name, Object: a.objectName(id)})
+	}
+	return nil
+}
+
+// describeFields names the changed fields for the report, and for the commit message, as in "set image in deployment/web".
+func (a *appChange) describeFields(w wantedObject) {
+	for _, c := range w.want.Fields() {
+		field := c.Path
+		for i, step := range c.Path[:len(c.Path)-1] {
+			isContainer := step.Item != nil && strings.HasSuffix(c.Path[i-1].Key, "ontainers")
+			if step.Key == "spec" || isContainer {
+				field = c.Path[i+1:]
+			}
+		}
+		if isPlain(c.Path, c.Before) && isPlain(c.Path, c.After) {
+			a.files.Shown = append(a.files.Shown, fmt.Sprint(c.Before), fmt.Sprint(c.After))
+		}
+		verb := valuesedit.Set
+		if treediff.IsAbsent(c.After) {
+			verb = valuesedit.Delete
+		}
+		a.files.Clauses.Add(string(verb), mask.HideInName(a.files.Secrets, a.shownPath(field)+" in "+w.Name()))
+	}
+}
+
+func (a *appChange) whyNoLine(miss linesearch.Miss) string {
+	switch {
+	case miss.Blocked != nil && miss.OverlayErr != nil:
+		cause, _, _ := strings.Cut(miss.OverlayErr.Error(), ";")
+		return fmt.Sprintf("in the overlay, %s. %s:%d has it, but %s", cause, miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
+	case miss.Blocked != nil:
+		return fmt.Sprintf("it belongs in %s:%d, but %s", miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
+	case miss.OverlayErr != nil:
+		return miss.OverlayErr.Error()
+	case errors.Is(miss.Err, linesearch.ErrStopped):
+		return fmt.Sprintf("the search stopped after %d renders; edit %s by hand", linesearch.MaxRenders, a.Argo.Source())
+	case miss.Err != nil:
+		return miss.Err.Error()
+	}
+	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
+}
+
+func (a *appChange) whyNotWritten(file string) string {
+	withFile := "to change them all, add --file " + phrase.ShellQuote(file)
+	switch place := a.Argo.PlaceOf(file); {
+	case place.Obstacle != "":
+		return place.Obstacle
+	case a.repo.File != "":
+		return "--file names another file"
+	case place.UnknownAppsOf != "":
+		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file too, for apps that git does not show; " + withFile
+	default:
+		return phrase.Join("; ", phrase.List(place.Apps, maxKeysRead)+" read that file", withFile, place.IgnoreAdvice())
+	}
+}
+
+// maskedTexts returns the values of the object that kubectl apl render does not show.
+func (t Target) maskedTexts(ctx context.Context) (texts secret.Texts, err error) {
+	masked, err := t.app.masked(ctx, t.Object)
+	if err != nil {
+		return nil, err
+	}
+	for _, leaf := range itempath.Leaves(t.Object.Tree, nil) {
+		shown, _ := values.Lookup(masked, leaf.At)
+		if values.Equal(shown, leaf.Value) {
+			continue
+		}
+		for line := range strings.Lines(fmt.Sprint(leaf.Value)) {
+			line = strings.TrimSpace(line)
+			if !strings.Contains(fmt.Sprint(shown), line) {
+				texts = append(texts, line)
+			}
+		}
+	}
+	return texts, nil
+}
+
+// addedSecret returns a refusal if the wanted object has a secret that the rendered one lacks, or else "".
+func (w wantedObject) addedSecret() string {
+	detector := w.app.Detector
+	known, added := mask.AddedTexts(detector, w.want.Before, w.want.After)
+	for _, hit := range detector.Scan(w.want.After) {
+		field := itempath.ByIdentity(w.want.After, itempath.Of(hit.Path))
+		value := treediff.At(w.want.After, field)
+		isOld := phrase.JSON(value) == phrase.JSON(treediff.At(w.want.Before, field)) || known.In(value)
+		if hit.Finding().Severity == finding.Error && (!isOld || added.In(value)) {
+			return w.app.shownPath(field) + " seems to be a secret, which git would hold in plaintext; refer to a Secret instead"
+		}
+	}
+	return ""
+}

@@ -1,0 +1,96 @@
+package objects
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// describeMiss explains to the user why the search found no edit for a field.
+func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.MissedField {
+	missed := w.missed(miss.Field, "")
+	switch {
+	case miss.Switch != nil:
+		missed.Reason, missed.Next = a.describeSwitch(miss)
+	case miss.Key != nil && miss.Err != nil:
+		missed.Reason = a.shownPath(miss.Key) + " reaches it, but " + causeOf(miss.Err)
+	case miss.Key != nil:
+		missed.Reason = a.shownPath(miss.Key) + " reaches it, but the chart does not give it this value"
+	case miss.Stopped:
+		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
+	case miss.Place.IsConstant:
+		missed.Reason = "the template prints this field as a constant, at " + miss.Place.String()
+	default:
+		missed.Reason = "no key was found; " + a.describePlace(miss.Place)
+		missed.Next = a.searchCommand(miss.Field)
+	}
+	return missed
+}
+
+// causeOf returns the text of an error. For a failed render, it leaves out the words before the template's own message.
+func causeOf(err error) string {
+	if _, cause, isOfRender := strings.Cut(err.Error(), chart.ErrRender.Error()+": "); isOfRender {
+		return "the render fails at " + cause
+	}
+	return err.Error()
+}
+
+// maxKeysRead limits the keys that are named for a line of a template.
+const maxKeysRead = 6
+
+// describePlace names the line of a template that has a field, with the keys that the template reads there.
+func (r *renderedApp) describePlace(place templatereads.Place) string {
+	if len(place.Keys) == 0 {
+		return "see the template " + place.String()
+	}
+	var keys []string
+	for _, key := range place.Keys {
+		keys = append(keys, r.shownPath(key))
+	}
+	return "the template " + place.String() + " reads " + phrase.List(keys, maxKeysRead) + " there"
+}
+
+// searchCommand returns the command that searches the chart's keys for the name of a field.
+func (r *renderedApp) searchCommand(field treediff.Path) string {
+	return r.command("values", "--search "+phrase.ShellQuote(r.Detector.MaskPath(tree.Path(searchWord(field)))[0].Key))
+}
+
+// searchWord returns the name of a field that a key is likeliest to have too. The names of a map's entries are the user's own,
+// and "value" says nothing, so for annotations.owner it is "annotations", and for env[name=A].value it is "env".
+func searchWord(field treediff.Path) string {
+	word := field[0].Key
+	for _, step := range field {
+		if slices.Contains([]string{"annotations", "labels", "nodeSelector", "env", "resources"}, step.Key) {
+			return step.Key
+		}
+		word = cmp.Or(step.Key, word)
+	}
+	return word
+}
+
+// describeSwitch explains that a field cannot be set because of a boolean value of the chart, such as ingress.enabled.
+// miss.Switch is the key of that boolean. It also returns the command to try next.
+func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string) {
+	key := a.Detector.MaskPath(miss.Switch)
+	reason = fmt.Sprintf("no key reaches it while %s is %t", key, miss.IsOn)
+	if miss.Instead == nil { // No other keys can be set instead, so suggest flipping the boolean.
+		return reason, a.command("values", valuesedit.SetFlag(key.Name(), !miss.IsOn))
+	}
+	var others []string
+	for _, other := range miss.Instead {
+		others = append(others, a.Detector.MaskPath(other).String())
+	}
+	reason += "; set " + strings.Join(others, " or ") + " instead"
+	parent := key[:len(key)-1]
+	return reason, a.command("values", "--path "+phrase.ShellQuote(parent.String()))
+}

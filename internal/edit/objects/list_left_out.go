@@ -1,0 +1,100 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// runValidate ends a reason that lies in the files of an app.
+const runValidate = "; run kubectl apl validate"
+
+// LeftOutApp is an app whose workloads are unknown.
+type LeftOutApp struct {
+	App string `json:"app"`
+	// Reason lacks the app's name, so that a report can group the apps by it.
+	Reason string `json:"reason"`
+	// Broken is true if Argo CD cannot render the app either. It is false if only this run cannot, as without the chart.
+	Broken bool `json:"broken"`
+}
+
+// whyLeftOut returns why the workloads of an app cannot be listed, or nil if they can. A finder must have tried to render it.
+func whyLeftOut(ctx context.Context, ref appedit.Ref, c *candidate) *LeftOutApp {
+	if c.app.Layers == nil { // It is unreadable, or no chart.
+		return leftOutFor(ref, c.err)
+	}
+	for _, layer := range c.app.Layers {
+		if layer.Document == nil {
+			return &LeftOutApp{App: ref.Name, Reason: layer.File + " is missing" + runValidate, Broken: true}
+		}
+	}
+	// The finder's error wraps the cause in the app's name, and in advice for the values command.
+	cause := c.err
+	if wrapped := errors.Unwrap(c.err); wrapped != nil {
+		cause = wrapped
+	}
+	if c.app.Chart == nil {
+		return &LeftOutApp{App: ref.Name, Reason: withoutChart(c.app, cause)}
+	}
+	if err := c.app.Chart.Incomplete(); err != nil {
+		return &LeftOutApp{App: ref.Name, Reason: err.Error()}
+	}
+	isBroken := errors.Is(cause, chart.ErrRender) && !errors.Is(cause, limit.ErrLimit)
+	if cause == nil {
+		cause = checkWorkloadDocuments(c.rendered.output.Texts)
+		isBroken = true
+	}
+	if cause == nil {
+		return nil
+	}
+	return &LeftOutApp{App: ref.Name, Reason: c.app.Hider(ctx).Text(cause.Error()), Broken: isBroken}
+}
+
+// leftOutFor describes an app by an error that has no secret. It returns nil without an error.
+func leftOutFor(ref appedit.Ref, err error) *LeftOutApp {
+	if err == nil {
+		return nil
+	}
+	reason := strings.TrimPrefix(err.Error(), ref.Name+": ")
+	if graph.IsSkipped(err) {
+		return &LeftOutApp{App: ref.Name, Reason: reason}
+	}
+	return &LeftOutApp{App: ref.Name, Reason: reason + runValidate, Broken: true}
+}
+
+// withoutChart returns the reason for an app whose chart was not loaded. All charts that are not fetched yet share one.
+func withoutChart(a appedit.App, err error) string {
+	if a.Application == nil {
+		return layout.ApplicationFile(a.ID) + " has no Application" + runValidate
+	}
+	if _, errSource := a.Application.ChartSource(); errSource != nil {
+		return errSource.Error() + runValidate
+	}
+	if errors.Is(err, chart.ErrOffline) {
+		err = fmt.Errorf("the chart is %w", chart.ErrOffline)
+	}
+	return fmt.Sprintf("%v; %s", err, move.NextForChart(err))
+}
+
+// checkWorkloadDocuments returns an error if a document that may hold a workload is no Kubernetes object.
+func checkWorkloadDocuments(texts []manifest.Text) error {
+	for _, text := range texts {
+		if kind, isPlain := plainKind(text.Content); isPlain && !workload.Is(kind) {
+			continue
+		}
+		if _, err := manifest.Objects([]manifest.Text{text}); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,90 @@
+package objects
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+)
+
+// wantedObject is an object as a user wants it.
+type wantedObject struct {
+	Target
+	want keysearch.Want
+	// built is the same for the object that a kustomization builds from this one, or nil.
+	built *keysearch.Want
+	// refusal says why the object cannot be wanted that way, or is "".
+	refusal string
+	// replaced is a masked field to which the saved text gives another value, or nil.
+	replaced treediff.Path
+	// mirrors is set if the object's images are to move. Each of them then moves whether or not the others can.
+	mirrors workload.Mirrors
+}
+
+func wantsOf(wanted []wantedObject) (wants []keysearch.Want) {
+	for _, w := range wanted {
+		wants = append(wants, w.want)
+	}
+	return wants
+}
+
+const ofSecret = "a Secret's data does not belong in git; give the chart the name of an existing Secret, with kubectl apl values"
+
+// wantAs returns the search's input for the object as it should be.
+func (t Target) wantAs(after map[string]any) keysearch.Want {
+	return keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after, Template: t.template}
+}
+
+// isSecret reports whether the object is a Secret, which no command shows or changes.
+func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Object.ID.Group == "" }
+
+// maskedFields returns the masked fields that the user wants to replace. Secrets and random values are masked.
+func (w wantedObject) maskedFields(ctx context.Context) (fields []treediff.Path, err error) {
+	editorShowedMasks := w.want.Shown != nil
+	if editorShowedMasks && w.replaced != nil { // The field was already recorded when the saved text was unmasked.
+		return []treediff.Path{w.replaced}, nil
+	}
+	if editorShowedMasks {
+		return nil, nil
+	}
+	for _, field := range w.want.Fields() {
+		isNew := treediff.IsAbsent(field.Before)
+		// A masked value may be removed, but not by index: an index could point to another item.
+		isRemovedByName := treediff.IsAbsent(field.After) && !field.Path[len(field.Path)-1].IsIndex
+		if isNew || isRemovedByName || mask.Ordinary(fmt.Sprint(field.Before)) {
+			continue
+		}
+		masked, err := w.app.masked(ctx, w.Object)
+		if err != nil {
+			return nil, err
+		}
+		shown := phrase.JSON(treediff.At(masked, field.Path))
+		actual := phrase.JSON(treediff.At(w.Object.Tree, field.Path))
+		if shown != actual {
+			fields = append(fields, field.Path)
+		}
+	}
+	return fields, nil
+}
+
+// without returns what is still wanted of the object if some fields cannot be set. It reports false if that is nothing.
+func (w wantedObject) without(fields []treediff.Path) (rest wantedObject, isWanted bool) {
+	if len(fields) == 0 {
+		return w, true
+	}
+	w.want = w.want.Without(fields...)
+	if w.built != nil {
+		w.built = new(w.built.Without(fields...))
+	}
+	return w, w.mirrors != nil && len(w.want.Only) > 0
+}
+
+// missed returns the record of a field that is not set. If the field is nil, the reason holds for the whole object.
+func (w wantedObject) missed(field treediff.Path, reason string) appedit.MissedField {
+	return appedit.MissedField{ObjectName: w.objectName(), Field: w.app.shownPath(field), Reason: reason, Images: w.imagesToMove(field)}
+}

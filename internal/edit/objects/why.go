@@ -1,0 +1,191 @@
+package objects
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// FieldOrigin says which keys set a field of a rendered object. Secrets are masked.
+type FieldOrigin struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	appedit.ObjectName
+	Field string `json:"field"`
+	// Value is nil if the object lacks the field. Hint may then suggest another one.
+	Value any    `json:"value"`
+	Hint  string `json:"-"`
+	// Template is the chart's file that renders the object.
+	Template string `json:"template"`
+	// Source describes the source of an app that is no chart. Its Keys are paths in manifests, patches and kustomizations.
+	Source string `json:"source,omitempty"`
+	// Place names the line of the template that has the field, with the keys that it reads there. IsConstant is true if
+	// the line has the field's value itself.
+	Place      string     `json:"-"`
+	IsConstant bool       `json:"-"`
+	Keys       []FieldKey `json:"keys"`
+	// Notes holds sentences about what else decides the field.
+	Notes []string `json:"notes,omitempty"`
+	// Incomplete is true if the search has stopped at a limit.
+	Incomplete bool `json:"incomplete,omitempty"`
+}
+
+// FieldKey is a key that reaches a field.
+type FieldKey struct {
+	// Fields holds the field, or the scalars inside it that the key reaches.
+	Fields []string `json:"fields"`
+	Key    string   `json:"key"`
+	// Set is false for an empty key, which would replace what the template writes.
+	Set   bool `json:"set"`
+	Value any  `json:"value"`
+	// Origin is nil if no file has the key.
+	Origin *origin.Origin `json:"origin,omitempty"`
+	appedit.ValuePast
+	// Command changes the key, once its placeholder in capitals is replaced.
+	Command string `json:"command"`
+}
+
+// WhyRequest is the input of Why.
+type WhyRequest struct {
+	// Object is a KIND/NAME, or the name of a pod. Namespace can be "".
+	Object, Namespace string
+	// Field is a path in the object or in its pods, or the last names of such a path.
+	Field treediff.Path
+}
+
+// Why finds the keys that set a field of a rendered object.
+func Why(ctx context.Context, repo appedit.Repo, request WhyRequest) (*FieldOrigin, error) {
+	targets, err := findObjects(ctx, repo, request.Namespace, request.Object)
+	if err != nil {
+		return nil, err
+	}
+	if len(targets) > 1 {
+		return nil, ambiguous(request.Object, targets)
+	}
+	result, err := targets[0].whyAsTyped(ctx, request.Field)
+	if err != nil || targets[0].app.Argo == nil {
+		return result, err
+	}
+	file := ""
+	if len(result.Keys) > 0 && result.Keys[0].Origin != nil {
+		file = result.Keys[0].Origin.File
+	}
+	if other := targets[0].app.Argo.OtherBranch(ctx, file); other != nil {
+		result.Notes = append(result.Notes, other.String()+".")
+	}
+	result.Notes = append(result.Notes, targets[0].app.Argo.Assumptions()...)
+	return result, nil
+}
+
+// why finds the keys that set a field of the object.
+func (t Target) why(ctx context.Context, field treediff.Path) (*FieldOrigin, error) {
+	masked, err := t.maskedFor(ctx, field)
+	if err != nil {
+		return nil, err
+	}
+	result := &FieldOrigin{
+		APIVersion: "kubectl-apl/v1", Kind: "FieldOrigin", ObjectName: t.objectName(), Field: t.app.shownPath(field), Template: t.template,
+		Keys: []FieldKey{}, Hint: suggestMissingKey(masked, field),
+	}
+	if value := treediff.At(masked, field); !treediff.IsAbsent(value) {
+		result.Value = value
+	}
+	if inChart, isOfChart := t.inKustomizedChart(ctx); isOfChart && t.followsChart(ctx, inChart, field) {
+		t = inChart
+		result.Template = t.template
+	}
+	if t.app.Chart == nil {
+		result.Source = t.app.Argo.Source()
+		return result, t.addLines(ctx, result, field, masked)
+	}
+	searcher, err := t.app.searcher()
+	if err != nil {
+		return nil, err
+	}
+	traced, err := searcher.Trace(ctx, t.wantAs(nil), itempath.ByIdentity(t.Object.Tree, field))
+	if err != nil {
+		return nil, err
+	}
+	report, hidden, err := t.app.Origins(ctx)
+	if err != nil {
+		return nil, err
+	}
+	past := t.app.repo.Past(ctx, t.app.repo, t.app.App, hidden.Text)
+	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
+	result.Field = hidden.Path(field)
+	result.Keys = d.describeAll(traced.Sources)
+	result.Incomplete = !traced.IsComplete
+	result.Place = t.app.describePlace(traced.Place)
+	if traced.Place.IsConstant {
+		result.Place = traced.Place.String()
+		result.IsConstant = true
+	}
+	return result, nil
+}
+
+// maskedFor returns a copy of the object that is masked enough to show the given field. It returns an error if the object
+// is a Secret, or if the field names a list item that the object lacks.
+func (t Target) maskedFor(ctx context.Context, field treediff.Path) (map[string]any, error) {
+	if t.isSecret() {
+		return nil, fmt.Errorf("%s: the fields of a Secret are not shown; kubectl apl values %s lists the keys", t.Name(), t.app.Name)
+	}
+	conceal := t.app.shown
+	if isSetting(treediff.At(t.Object.Tree, field)) { // A plain setting is no secret of another app, so no other app is rendered.
+		conceal = t.app.masked
+	}
+	masked, err := conceal(ctx, t.Object)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := itempath.Resolve(masked, field); err != nil {
+		return nil, fmt.Errorf("%s: %w", t.Name(), err)
+	}
+	return masked, nil
+}
+
+// isSetting reports whether a field's value holds only plain settings, such as 3, true and 512Mi, at any depth. It also
+// returns true for a field that does not exist.
+func isSetting(value any) bool {
+	switch v := value.(type) {
+	case map[string]any:
+		return isSetting(slices.Collect(maps.Values(v)))
+	case []any:
+		for _, item := range v {
+			if !isSetting(item) {
+				return false
+			}
+		}
+		return true
+	}
+	return !slices.ContainsFunc(mask.Spellings(value), maybeSecret)
+}
+
+// maybeSecret reports whether a text is no ordinary setting, or is a number that is long enough for a PIN.
+func maybeSecret(text string) bool {
+	const shortestPIN = 4
+	_, err := strconv.Atoi(text)
+	mayBePIN := err == nil && len(text) >= shortestPIN
+	return mayBePIN || !mask.Ordinary(text)
+}
+
+// suggestMissingKey finds the first key of path that tree lacks, and returns a "did you mean" hint to append to a message. It
+// returns "" if no key is missing, or if tree has no similar key there.
+func suggestMissingKey(tree map[string]any, path treediff.Path) string {
+	for i, step := range path {
+		fields, isMap := treediff.At(tree, path[:i]).(map[string]any)
+		if isMap && treediff.IsAbsent(treediff.FieldOf(fields, step.Key)) {
+			return phrase.Suggest(step.Key, values.Keys(fields, nil))
+		}
+	}
+	return ""
+}

@@ -1,0 +1,194 @@
+package validate
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/base64"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// secretsIn returns the secrets of a file outside the documents that were scanned as layers. For a change, it returns only those that
+// the change adds.
+func (v *validator) secretsIn(file *textFile, scanned map[documentAtLine]bool) (found []finding.Finding) {
+	for _, f := range v.scanText(v.rules.Checks, file, scanned) {
+		namesFile := generatorFile.MatchString(f.Path) && !slices.Contains(file.reported, f.Line)
+		isAdded := v.change.adds(f)
+		if !namesFile && (isAdded || !v.OnlyChanged) {
+			f.Severity = v.severityOfSecret(f, isAdded, v.isLikelyInManifest(f, file))
+			found = append(found, f)
+		}
+	}
+	return append(found, v.generatedSecretsIn(file, scanned)...)
+}
+
+// generatedSecretsIn returns the secrets that generators take from a file, but for those that the scan of its text finds. So each
+// secret has one finding, and one exception accepts it.
+func (v *validator) generatedSecretsIn(file *textFile, scanned map[documentAtLine]bool) (found []finding.Finding) {
+	if len(file.entries) == 0 {
+		return nil
+	}
+	if _, isEncrypted := valuesinput.Encrypted(file.Name, file.Text); isEncrypted || sopsMAC.Match(file.Text) {
+		return nil
+	}
+	foundLines := map[int]bool{}
+	for _, f := range v.scanText(v.unexcepted, file, scanned) {
+		if f.Severity == finding.Error {
+			foundLines[f.Line] = true
+		}
+	}
+	for entry := range file.entries { // The report sorts its findings.
+		isFound := foundLines[entry.Line] || (entry.IsWholeFile && len(foundLines) > 0)
+		if !isFound {
+			found = append(found, v.secretsOfEntry(entry)...)
+		}
+	}
+	return found
+}
+
+// isLikelyInManifest is stricter than isLikely, since manifests also hold texts, names of secrets, and certificates.
+func (v *validator) isLikelyInManifest(f finding.Finding, file *textFile) bool {
+	line, _ := yamltext.At(string(file.Text), f.Line)
+	key, value, _ := strings.Cut(line, ": ")
+	key = strings.Trim(key, `"' `)
+	switch rule, _, _ := strings.Cut(f.Message, ":"); rule {
+	case secret.RuleObject:
+		decoded, err := base64.StdEncoding.DecodeString(strings.Trim(value, "\"' \r"))
+		if err == nil && !strings.Contains(f.Path, "stringData") {
+			value = string(decoded)
+		}
+		return isLikelyInSecret(key, value)
+	case secret.RuleNamedEnv:
+		above, _ := yamltext.At(string(file.Text), f.Line-1)
+		return credentialKey.MatchString(strings.Trim(above, "\"' \r"))
+	case secret.RuleAssignment:
+		return len(mask.Tokens(value)) > 0
+	}
+	return v.change.isLikely(f)
+}
+
+var (
+	// credentialFile matches the keys under which Kubernetes and Argo CD expect a credential.
+	credentialFile = regexp.MustCompile(`(?i)(\.key|private_?key|dockerconfigjson)$`)
+	// publicKey matches the keys of a Secret that only stand beside a credential.
+	publicKey = regexp.MustCompile(`(?i)cert|\.(crt|pub|pem)$|(id|url|uri|name|host|server|endpoint|region|bucket|user)$`)
+)
+
+// isLikelyInSecret reports whether an entry of a Secret that git has already deserves a warning in every run.
+func isLikelyInSecret(key, value string) bool {
+	if credentialKey.MatchString(key) || credentialFile.MatchString(key) {
+		return true
+	}
+	isOneWord := len(strings.Fields(value)) == 1
+	return isOneWord && !publicKey.MatchString(key) && len(mask.Tokens(value)) > 0
+}
+
+// generatorFile matches the path of an entry such as password=db.txt. If it names no file, the render fails at its line.
+var generatorFile = regexp.MustCompile(`^(secret|configMap)Generator\[\d+\]\.files\[\d+\]$`)
+
+// sopsMAC matches the mark of SOPS in a file of variables.
+var sopsMAC = regexp.MustCompile(`(?m)^(sops_)?mac *= *ENC\[`)
+
+// envFile matches the usual names of the files that a generator of Kustomize lists under envs.
+var envFile = regexp.MustCompile(`(^|[./])(env|properties)$|(^|/)\.env\.`)
+
+// scanText scans a file of YAML, JSON or variables. It passes over a CRD that the change leaves alone, since those are large.
+func (v *validator) scanText(checks *check.Custom, file *textFile, scanned map[documentAtLine]bool) (found []finding.Finding) {
+	text := file.File
+	switch {
+	case scanned[documentAtLine{file: file.Name}]:
+		return nil
+	case envFile.MatchString(file.Name) && file.app == "":
+		text.Text = variablesAsYAML(text)
+	case file.app == "" && !changeset.IsData(file.Name):
+		return nil
+	}
+	for doc := range text.Documents() {
+		isOldDefinition := !v.change.has(file.Name) && syncrisk.OnlyCRDs(string(doc.Text))
+		if !isOldDefinition && !scanned[documentAtLine{file.Name, doc.First()}] {
+			found = append(found, secretsOfDocument(checks, file.Name, doc)...)
+		}
+	}
+	return found
+}
+
+// variablesAsYAML returns the lines NAME=VALUE as a map, on the same lines.
+func variablesAsYAML(file render.File) (converted []byte) {
+	line := 1
+	for _, variable := range file.Variables() {
+		converted = append(converted, strings.Repeat("\n", variable.Line-line)...)
+		converted = fmt.Appendf(converted, "%s: %s\n", phrase.JSON(variable.Key), phrase.JSON(variable.Value))
+		line = variable.Line + 1
+	}
+	return converted
+}
+
+// secretsOfDocument scans one document. An exception names it like an app, by its namespace and by its own name or its file's.
+func secretsOfDocument(checks *check.Custom, file string, doc render.Document) []finding.Finding {
+	object, _ := doc.Decode() // Without an object, the scan reports the syntax alone.
+	name := cmp.Or(kubefields.NestedString(object, "metadata", "name"), strings.TrimSuffix(file, path.Ext(file)))
+	id := app.ID{Namespace: asLabel(kubefields.NestedString(object, "metadata", "namespace")), Release: asLabel(name)}
+	found := secretsOfText(checks, id, file, bytes.Clone(doc.Text))
+	for i, f := range found {
+		found[i].Line, found[i].Column = doc.InFile(f.Line, f.Column)
+	}
+	return found
+}
+
+// secretsOfText returns the secrets that no exception accepts.
+func secretsOfText(checks *check.Custom, id app.ID, file string, text []byte) []finding.Finding {
+	_, found := checks.Text(id, file, text)
+	for i := range found {
+		found[i].App = ""
+	}
+	return group.Where(found, func(f finding.Finding) bool { return f.File == file && f.Rule == check.RuleSecret })
+}
+
+// secretsOfEntry scans what a generator reads as the Secret that it makes. An exception names the generator.
+func (v *validator) secretsOfEntry(entry render.SecretEntry) []finding.Finding {
+	isAdded := v.change.addsEntry(entry)
+	if v.OnlyChanged && !isAdded {
+		return nil
+	}
+	const longest = 4096 // No placeholder is longer.
+	value := entry.Value[:min(len(entry.Value), longest)]
+	key := entry.Key
+	if !entry.IsWholeFile && len(mask.Tokens(key)) > 0 { // It can be a line of another value.
+		key = urlmask.Mask
+	}
+	secret := fmt.Appendf(nil, "kind: Secret\nstringData: {%s: %s}\n", strconv.Quote(key), strconv.QuoteToASCII(value))
+	found := secretsOfText(v.rules.Checks, app.ID{Namespace: asLabel(""), Release: asLabel(entry.Secret)}, entry.File, secret)
+	for i, f := range found {
+		found[i].Line, found[i].Column = entry.Line, 0
+		found[i].Severity = v.severityOfSecret(f, isAdded, isLikelyInSecret(entry.Key, value))
+	}
+	return found
+}
+
+var notInLabel = regexp.MustCompile(`[^a-z0-9]+`)
+
+// asLabel returns the end of a text in a form that can name a namespace or a release.
+func asLabel(text string) string {
+	const longest = 53
+	label := notInLabel.ReplaceAllString(strings.ToLower(text), "-")
+	return cmp.Or(strings.Trim(label[max(len(label)-longest, 0):], "-"), "default")
+}

@@ -1,0 +1,32 @@
+package appspec
+
+import "strconv"
+
+const (
+	// Refresh is the annotation that makes Argo CD compare an Application with git again. Argo CD then removes it.
+	Refresh = "argocd.argoproj.io/refresh"
+	// Refreshed is the annotation that keeps the result of a refresh. Package synced defines its value.
+	Refreshed = "apl.io/refreshed"
+	// SkipReconcile is the annotation that makes Argo CD leave an Application alone: it neither compares, syncs, heals nor
+	// deletes it.
+	SkipReconcile = "argocd.argoproj.io/skip-reconcile"
+	// Paused is the annotation that marks a SkipReconcile as ours. Package pause defines its value.
+	Paused = "apl.io/paused"
+	// Suspended is the annotation that marks a SkipReconcile as a person's. Package pause defines its value.
+	Suspended = "apl.io/suspended"
+	// AwaitsOperator is the annotation that marks a SkipReconcile in an Application file as ours. It stands there from the
+	// moment that an app is enabled again until git has the operator's values.
+	AwaitsOperator = "apl.io/awaits-operator"
+)
+
+// SkipMarker makes Argo CD skip any file of a folder that contains it (Argo CD 3.2, reposerver/repository).
+const SkipMarker = "+argocd:skip-file-rendering"
+
+// FieldManager is the field manager with which Argo CD applies the objects of an Application (ArgoCDSSAManager).
+const FieldManager = "argocd-controller"
+
+// Skips reports whether a value of the annotation SkipReconcile is true.
+func Skips(value string) bool {
+	skip, _ := strconv.ParseBool(value) // Argo CD takes any other text for false too.
+	return skip
+}

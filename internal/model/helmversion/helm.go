@@ -1,0 +1,50 @@
+// Package helmversion identifies the major version of Helm that commands use. Package helmsdk runs that version.
+package helmversion
+
+import (
+	"errors"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Major is a major version of Helm. Auto, the zero value, acts as V3.
+type Major string
+
+// The choices of --helm.
+const (
+	Auto Major = ""
+	V3   Major = "3"
+	V4   Major = "4"
+	// Both acts as V4, and also makes the validate command report where Helm 3 gives a different result.
+	Both Major = "both"
+)
+
+// ParseMajor reads auto, 3 or 4.
+func ParseMajor(text string) (Major, error) {
+	switch m := Major(text); m {
+	case "auto":
+		return Auto, nil
+	case Auto, V3, V4:
+		return m, nil
+	}
+	return Auto, errors.New("use auto, 3 or 4")
+}
+
+// Is4 reports whether m acts as Helm 4.
+func (m Major) Is4() bool { return m == V4 || m == Both }
+
+// Version returns the version of the library that is built in.
+func (m Major) Version() string {
+	if m.Is4() {
+		return "v4.3.3"
+	}
+	return "v3.22.2"
+}
+
+// Parse reads a values file as this version of Helm does.
+func (m Major) Parse(name string, text []byte) (*values.Document, error) {
+	if m.Is4() {
+		return values.ParseAll(name, text)
+	}
+	return values.Parse(name, text)
+}

@@ -1,0 +1,79 @@
+package syncrules
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+type object = map[string]any
+
+// The sync options that decide about deletions.
+const (
+	NeverPrune    = "Prune=false"
+	ConfirmPrune  = "Prune=confirm"
+	NeverDelete   = "Delete=false"
+	ConfirmDelete = "Delete=confirm"
+)
+
+// HasOption reports whether an object's own sync options have one.
+func HasOption(tree object, option string) bool {
+	return annotated(tree, argocd.SyncOptionsAnnotation, option)
+}
+
+// KeptByHelm reports whether an object has Helm's annotation against deletion.
+func KeptByHelm(tree object) bool { return annotated(tree, "helm.sh/resource-policy", "keep") }
+
+// annotated reports whether an annotation's comma-separated list has an option.
+func annotated(tree object, key, option string) bool {
+	return hasAny(kubefields.NestedString(tree, "metadata", "annotations", key), option)
+}
+
+// hasAny reports whether a comma-separated list has one of the items.
+func hasAny(list string, items ...string) bool {
+	for item := range strings.SplitSeq(list, ",") {
+		if slices.Contains(items, strings.TrimSpace(item)) {
+			return true
+		}
+	}
+	return false
+}
+
+// annotationsOf returns an object's annotations as a sync reads them: none at all, if one of them is not a string.
+func annotationsOf(tree object) map[string]string {
+	return (&unstructured.Unstructured{Object: tree}).GetAnnotations()
+}
+
+// The sync options with which Argo CD deletes an object in order to change it.
+const (
+	ForceOption   = "Force=true"
+	ReplaceOption = "Replace=true"
+)
+
+// The sync options that decide how an object is sent.
+const (
+	serverSideApply   = "ServerSideApply=true"
+	noServerSideApply = "ServerSideApply=false"
+	noValidation      = "Validate=false"
+	skipMissingKinds  = "SkipDryRunOnMissingResource=true"
+)
+
+// InvalidAnnotation returns the first annotation that is no string, and reports whether there is one. The repo server then
+// cannot add its tracking annotation, and fails the whole app. It does not track CRDs.
+func InvalidAnnotation(tree object) (key string, found bool) {
+	if tree["kind"] == "CustomResourceDefinition" {
+		return "", false
+	}
+	annotations := kubefields.NestedMap(tree, "metadata", "annotations")
+	for _, key := range values.Keys(annotations, nil) {
+		if _, isString := annotations[key].(string); !isString {
+			return key, true
+		}
+	}
+	return "", false
+}

@@ -1,0 +1,56 @@
+package syncrules
+
+import (
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// The sync options of an Application that messages name.
+const (
+	CreateNamespaceOption = "CreateNamespace=true"
+	FailOnSharedOption    = "FailOnSharedResource=true"
+)
+
+// Policy holds the settings of an Application that decide when it syncs, and which objects a sync takes.
+type Policy struct {
+	Automated bool
+	// IsSkipped is true if Argo CD neither compares nor syncs the app.
+	IsSkipped bool
+	// Prunes is true if the app deletes by itself what it no longer renders, and AllowsEmpty if that may be all.
+	Prunes, AllowsEmpty bool
+	// RespectsIgnored is true if a sync keeps the live value of an ignored field.
+	RespectsIgnored bool
+	// OnlyOutOfSync is true if a sync passes over the objects that have not changed.
+	OnlyOutOfSync                   bool
+	CreatesNamespace, FailsOnShared bool
+
+	app *argocd.Application
+}
+
+// PolicyOf returns the policy of an Application, which may be nil.
+func PolicyOf(app *argocd.Application) Policy {
+	if app == nil {
+		return Policy{}
+	}
+	return Policy{
+		Automated: app.Automated(), Prunes: app.Automated() && app.Automation()["prune"] == true, AllowsEmpty: app.Automation()["allowEmpty"] == true,
+		RespectsIgnored: app.HasSyncOption("RespectIgnoreDifferences=true"), OnlyOutOfSync: app.HasSyncOption("ApplyOutOfSyncOnly=true"),
+		CreatesNamespace: app.HasSyncOption(CreateNamespaceOption), FailsOnShared: app.HasSyncOption(FailOnSharedOption),
+		IsSkipped: appspec.Skips(app.Annotation(appspec.SkipReconcile)), app: app,
+	}
+}
+
+// HasDeletionOption reports whether an option such as NeverPrune applies to an object, which may be nil. The object's
+// own option of that name wins over the Application's.
+func (p Policy) HasDeletionOption(tree object, option string, version argoversion.Version) bool {
+	name, _, _ := strings.Cut(option, "=")
+	hasOwn := strings.Contains(kubefields.NestedString(tree, "metadata", "annotations", argocd.SyncOptionsAnnotation), name+"=")
+	if hasOwn {
+		return HasOption(tree, option)
+	}
+	return p.app != nil && p.app.HasSyncOption(option) && version.Has(argoversion.PruneOptionsOfApp)
+}

@@ -1,0 +1,33 @@
+package tree
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// At returns the value at a path, or treediff.Absent.
+func At(root map[string]any, path values.Path) any {
+	if value, found := values.Lookup(root, path); found {
+		return value
+	}
+	return treediff.Absent{}
+}
+
+// Lookup is like values.Lookup, but the root may also be a list.
+func Lookup(root any, path values.Path) (any, bool) {
+	const holder = "root"
+	return values.Lookup(map[string]any{holder: root}, slices.Concat(Path(holder), path))
+}
+
+// IsEmpty reports whether a value is treediff.Absent, null, or a map or list without entries. An empty string is a value.
+func IsEmpty(value any) bool {
+	switch v := value.(type) {
+	case map[string]any:
+		return len(v) == 0
+	case []any:
+		return len(v) == 0
+	}
+	return value == nil || treediff.IsAbsent(value)
+}

@@ -1,0 +1,139 @@
+package move
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
+)
+
+const (
+	// outcomeAnnotation holds, as JSON, the Outcome of a submission that is refused or in conflict.
+	outcomeAnnotation = "apl.io/outcome"
+	// maxFindings and maxFindingText keep an Outcome below the size limit of annotations.
+	maxFindings    = 10
+	maxFindingText = 1000
+)
+
+// Outcome is what became of a submission: either a commit, or the findings that prevent one.
+type Outcome struct {
+	Commit   string            `json:"-"` // stored in submission.CollectedAnnotation
+	Action   collect.Action    `json:"action"`
+	Findings []finding.Finding `json:"findings"`
+	// For identifies the base and the text, so that an outcome which outlives them is ignored.
+	For string `json:"for"`
+}
+
+func fingerprint(s *submission.Submission) string { return submission.Digest(s.Base + "\n" + s.Text) }
+
+// recordOutcomes annotates the submissions that are refused or in conflict, unless they already say the same. It uses
+// the field manager of submit and of Plan.Mark, whose next apply therefore removes the annotation.
+func (r *run) recordOutcomes(ctx context.Context, client *cluster.Client, plan *collect.Plan, list []corev1.ConfigMap) error {
+	for _, s := range plan.Submissions {
+		if s.Action != collect.Refused && s.Action != collect.Conflict {
+			continue
+		}
+		live := &list[slices.IndexFunc(list, func(c corev1.ConfigMap) bool { return c.Name == s.ConfigMap })]
+		read, _ := submission.Read(live)
+		var text strings.Builder
+		encoder := json.NewEncoder(&text)
+		encoder.SetEscapeHTML(false)
+		encoder.SetIndent("", "  ")
+		_ = encoder.Encode(Outcome{Action: s.Action, Findings: forOwner(s), For: fingerprint(read)}) // it has only strings and numbers
+		if live.Annotations[outcomeAnnotation] == text.String() {
+			continue
+		}
+		object := read.ConfigMap()
+		object.Name = live.Name
+		object.UID = live.UID
+		object.ResourceVersion = live.ResourceVersion
+		object.Annotations[outcomeAnnotation] = text.String()
+		// Leave a malformed submission as it is: the webhook would deny a change to it.
+		if _, found := live.Data[submission.Key]; !found {
+			object.Data = nil
+		}
+		if s.App == "" {
+			delete(object.Annotations, submission.AppAnnotation)
+		}
+		_, _, err := client.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager})
+		if err := r.warnIfDenied(ignoreOvertaken(err), "cannot tell a submitter why the values are not collected"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// forOwner returns a submission's errors, with next steps that need no access to git.
+func forOwner(s collect.Submission) (list []finding.Finding) {
+	for _, f := range s.Findings {
+		if f.Severity != finding.Error || len(list) == maxFindings {
+			continue
+		}
+		switch {
+		case f.Rule == collect.RuleConflict:
+			f.Next = "read the current file with kubectl apl submit " + s.App + " --current, redo your change in it, and submit that"
+		case f.Rule == collect.RuleNoApp:
+			f.Next = "check the app's name, or ask a maintainer whether the app was removed"
+		case f.Rule == collect.RuleExcluded, f.Rule == collect.RuleNotMoved, f.Rule == collect.RuleUnwritable, f.File == s.File:
+			f.Next = "ask a maintainer of the values repo to " + f.Next
+		}
+		for _, text := range []*string{&f.Path, &f.Message, &f.Next} {
+			*text = admission.Cut(*text, maxFindingText)
+		}
+		f.App = ""
+		list = append(list, f)
+	}
+	return list
+}
+
+// AwaitOutcome waits until the submitted ConfigMap is collected, refused, replaced or withdrawn. A timeout is an error.
+func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1.ConfigMap, timeout time.Duration) (*Outcome, error) {
+	var outcome *Outcome
+	done, err := steps.Wait(ctx, timeout, func() (bool, error) {
+		live, err := client.ConfigMap(ctx, submitted.Namespace, submitted.Name)
+		if err != nil && !errors.Is(err, cluster.ErrNotFound) {
+			return false, err
+		}
+		outcome = outcomeOf(live, submitted.Data[submission.Key])
+		return outcome != nil, nil
+	})
+	if err == nil && !done {
+		err = fmt.Errorf("timed out after %s: neither apl-controller nor kubectl apl collect has taken the submission; "+
+			"ask a maintainer to check that one of them runs", timeout)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w; the submission stays in the cluster", err)
+	}
+	return outcome, nil
+}
+
+// outcomeOf returns the result of a submission, or nil while it is pending. live is nil for a deleted ConfigMap.
+func outcomeOf(live *corev1.ConfigMap, text string) *Outcome {
+	if !submission.Is(live) || live.DeletionTimestamp != nil || live.Data[submission.Key] != text {
+		return &Outcome{Findings: []finding.Finding{{
+			Rule: collect.RuleChanged, Severity: finding.Error, Message: "the submission was replaced or withdrawn",
+			Next: "read the current file with --current, and submit again if your change is missing",
+		}}}
+	}
+	read, _ := submission.Read(live)
+	outcome := &Outcome{Commit: read.Collected}
+	if outcome.Commit != "" {
+		return outcome
+	}
+	if json.Unmarshal([]byte(live.Annotations[outcomeAnnotation]), outcome) == nil && outcome.For == fingerprint(read) {
+		return outcome
+	}
+	return nil
+}

@@ -1,0 +1,44 @@
+package move
+
+import (
+	"context"
+	"sync/atomic"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/pkg/status"
+)
+
+// maxClusters limits how many clusters are read, and have their Applications in memory, at once.
+const maxClusters = 16
+
+// ClusterStatus is the status of one cluster, or the error that kept it from being read.
+type ClusterStatus struct {
+	Context string         `json:"context"`
+	Status  *status.Report `json:"status,omitempty"`
+	Error   string         `json:"error,omitempty"`
+	Next    string         `json:"next"`
+}
+
+// Fleet is the status of several clusters. Its JSON fields are public output.
+type Fleet struct {
+	APIVersion string          `json:"apiVersion"`
+	Kind       string          `json:"kind"`
+	Clusters   []ClusterStatus `json:"clusters"`
+}
+
+// ReadFleet calls read for the contexts in parallel, and keeps their order. It fails only if ctx ends.
+func (d Deps) ReadFleet(ctx context.Context, contexts []string, read func(name string) ClusterStatus) (*Fleet, error) {
+	clusters := make([]ClusterStatus, len(contexts))
+	var done atomic.Int32
+	var group concurrent.Group
+	group.SetLimit(maxClusters)
+	for i, name := range contexts {
+		group.Go(func() error {
+			d.Progress("reading clusters", int(done.Load()), len(contexts))
+			clusters[i] = read(name)
+			d.Progress("reading clusters", int(done.Add(1)), len(contexts))
+			return ctx.Err()
+		})
+	}
+	return &Fleet{status.APIVersion, "FleetStatusReport", clusters}, group.Wait()
+}

@@ -1,0 +1,60 @@
+package move
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// Look reads the objects that a push has changed. It gets the state of the branch before the run.
+type Look func(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, before Branch) (Seen, error)
+
+// Seen is the result of a Look. Its texts have no secrets, and are "" if there is nothing to name.
+type Seen struct {
+	// Missing names the changed fields that the cluster does not have, and what to do.
+	Missing string
+	// Unconfirmed names the objects that were not read.
+	Unconfirmed string
+}
+
+// lookTime is how long a changed field may be missing once Argo CD shows Synced. A self-heal takes some seconds.
+const lookTime = 30 * time.Second
+
+// confirm ends a wait, whose error so far is waited, with a look at the objects. It sets written.Unconfirmed.
+func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, written *Written, waited error, timeLeft time.Duration) error {
+	if waited != nil {
+		hasEnded := errors.Is(waited, rootapp.ErrTimeout) || errors.Is(waited, rootapp.ErrStuck)
+		if !hasEnded {
+			return waited
+		}
+		if seen, _ := look(ctx, client, r.repo, r.branch); seen.Missing != "" { // The wait has failed anyway.
+			return fmt.Errorf("%w; %s", waited, seen.Missing)
+		}
+		return waited
+	}
+	var seen Seen
+	hasArrived, err := steps.Wait(ctx, min(timeLeft, lookTime), func() (_ bool, err error) {
+		seen, err = look(ctx, client, r.repo, r.branch)
+		if seen.Missing != "" {
+			r.Progress(rootapp.Waiting+"the cluster does not have the changed fields yet", 0, 0)
+		}
+		return seen.Missing == "", err
+	})
+	switch {
+	case errors.Is(err, cluster.ErrForbidden):
+		written.Unconfirmed = "the changed objects (" + err.Error() + ")"
+		return nil
+	case err != nil:
+		return fmt.Errorf("read the changed objects: %w", err)
+	case !hasArrived:
+		return fmt.Errorf("the app shows Synced, but the cluster does not have the change: %s", seen.Missing)
+	}
+	written.Unconfirmed = seen.Unconfirmed
+	return nil
+}

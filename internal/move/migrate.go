@@ -1,0 +1,229 @@
+package move
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+)
+
+// MigrateRequest is the input of Migrate. Options.WorkTree, Options.Push and Options.Progress are set by Migrate.
+type MigrateRequest struct {
+	Write
+	Options migrate.Options
+	Helm    helmversion.Major
+	Backup  Backup
+	// Accept names more apps for Options.Accept, by any of their names.
+	Accept []string
+	// All adds artifacts and settings to the commit.
+	All     bool
+	Objects Objects
+	SkipCI  bool // see git.SkipCI
+	// Unattended ignores the exceptions for secrets. An exception covers a value that a person saw in git, but git has no
+	// values of an app that is still inline. An unattended run also leaves .apl.yaml alone.
+	Unattended bool
+
+	FixRootApp FixRootApp
+}
+
+// MigrateResult is the output of Migrate.
+type MigrateResult struct {
+	Written
+	Plan *migrate.Plan
+	// RootAppFix is a sentence about the remedy that the run has applied, or that a dry run would apply.
+	RootAppFix string
+	// RestartsArgoCD is true if that remedy restarts Argo CD.
+	RestartsArgoCD bool
+	// OffersFix is true if the root app can stall, and a run with FixRootApp would prevent that.
+	OffersFix bool
+	// WhyNoFix says why a wanted remedy is not needed, or is "".
+	WhyNoFix string
+}
+
+// Migrate moves live apps to value files in git. It plans the migration, writes the backup, commits, pushes and waits,
+// in that order. If the push could stall the root app and the user wants to prevent that, Migrate first applies a
+// remedy (a setting of Argo CD) and plans again.
+func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateResult, error) {
+	m, plan, err := planMigration(ctx, deps, request)
+	if err != nil {
+		return MigrateResult{}, err
+	}
+	chosen, err := m.chooseRemedy(ctx, plan)
+	switch {
+	case err != nil:
+		return MigrateResult{}, fmt.Errorf("%w; nothing was written", err)
+	case chosen == nil: // There is no remedy to apply.
+		result, err := m.finish(ctx, plan, "")
+		result.OffersFix = m.isRemedyOffered
+		result.WhyNoFix = m.whyNoRemedy(plan)
+		return result, err
+	case request.DryRun:
+		// A real run would prevent the stall, so the warning does not apply.
+		plan.Preflight = slices.DeleteFunc(plan.Preflight, isStallWarning)
+		result, err := m.finish(ctx, plan, "A real run would first "+chosen.action()+".")
+		result.RestartsArgoCD = chosen.restartsArgoCD()
+		return result, err
+	}
+	if err := m.checkWritable(ctx, plan); err != nil {
+		return MigrateResult{}, err
+	}
+	done, err := m.applyRemedy(ctx, chosen)
+	if err != nil {
+		return MigrateResult{}, fmt.Errorf("fix the root app: %w; no app was moved, so run the same command again", err)
+	}
+	// The remedy has changed the repo and the values of argocd/argocd.
+	m, plan, err = planMigration(ctx, m.withSameHelmfile(deps), request)
+	if err != nil {
+		return MigrateResult{}, fmt.Errorf("plan again after the root app's fix: %w; no app was moved", err)
+	}
+	if chosen.restartsArgoCD() {
+		excuseOwnSync(plan) // The remedy has started a sync of Argo CD's own app, which needs no warning.
+	}
+	result, err := m.finish(ctx, plan, done)
+	result.RestartsArgoCD = chosen.restartsArgoCD()
+	return result, err
+}
+
+// migration is one plan of Migrate, with its inputs.
+type migration struct {
+	objectPlanner
+	request MigrateRequest
+	input   migrate.Input
+	// isRemedyOffered is set by chooseRemedy.
+	isRemedyOffered bool
+	// configChanges is set by planHelmSetting.
+	configChanges []gitrepo.Change
+}
+
+// planMigration opens the repo, reads the inputs and plans the migration. It returns the state of the run and the plan.
+func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*migration, *migrate.Plan, error) {
+	r, err := deps.open(ctx, request.Write)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := request.Backup.check(r); err != nil {
+		return nil, nil, err
+	}
+	if request.Push {
+		if err := r.checkSettingsCommitted(ctx); err != nil {
+			return nil, nil, err
+		}
+	}
+	m := &migration{objectPlanner: objectPlanner{run: r, Objects: request.Objects}, request: request}
+	m.input, err = m.read(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	if request.Unattended {
+		// Config.Secrets holds the exceptions from the secret check. They cover only values that a person has seen in git.
+		withoutExceptions := *m.input.Config
+		withoutExceptions.Secrets = nil
+		m.input.Config = &withoutExceptions
+	}
+	accept, err := appname.IDs(request.Accept, appname.Platform(m.input.Applications))
+	if err != nil {
+		return nil, nil, fmt.Errorf("--accept-introduced: %w", err)
+	}
+	options := request.Options
+	options.Accept = append(accept, options.Accept...)
+	options.WorkTree = request.NoCommit
+	options.Push = request.Push
+	options.Progress = deps.Progress
+	plan, err := migrate.New(ctx, m.input, options)
+	if err != nil {
+		return nil, nil, err
+	}
+	return m, plan, m.planHelmSetting(ctx, plan)
+}
+
+// withSameHelmfile returns a copy of deps whose Helmfile function returns the output that m has already read. Running
+// helmfile again would be slow, and output that came from a pipe cannot be read twice.
+func (m *migration) withSameHelmfile(deps Deps) Deps {
+	if deps.Helmfile != nil {
+		deps.Helmfile = func(context.Context) (*release.Registry, migrate.Managed, error) {
+			return m.input.Registry, m.input.Managed, nil
+		}
+	}
+	return deps
+}
+
+// finish writes the plan and returns the result. It writes nothing if the preflight has failed (Refused), or if a blocked
+// app or part stops the plan (Held). rootAppFix is a sentence about the remedy, for the report.
+func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix string) (MigrateResult, error) {
+	result := MigrateResult{Plan: plan, RootAppFix: rootAppFix}
+	var err error
+	switch {
+	case plan.Refused():
+		result.Status = Refused
+	case plan.Held():
+		result.Status = Held
+	default:
+		result.Written, err = m.apply(ctx, plan)
+	}
+	return result, err
+}
+
+// apply writes the backup and commits the plan. If the request asks for it, apply also pushes and waits for the apps.
+// It records the commit in plan, and removes the backup again if nothing was written.
+func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {
+	backup := m.request.Backup
+	files := commit.Plan{Changes: slices.Concat(m.configChanges, plan.Changes()), Message: plan.Message(), Explain: true}
+	if len(m.configChanges) > 0 {
+		files.Message += helmRecord
+	}
+	if m.request.SkipCI {
+		files.Message = commit.SkipCI(files.Message)
+	}
+	files.Inputs = []string{layout.SettingsFile}
+	if len(files.Changes) == 0 {
+		// The result "nothing to do" must be true of the remote too, where someone may have rolled the apps back.
+		for _, name := range appsToAwait(plan) {
+			files.Inputs = append(files.Inputs, layout.Application{Name: name}.Path())
+		}
+	}
+	files.Refusal = backup.checkUnused(plan)
+	if files.Refusal == nil && !m.write.DryRun {
+		files.Refusal = backup.write(plan, m.run)
+	}
+	written, err := m.commit(ctx, files)
+	plan.Commit = written.Commit
+	plan.Git = written.Git
+	if written.Pushed != nil {
+		plan.Pushed = migrate.NewPushed(*written.Pushed)
+	}
+	wroteWithoutCommit := m.write.NoCommit && err == nil
+	switch {
+	case plan.Commit == "" && !wroteWithoutCommit: // Nothing was written.
+		err = errors.Join(err, removeBackup(plan))
+	case plan.Commit != "":
+		m.WarnIfUncommitted(m.repo, layout.ConfigFile)
+	}
+	if err != nil {
+		return written, err
+	}
+	err = m.await(ctx, &written, plan.RootApp.Name, appsToAwait(plan))
+	return written, err
+}
+
+// appsToAwait returns the names of the Applications that will read the pushed commit.
+func appsToAwait(plan *migrate.Plan) []string {
+	var names []string
+	for _, a := range plan.Apps {
+		// An app that reads a former values repo never gets this commit.
+		readsOtherRepo := slices.ContainsFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "values-repo-other" })
+		alreadyReadsThisRepo := a.Action == migrate.Unchanged && !readsOtherRepo
+		if a.Action == migrate.Migrate || alreadyReadsThisRepo {
+			names = append(names, a.Application)
+		}
+	}
+	return names
+}

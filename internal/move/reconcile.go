@@ -1,0 +1,356 @@
+package move
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+)
+
+// ReconcileRequest is the input of Reconcile. Options.WorkTree is set from Write.
+type ReconcileRequest struct {
+	Write
+	Options reconcile.Options
+	Helm    helmversion.Major
+	// Accept names more apps for Options.Accept, by any of their names.
+	Accept []string
+	// RootApp is the Application that syncs the Application files. They follow its repo and branch. The default is
+	// argocd.RootApp.
+	RootApp string
+	// GitSecret is the repo and branch that the platform's git Secret names, or zero if that is unknown. If the root app
+	// disagrees, no file follows, and the plan has a finding with argocd.RuleRepoDiffers.
+	GitSecret argocd.ValuesRepo
+	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
+	Objects                     Objects
+	AddArtifacts, SkipArtifacts bool
+	// Restore prepares the repo for a new cluster. It needs Deps.Helmfile and Deps.Charts, and no Deps.Snapshot.
+	Restore bool
+	// InCheckout reports whether the local folder of Deps.Charts has a revision. It can be nil.
+	InCheckout func(ctx context.Context, revision string) bool
+	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, has
+	// limited time for charts, and writes a commit message that names the apps, the keys and the cause.
+	History commit.History
+}
+
+// ReconcileResult is the output of Reconcile.
+type ReconcileResult struct {
+	Written
+	Plan *reconcile.Plan
+	// Message is the commit message, also in a dry run. It is empty if the plan is held or changes no file.
+	Message string
+	// OperatorStopped is set if apl-operator is paused or gone. Its spec.source may then be older than git, so the
+	// apps were not compared.
+	OperatorStopped bool
+	// Answers has a command for each override that would give a restored cluster an old setting.
+	Answers []string
+}
+
+// Reconcile commits the managed values and chart versions that the platform has computed since the last run.
+func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result ReconcileResult, err error) {
+	r, err := deps.open(ctx, request.Write)
+	if err != nil {
+		return result, err
+	}
+	if request.Push || request.Restore && !request.NoCommit {
+		if err := r.checkSettingsCommitted(ctx); err != nil {
+			return result, err
+		}
+	}
+	in, err := r.reconcileInput(ctx, request)
+	if err != nil {
+		return result, err
+	}
+	platform, fromOperator := in.Managed.(*applied.Platform)
+	if fromOperator {
+		platform.Observed = deps.Observed
+	}
+	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
+		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout, newCluster: request.Restore}
+	if deps.Charts != nil {
+		in.Repo = chartedRepo{reviewedRepo{r.repo, review}, review}
+	}
+	var controller *unattended // nil if a person runs the command
+	if fromOperator && request.History != nil {
+		controller = &unattended{reviewer: review, history: request.History}
+		platform.Unattended = controller
+	}
+	accept, err := appname.IDs(request.Accept, releaseIDs(in.Registry))
+	if err != nil {
+		return result, fmt.Errorf("--accept-new: %w", err)
+	}
+	request.Options.Accept = append(accept, request.Options.Accept...)
+	request.Options.WorkTree = request.NoCommit
+	plan, err := reconcile.New(ctx, in.Input, request.Options)
+	if err != nil {
+		return result, err
+	}
+	plan.Findings = append(plan.Findings, in.findings...)
+	in.excuseGitHost(plan)
+	if request.Restore {
+		result.Answers, err = r.checkRestore(ctx, in, plan, review)
+		if err != nil {
+			return result, err
+		}
+	}
+	result.Plan = plan
+	result.OperatorStopped = fromOperator && platform.Stopped()
+	pauser := r.newPushPauser(ctx, request)
+	if plan.Held() {
+		pauser.finish(ctx, nil)
+		result.Status = Held
+		return result, nil
+	}
+	switch {
+	case plan.Summary.Files == 0:
+	case controller == nil || plan.Artifacts != nil: // only this message covers artifacts
+		result.Message = plan.Message()
+	default:
+		result.Message, err = controller.message(ctx, plan)
+		if err != nil {
+			return ReconcileResult{}, err
+		}
+	}
+	files := commit.Plan{Changes: plan.Changes(), Message: result.Message, Explain: !request.DryRun}
+	if plan.Summary.Remove > 0 || deps.Helmfile != nil { // newer settings on the remote could give another plan
+		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
+	}
+	if plan.Summary.Files == 0 { // "Nothing to do" has to hold for the remote too.
+		files.Inputs = append(files.Inputs, comparedFiles(plan)...)
+	}
+	if pauser != nil {
+		r.Push = pauser.push
+	}
+	result.Written, err = r.commit(ctx, files)
+	pauser.finish(ctx, result.Pushed)
+	if result.Commit != "" {
+		r.WarnIfUncommitted(r.repo, layout.ConfigFile)
+	}
+	plan.Commit = result.Commit
+	plan.Git = result.Git
+	if result.Pushed != nil {
+		plan.Pushed = r.branch.Upstream.String()
+	}
+	if err != nil {
+		return result, err
+	}
+	err = r.await(ctx, &result.Written, request.RootApp, changedApplications(plan))
+	return result, err
+}
+
+// comparedFiles returns the managed file and the Application file of each app of a plan.
+func comparedFiles(plan *reconcile.Plan) (files []string) {
+	for _, a := range plan.Apps {
+		id, _ := app.Parse(a.App) // A plan has only valid IDs.
+		files = append(files, layout.ManagedFile(id), layout.ApplicationFile(id))
+	}
+	return files
+}
+
+// checkSettingsCommitted refuses values that helmfile has computed from settings which the remote will not have.
+func (r *run) checkSettingsCommitted(ctx context.Context) error {
+	if r.write.DryRun || r.Helmfile == nil {
+		return nil
+	}
+	files, err := WorkTree{r.repo}.settingsFiles(ctx)
+	if err != nil {
+		return err
+	}
+	return WorkTree{r.repo}.CheckCommitted(files)
+}
+
+// changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all
+// Applications that are not blocked, so that a second run can continue to wait, or confirm what git has.
+func changedApplications(plan *reconcile.Plan) (names []string) {
+	for _, a := range plan.Apps {
+		if a.Action == reconcile.Blocked {
+			continue // its file may follow the values repo, but the app need not be able to sync
+		}
+		id, _ := app.Parse(a.App) // a plan has only valid ids
+		if len(a.Files) > 0 || plan.Summary.Files == 0 {
+			names = append(names, id.Name())
+		}
+	}
+	return names
+}
+
+// planInput is the input of a plan, with the findings from reading it.
+type planInput struct {
+	reconcile.Input
+	findings []finding.Finding
+	gitHost  []app.ID // the apps that serve the values repo
+	apps     []*argocd.Application
+	// formerRepos holds the values repos that Application files name, and the flags do not. It is set only without apps.
+	formerRepos []argocd.ValuesRepo
+	recorded    *recording.Cluster // It is nil unless the input is a recording.
+}
+
+func (in *planInput) liveApp(_ context.Context, id app.ID) *argocd.Application {
+	a, _ := argocd.Find(in.apps, id.Name())
+	return a
+}
+
+// reconcileInput reads everything that the plan is made from.
+func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in planInput, err error) {
+	in.Repo = r.repo
+	in.Config = r.config
+	read := r.inputFromOperator
+	if r.Helmfile != nil {
+		read = r.inputFromHelmfile
+	}
+	apps, err := read(ctx, &in)
+	if err != nil {
+		return in, err
+	}
+	if !request.SkipArtifacts {
+		if err := r.reconcileArtifacts(ctx, request, &in.Input, apps); err != nil {
+			return in, err
+		}
+	}
+	if apps == nil {
+		err = r.chooseValuesRepo(ctx, &in, request)
+		return in, err
+	}
+	in.apps = apps
+	in.findValuesRepo(apps, request)
+	in.gitHost = githost.Serving(apps, r.repo.ReadFile)
+	in.Live = map[app.ID]bool{}
+	names := map[string]bool{}
+	for _, a := range apps {
+		names[a.Name()] = true
+		if id, err := a.ID(); err == nil {
+			in.Live[id] = true
+		}
+	}
+	for release := range in.Registry.All() {
+		if names[release.ID.Name()] {
+			in.Live[release.ID] = true
+		}
+	}
+	return in, nil
+}
+
+// inputFromHelmfile needs no cluster. It returns the Applications of the snapshot, or nil without one.
+func (r *run) inputFromHelmfile(ctx context.Context, in *planInput) (_ []*argocd.Application, err error) {
+	in.Registry, in.Managed, err = r.Helmfile(ctx)
+	if err != nil {
+		return nil, err
+	}
+	gates, err := settings.Read(r.repo.ReadFile)
+	if err != nil {
+		return nil, err
+	}
+	in.Gate = gates.Gate
+	if r.Snapshot == nil {
+		return nil, nil
+	}
+	snapshot, err := r.Snapshot(ctx)
+	in.recorded = snapshot.Recording
+	return snapshot.Applications, err
+}
+
+// inputFromOperator reads the values that apl-operator has applied, and returns the Applications.
+func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.Application, error) {
+	read := r.repo.HeadFile // the operator never sees a setting that is not committed
+	if r.write.NoCommit {
+		read = r.repo.ReadFile
+	}
+	gates, err := enabled.Read(read)
+	if err != nil {
+		in.findings = append(in.findings, valuesinput.Unreadable(err, "fix the file; until then, no app counts as disabled"))
+	} else {
+		in.Gate = gates.Gate
+		in.findings = append(in.findings, ignoredFlags(gates, read)...)
+	}
+	apps, operator, err := r.applicationsAndOperator(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	in.Registry, in.Managed, err = fromApplications(apps, operator)
+	return apps, err
+}
+
+// ignoredFlags warns of each disabled app whose Application stays in git, because the platform may install it anyway.
+func ignoredFlags(flags enabled.Flags, read func(path string) ([]byte, bool, error)) (warnings []finding.Finding) {
+	for _, gate := range settings.Gates() {
+		warning, isIgnored := flags.IgnoredFlag(gate.ID)
+		if !isIgnored {
+			continue
+		}
+		if _, isInGit, _ := read(warning.File); isInGit { // The plan reports a file that cannot be read.
+			warning.Rule = check.RuleOrphanApplication
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
+}
+
+// applicationsAndOperator returns a nil operator for a snapshot that is not a recording.
+func (r *run) applicationsAndOperator(ctx context.Context, in *planInput) ([]*argocd.Application, *cluster.Operator, error) {
+	if r.Snapshot != nil {
+		snapshot, err := r.Snapshot(ctx)
+		if err != nil {
+			return nil, nil, err
+		}
+		if snapshot.Recording == nil {
+			return snapshot.Applications, nil, nil
+		}
+		in.recorded = snapshot.Recording
+		return snapshot.Applications, &snapshot.Recording.Facts.Operator, nil
+	}
+	client, err := r.Cluster()
+	if err != nil {
+		return nil, nil, err
+	}
+	apps, err := r.Applications(ctx, client)
+	if err != nil {
+		return nil, nil, err
+	}
+	operator, err := client.Operator(ctx)
+	return apps, &operator, err
+}
+
+// reconcileArtifacts sets in.Artifacts or, if the releases in git cannot be rendered, lists them in in.Unseen.
+func (r *run) reconcileArtifacts(ctx context.Context, request ReconcileRequest, in *reconcile.Input, live []*argocd.Application) error {
+	adopted, err := publish.Adopted(r.repo, in.Registry)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for id := range adopted {
+		names = append(names, id.String())
+	}
+	slices.Sort(names)
+	switch {
+	case request.AddArtifacts:
+		names = nil
+	case len(names) == 0 || !request.Objects.Available():
+		in.Unseen = names
+		return nil
+	}
+	planner := &objectPlanner{run: r, Objects: request.Objects, helm: request.Helm}
+	for _, a := range live {
+		if id, err := a.ID(); err == nil && !adopted[id] { // releases in git may differ from the live ones
+			planner.live = append(planner.live, a)
+		}
+	}
+	in.Artifacts, err = planner.plan(ctx, publish.Input{Registry: in.Registry}, names, in.Managed)
+	return err
+}

@@ -1,0 +1,86 @@
+package move
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	ruleLosesData = "upgrade-loses-data"
+	// maxLostObjects limits the objects that a finding names.
+	maxLostObjects = 3
+)
+
+// judgeOverrides returns what a new chart does to the overrides. before is nil if the old chart is not available.
+func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.App, result cause.Result) ([]finding.Finding, error) {
+	isUpgrade := c.before.application != nil && live.ChartSource(c.before.source) != live.ChartSource(c.after.source)
+	if r.submitted || !isUpgrade {
+		return nil, nil
+	}
+	undefined := r.rules.Unknown(result.App.Chart, c.id, nil, c.after.custom)
+	if before == nil { // Only the old chart could tell whether these keys have ever worked.
+		return result.App.Confirm(ctx, undefined), nil
+	}
+	u := upgrade.Upgrade{
+		Before: *before, After: result.App, Managed: c.after.managed, Custom: c.after.custom, Schemas: schema.NewCache(nil), Detector: secret.New(),
+	}
+	var changes []finding.Finding
+	if len(undefined) > 0 { // A comparison of the charts also reads their schemas and CRDs, which takes long.
+		var err error
+		changes, err = u.Findings(ctx)
+		if err != nil {
+			return nil, err
+		}
+	}
+	found := slices.Concat(withLoss(ctx, u, upgrade.OnlyDead(changes), result.Lost), u.HiddenDefaults(ctx))
+	for i := range found {
+		found[i].App = c.id.String()
+	}
+	return found, nil
+}
+
+// withLoss returns the warnings about dead overrides. If the upgrade also deletes data, the key that is to blame gets an
+// error instead.
+func withLoss(ctx context.Context, u upgrade.Upgrade, dead []finding.Finding, lost []manifest.ID) []finding.Finding {
+	if len(lost) == 0 {
+		return dead
+	}
+	key := u.KeyBehind(ctx, lost)
+	if key == nil && len(dead) == 0 { // The platform removes these objects, whatever the overrides are.
+		return nil
+	}
+	if key == nil { // The override can have repeated a default that the new chart has changed along with the key.
+		key = pathOf(dead[0])
+	}
+	// The warning for this key advises to remove it, which would delete the data on the old chart already.
+	dead = slices.DeleteFunc(dead, func(f finding.Finding) bool { return key.HasPrefix(pathOf(f)) })
+	return append(dead, lossOfData(lost, u.Custom, key))
+}
+
+func pathOf(f finding.Finding) values.Path {
+	path, _ := values.ParsePath(f.Path) // The findings of drift have valid paths.
+	return path
+}
+
+func lossOfData(lost []manifest.ID, custom *values.Document, key values.Path) finding.Finding {
+	detector := secret.New()
+	var names []string
+	for _, id := range lost {
+		names = append(names, detector.Mask(id.Kind+" "+id.Name))
+	}
+	f := finding.Finding{Rule: ruleLosesData, Severity: finding.Error, File: custom.Name, Path: detector.MaskPath(key).String(),
+		Message: "it does not read this key, and a sync would delete " + phrase.List(names, maxLostObjects),
+		Next:    "add the key that replaces it, and keep this one until the upgrade has arrived"}
+	f.Line, f.Column = custom.Position(key)
+	return f
+}

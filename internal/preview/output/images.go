@@ -1,0 +1,66 @@
+package output
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+const apiVersion = "kubectl-apl/v1"
+
+// ImageList has the form of a Kubernetes list, so that kubectl's printers take it.
+type ImageList struct {
+	APIVersion string  `json:"apiVersion"`
+	Kind       string  `json:"kind"`
+	Items      []Image `json:"items"`
+}
+
+// Image is an image of one app.
+type Image struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	App        string `json:"app"`
+	Image      string `json:"image"`
+	// Objects holds the objects that name the image, each as "Kind name".
+	Objects []string `json:"objects"`
+	// PassedOn is true if the app has the image only in an argument, a variable or a ConfigMap.
+	PassedOn bool `json:"passedOn,omitempty"`
+}
+
+// ListImages returns the images of all apps.
+func ListImages(apps []App) *ImageList {
+	list := &ImageList{APIVersion: apiVersion, Kind: "ImageList", Items: []Image{}}
+	for _, a := range apps {
+		for _, image := range a.Images {
+			image.App = a.Name
+			list.Items = append(list.Items, image)
+		}
+	}
+	return list
+}
+
+// imagesOf returns the images of an app, sorted.
+func imagesOf(c *rendered.Comparison, m *secrets.Masker) (images []Image) {
+	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has parsed them.
+	names := m.Valid(nil, secrets.Entries{})
+	users := map[string][]string{}
+	isRun := map[string]bool{}
+	for _, o := range objects {
+		own := syncrisk.Images(o.Tree)
+		all := slices.Concat(own, syncrisk.PassedImages(o.Tree))
+		slices.Sort(all)
+		for _, image := range slices.Compact(all) {
+			shown := names.Hide(image)
+			users[shown] = append(users[shown], o.ID.Kind+" "+names.Hide(o.ID.Name))
+			isRun[shown] = isRun[shown] || slices.Contains(own, image)
+		}
+	}
+	for _, image := range slices.Sorted(maps.Keys(users)) {
+		images = append(images, Image{APIVersion: apiVersion, Kind: "Image", Image: image, Objects: users[image], PassedOn: !isRun[image]})
+	}
+	return images
+}

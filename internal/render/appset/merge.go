@@ -1,0 +1,100 @@
+package appset
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"sync"
+
+	"github.com/Masterminds/sprig/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+)
+
+type mergeGenerator struct {
+	Generators []any    `json:"generators"`
+	MergeKeys  []string `json:"mergeKeys"`
+	Template   object   `json:"template"`
+}
+
+// merge returns the parameters of the first generator, each overridden by those of the others with the same merge keys.
+func (g *generation) merge(gen *mergeGenerator, depth int) ([]object, error) {
+	if len(gen.Generators) < 2 {
+		return nil, errors.New("a merge needs at least two generators")
+	}
+	if len(gen.MergeKeys) == 0 {
+		return nil, errors.New("a merge needs mergeKeys")
+	}
+	merged, positions, err := g.keyed(gen, 0, depth)
+	if err != nil {
+		return nil, err
+	}
+	for i := 1; i < len(gen.Generators); i++ {
+		overrides, others, err := g.keyed(gen, i, depth)
+		if err != nil {
+			return nil, err
+		}
+		for key, other := range others {
+			at, found := positions[key]
+			mayDiffer := g.assumesUnknown && UnknownPart.MatchString(key)
+			if !found || mayDiffer {
+				continue
+			}
+			merged[at], err = g.override(merged[at], overrides[other])
+			if err != nil {
+				return nil, err
+			}
+		}
+	}
+	return merged, nil
+}
+
+// keyed runs one generator of a merge. It also returns the position of each result, by the values of its merge keys.
+func (g *generation) keyed(gen *mergeGenerator, i, depth int) (list []object, positions map[string]int, err error) {
+	list, err = g.parameters(gen.Generators[i], nil, depth+1)
+	if err != nil {
+		return nil, nil, fmt.Errorf("merge.generators[%d]: %w", i, err)
+	}
+	positions = map[string]int{}
+	for at, params := range list {
+		keys := object{}
+		for _, name := range gen.MergeKeys {
+			keys[name] = params[name]
+		}
+		if err := g.spend(size(keys)); err != nil {
+			return nil, nil, err
+		}
+		key := phrase.JSON(keys)
+		if _, twice := positions[key]; twice {
+			return nil, nil, fmt.Errorf("merge.generators[%d]: two results have the same mergeKeys; choose keys that tell them apart, "+
+				"and with goTemplate none that is nested", i)
+		}
+		positions[key] = at
+	}
+	return list, positions, nil
+}
+
+// override merges parameters, of which the later ones win. With goTemplate, it also merges nested maps.
+func (g *generation) override(layers ...object) (merged object, err error) {
+	if !g.goTemplate {
+		merged = object{}
+		for _, params := range layers {
+			maps.Copy(merged, params)
+		}
+		return merged, nil
+	}
+	defer func() {
+		if recover() != nil {
+			err = fmt.Errorf("a map that overrides the values, labels or annotations of a git or cluster generator is %w: "+
+				"the controller crashes on it", ErrUnsupported)
+		}
+	}()
+	result, err := mergeOverwrite()(object{}, layers...)
+	return kubefields.NestedMap(result), err
+}
+
+// mergeOverwrite returns the function with which the controller merges parameters.
+var mergeOverwrite = sync.OnceValue(func() func(object, ...object) (any, error) { //nolint:gochecknoglobals // It never changes.
+	return sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error))
+})

@@ -1,0 +1,100 @@
+package appset
+
+import (
+	"context"
+	"maps"
+	"regexp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// These words take the place of the parameters that git does not show. Each is valid in a name.
+const (
+	// UnknownCluster is the name of a cluster, which no other cluster has.
+	UnknownCluster = "unknown-cluster"
+	// UnknownValue is any other parameter, such as a label or the number of a pull request.
+	UnknownValue = "unknown-value"
+)
+
+// UnknownPart matches those words.
+var UnknownPart = regexp.MustCompile(UnknownCluster + "|" + UnknownValue)
+
+// ranNoGenerator marks the parameters of a generator that could not run. No real parameter can have this name.
+const ranNoGenerator = "(unknown)"
+
+// GenerateUnknown returns the Applications that a set generates if each cluster generator finds one cluster that git does not
+// show, and each generator that cannot run here has one result. They are the trees of manifests, and need not be valid. Where
+// the template cannot be expanded, each of its actions becomes UnknownValue.
+func GenerateUnknown(ctx context.Context, version argoversion.Version, set map[string]any, files Files) (apps []map[string]any) {
+	g := newGeneration(ctx, version, set, files, nil)
+	defer g.timer.Stop()
+	g.assumesUnknown = true
+	for _, item := range kubefields.Nested[[]any](g.spec, "generators") {
+		template := g.templateFor(item)
+		list, _ := g.parameters(item, nil, 0) // A generator that fails has one unknown result.
+		for _, params := range list {
+			if a, err := g.application(template, g.withUnknown(params), kubefields.NestedString(set, "metadata", "namespace")); err == nil {
+				apps = append(apps, a.Object())
+			} else {
+				apps = append(apps, withoutActions(template))
+			}
+		}
+	}
+	return apps
+}
+
+var (
+	// clusterMetadata matches the use of a label or an annotation in a set as JSON, with or without the function index.
+	clusterMetadata = regexp.MustCompile(`metadata\.(labels|annotations)(?:\.|\)? +\\")([\w./-]+)`)
+	// parameterName matches the name of a parameter without goTemplate, and fieldName one with it.
+	parameterName = regexp.MustCompile(`\{\{\s*(\w[\w./-]*)\s*\}\}`)
+	fieldName     = regexp.MustCompile(`\{\{-?\s*\.(\w+)`)
+)
+
+// unknownCluster returns the parameters of a cluster that a selector matches, and that has all labels which the set uses.
+func (g *generation) unknownCluster(selector metav1.LabelSelector) object {
+	metadata := map[string]map[string]string{"labels": {}, "annotations": {}}
+	for _, use := range clusterMetadata.FindAllStringSubmatch(phrase.JSON(g.spec), -1) {
+		metadata[use[1]][use[2]] = UnknownValue
+	}
+	maps.Copy(metadata["labels"], selector.MatchLabels)
+	return g.clusterParameters(clustersecret.Cluster{
+		Name: UnknownCluster, Server: UnknownCluster, Project: UnknownValue, Labels: metadata["labels"], Annotations: metadata["annotations"],
+	})
+}
+
+// withUnknown gives the result of a generator that could not run each parameter that the set uses.
+func (g *generation) withUnknown(params object) object {
+	if params[ranNoGenerator] == nil {
+		return params
+	}
+	name := parameterName
+	if g.goTemplate {
+		name = fieldName
+	}
+	all := object{}
+	for _, use := range name.FindAllStringSubmatch(phrase.JSON(g.spec), -1) {
+		all[use[1]] = UnknownValue
+	}
+	maps.Copy(all, params)
+	return all
+}
+
+// withoutActions returns the Application of a template, with UnknownValue in place of each action.
+func withoutActions(template object) object {
+	replaced := tree.Rewrite(template, func(_ values.Path, value any) (any, bool) {
+		if text, isText := value.(string); isText {
+			return placeholder.ReplaceAllString(text, UnknownValue), false
+		}
+		return value, true
+	})
+	return values.Merge(kubefields.NestedMap(replaced), object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind})
+}

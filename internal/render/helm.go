@@ -1,0 +1,212 @@
+package render
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// maxReleaseName is Helm's limit, in characters.
+const maxReleaseName = 53
+
+// Release is the input of helm template for one source.
+type Release struct {
+	// Input has the Values as Helm gets them, so an integer of a parameter is an int64 there.
+	helmtemplate.Input
+	// Values holds the user-supplied values, and Layers their parts, lowest precedence first.
+	Values map[string]any
+	Layers []Layer
+	// Defaults is the chart's values.yaml. It has no text if the chart has no such file.
+	Defaults File
+	// Inexact is true if the chart was found without regard to its revision.
+	Inexact bool
+	// AssumesAPIs is true if APIVersions is a guess, so that the cluster may have more.
+	AssumesAPIs bool
+	Warnings    []string
+
+	// refusal is the error of Loader.Prepare.
+	refusal error
+}
+
+// Render renders the chart with the given user-supplied values. It first converts the numbers that Helm parameters set to
+// int64, as Helm does.
+func (r *Release) Render(ctx context.Context, user map[string]any) ([]manifest.Text, error) {
+	return r.Input.Render(ctx, WithIntegers(user, r.Layers))
+}
+
+// Release parses the values and loads the chart, once. It returns nil for a source of another tool.
+func (s *Source) Release() (*Release, error) { return prepared(s.loadRelease()) }
+
+// prepared returns the results of loading a release, or the error with which Loader.Prepare has refused it.
+func prepared(release *Release, err error) (*Release, error) {
+	if release != nil && release.refusal != nil {
+		return nil, release.refusal
+	}
+	return release, err
+}
+
+func (s *Source) loadRelease() (*Release, error) {
+	h, isHelm := s.renderer.(*helmSource)
+	if s.Err != nil || !isHelm {
+		return nil, s.Err
+	}
+	return h.release()
+}
+
+// helmSource renders a chart.
+type helmSource struct {
+	files   Chart
+	release func() (*Release, error)
+	loading *loading
+}
+
+func (h *helmSource) render(ctx context.Context, options Options) ([]chart.Document, error) {
+	documents, err := h.template(ctx, options)
+	if err != nil {
+		// The chart may have failed only because placeholders stand in for its encrypted value files.
+		return nil, h.loading.doubtStandIns(ctx, h.files, err)
+	}
+	return documents, nil
+}
+
+func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Document, error) {
+	release, err := prepared(h.release())
+	if err != nil {
+		return nil, err
+	}
+	rendering := release.Rendering
+	rendering.Known = options.Known
+	rendering.Engine = options.Engine
+	return release.Chart.Render(ctx, rendering)
+}
+
+// loadHelm reads the files of a chart and its value files. It reads the value files in other repos even if the chart is
+// missing. It also records in s.Declares how likely the source is to declare Applications.
+func (s *loading) loadHelm(ctx context.Context) {
+	s.IsToolUnknown = s.checkout.Files == nil && s.Chart == "" && s.options.Helm == nil
+	if s.options.Helm == nil {
+		s.options.Helm = &helmOptions{}
+	}
+	options := s.options.Helm
+	for i, p := range options.Parameters {
+		options.Parameters[i].Value = s.substitute(p.Value)
+	}
+	s.ValueFileEntries = options.ValueFiles
+	s.IgnoresMissingValueFiles = options.IgnoreMissingValueFiles
+	s.ValueFiles = s.readValueFiles(ctx)
+	s.replaceEncrypted()
+	s.parameterFiles = s.readParameterFiles(ctx)
+	if !s.IsToolUnknown {
+		s.fail(s.checkHelmOptions())
+	}
+	s.Charts = append(s.Charts, s.chartInput())
+	s.valueParsers = append(s.valueParsers, func() error {
+		_, _, err := s.layers()
+		return err
+	})
+
+	found := s.searchHelmWords(options)
+	if s.checkout.Files != nil {
+		files := s.checkout.Chart()
+		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
+			found = found.with(s.loader.summaryOf(files).Words)
+		}
+		loadOnce := sync.OnceValues(func() (*Release, error) { return s.newRelease(files) })
+		s.renderer = &helmSource{files, loadOnce, s}
+	}
+	s.Declares = found.likelihood()
+}
+
+// searchHelmWords searches the values of a Helm source for signs of an Application, such as "kind: Application".
+func (s *loading) searchHelmWords(options *helmOptions) words {
+	found := wordsOf(fmt.Appendf(nil, "%s %s %v", options.Values, options.ValuesObject, options.Parameters))
+	found.Declaration = found.Declaration || path.Base(s.Chart) == appsChart // That chart exists to declare Applications.
+	for _, file := range s.ValueFiles {
+		found = found.with(wordsOf(file.Text))
+	}
+	for _, file := range s.parameterFiles {
+		found = found.with(wordsOf(file.Text))
+	}
+	return found
+}
+
+func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseName, s.app.Name()) }
+
+func (s *loading) checkHelmOptions() error {
+	switch name, version := s.releaseName(), s.options.Helm.Version; {
+	case version == "v4" && !s.loader.ArgoCD.Has(argoversion.HelmVersion4):
+		return fmt.Errorf("%s.helm.version must be v3 in Argo CD %s; remove it, or name a newer Argo CD with --argocd-version", s.At, s.loader.ArgoCD)
+	case !slices.Contains([]string{"", "v3", "v4"}, version):
+		return fmt.Errorf("%s.helm.version must be v3, or v4 since Argo CD 3.5; remove it", s.At)
+	case strings.Contains(name, "{{"):
+		return Unsupported("a template in helm.releaseName is not supported")
+	case len(name) > maxReleaseName || len(validation.IsDNS1123Subdomain(name)) > 0:
+		return fmt.Errorf("the release name %q is not a DNS name of at most %d characters, so Helm refuses it; set helm.releaseName", name, maxReleaseName)
+	}
+	return nil
+}
+
+// newRelease loads the chart and merges the values of the source. If the loader has a Prepare function, that function can
+// then adjust the flags of the render.
+func (s *loading) newRelease(files Chart) (*Release, error) {
+	loaded, warning, err := files.Load()
+	if err != nil {
+		return nil, err
+	}
+	release := &Release{Input: helmtemplate.Input{Chart: loaded}, Inexact: files.Inexact, Warnings: []string{warning}}
+	release.Layers, release.Values, err = s.layers()
+	if err != nil {
+		return nil, err
+	}
+	release.Defaults.Name = s.file(DefaultsFile)
+	release.Defaults.Text, _ = fs.ReadFile(files.Files, release.Defaults.Name) // A chart need not have it.
+	release.Rendering = s.rendering(WithIntegers(release.Values, release.Layers))
+	if s.loader.Prepare == nil {
+		return release, nil
+	}
+	release.Rendering, warning, release.refusal = s.loader.Prepare(loaded, release.Rendering)
+	release.Warnings = append(release.Warnings, warning)
+	return release, nil
+}
+
+// rendering returns the flags of helm template.
+func (s *loading) rendering(user map[string]any) chart.Rendering {
+	options := s.options.Helm
+	defaults := chart.Rendering{
+		Release: s.releaseName(), Namespace: s.app.DestinationNamespace(), Values: user,
+		KubeVersion: s.loader.KubeVersion, APIVersions: s.loader.APIVersions,
+	}
+	return WithOptions(defaults, argocd.HelmOptions{
+		Namespace: options.Namespace, KubeVersion: options.KubeVersion, APIVersions: options.APIVersions,
+		SkipCRDs: options.SkipCRDs, SkipSchemaValidation: options.SkipSchemaValidation,
+	})
+}
+
+// WithOptions applies the Helm options of a source to a render. They win over the destination's namespace and the
+// cluster's capabilities.
+func WithOptions(rendering chart.Rendering, options argocd.HelmOptions) chart.Rendering {
+	rendering.Namespace = cmp.Or(options.Namespace, rendering.Namespace)
+	if options.KubeVersion != "" {
+		rendering.KubeVersion = appspec.KubeVersion("", options.KubeVersion)
+	}
+	if len(options.APIVersions) > 0 {
+		rendering.APIVersions = options.APIVersions
+	}
+	rendering.SkipCRDs = options.SkipCRDs
+	rendering.SkipSchema = options.SkipSchemaValidation
+	return rendering
+}

@@ -1,0 +1,75 @@
+package render
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
+)
+
+// JsonnetEvaluator returns the JSON of each main file of a program. It is an interface so that a program that renders
+// no Jsonnet does not link go-jsonnet.
+type JsonnetEvaluator interface {
+	Evaluate(ctx context.Context, program *jsonnet.Program) ([]string, error)
+}
+
+// loadJsonnet reads all that the Jsonnet files of a folder can import. It evaluates nothing.
+func (s *loading) loadJsonnet(main []string) *jsonnet.Program {
+	s.HasJsonnet = true
+	options := s.options.Directory.Jsonnet
+	var found words
+	for _, variables := range [][]jsonnet.Variable{options.ExtVars, options.TLAs} {
+		for i, v := range variables {
+			variables[i].Value = s.substitute(v.Value)
+			found = found.with(wordsOf([]byte(variables[i].Value)))
+		}
+	}
+	program, err := jsonnet.Load(s.checkout.Files, s.checkout.Dir, main, options)
+	if err != nil {
+		s.fail(err)
+		return nil
+	}
+	for _, text := range program.Texts {
+		found = found.with(wordsOf(text))
+	}
+	s.Declares = max(s.Declares, found.likelihood())
+	s.ExternalVariables = program.ExternalVariables()
+	if s.loader.Jsonnet == nil {
+		s.fail(Unsupported("Jsonnet is not supported"))
+	}
+	return program
+}
+
+// evaluate returns the output of each Jsonnet file, by its name.
+func (d *directory) evaluate(ctx context.Context) (map[string][]byte, error) {
+	if d.program == nil {
+		return nil, nil
+	}
+	texts, err := d.evaluator.Evaluate(ctx, d.program)
+	if errors.Is(err, jsonnet.ErrOutside) || errors.Is(err, errors.ErrUnsupported) {
+		return nil, Unsupported("%s", err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	outputs := map[string][]byte{}
+	for i, text := range texts {
+		outputs[d.program.Main[i]] = []byte(text)
+	}
+	return outputs, nil
+}
+
+// jsonnetObjects decodes the output of a Jsonnet file, and reports whether Argo CD accepts it. That is one object, or
+// an array in which nulls are passed over.
+func jsonnetObjects(output []byte) (objects []*unstructured.Unstructured, ok bool) {
+	if json.Unmarshal(output, &objects) == nil {
+		return slices.DeleteFunc(objects, func(o *unstructured.Unstructured) bool { return o == nil }), true
+	}
+	object := &unstructured.Unstructured{}
+	err := json.Unmarshal(output, object)
+	return []*unstructured.Unstructured{object}, err == nil
+}

@@ -1,0 +1,258 @@
+// Package linesearch finds the lines of manifests, patches and kustomizations that give an object its fields, and edits them. It
+// has three rules. A field that exists is changed where it is set: the search tries the scalars that equal its value, the one with
+// the most similar path first. A field is added or removed in the manifest that declares its object. What belongs in a shared or
+// remote base goes to the app's own overlay instead. Only a render proves an edit.
+package linesearch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// MaxRenders limits the renders for one field.
+const MaxRenders = 20
+
+// MaxFields limits the fields of one search, since each can take a render of the whole app.
+const MaxFields = 300
+
+// Texts holds the content of files by their names.
+type Texts = map[string][]byte
+
+// App is the files of an app, with a function to render them.
+type App struct {
+	// Files holds those that can set a field. Objects is what they render to.
+	Files   Texts
+	Objects []manifest.Text
+	// Render returns the objects that the app has if some files have other texts.
+	Render func(ctx context.Context, edited Texts) ([]manifest.Text, error)
+	// Kustomization is the file that can get an entry in images, replicas or patches, or "".
+	Kustomization string
+	// Application takes the entries in images and replicas if the Kustomization is shared. It can be empty.
+	Application Application
+	// HasRemoteBase is true if some of the objects come from files that are not among the Files.
+	HasRemoteBase bool
+	// Access says whether a file may be edited, and Exists whether the repository has it without any edit. Only Find calls them.
+	Access func(file string) Access
+	Exists func(file string) bool
+}
+
+// Application is the manifest of an app's Application, in a file that can have others too.
+type Application struct {
+	File, Name string
+	Text       []byte
+	// Source is the path of the app's source in the manifest.
+	Source values.Path
+}
+
+// Access is the right to edit a file.
+type Access int
+
+// The kinds of access.
+const (
+	Own Access = iota
+	// Joint is for a file that other apps read, which are all edited too.
+	Joint
+	// Shared is for a file that further apps read, or that is generated. The app's overlay may override it.
+	Shared
+	// Closed is for a file that is never written, such as an encrypted one.
+	Closed
+)
+
+// Place is a value in a file.
+type Place struct {
+	File         string
+	Line, Column int
+	// Path is that of the value in its document, and Value what stands there.
+	Path  treediff.Path
+	Value any
+}
+
+// Result holds the edits for each wanted object that can get all its fields.
+type Result struct {
+	Edited Texts
+	Misses []Miss
+	// Others holds the further objects that change.
+	Others []manifest.ID
+	Copied []CopiedList
+}
+
+// CopiedList is a list that a patch has copied from the base, because Kustomize replaces it as a whole.
+type CopiedList struct {
+	Object manifest.ID
+	Field  treediff.Path
+}
+
+// Miss is a field that no edit was found for.
+type Miss struct {
+	Object manifest.ID
+	Field  treediff.Path
+	// Blocked is a place that would give the field its value, but whose file may not be edited. It can be nil.
+	Blocked *Place
+	// Err says why the likeliest place could not be edited, or is ErrStopped. It can be nil.
+	Err error
+	// OverlayErr says why the overlay cannot take the field either. It can be nil.
+	OverlayErr error
+}
+
+// ErrStopped means that further places were left after MaxRenders.
+var ErrStopped = errors.New("the search has stopped")
+
+// state is an app after some edits. Nothing modifies a state, apart from its caches.
+type state struct {
+	*App
+	edited  Texts
+	objects []manifest.Text
+	// wants holds all that the search is for, and copied the lists that its patches have copied so far.
+	wants  []keysearch.Want
+	copied []CopiedList
+	// parsed caches the documents by their texts, and accesses the results of Access. All states of a search share both.
+	parsed   map[fileText]parsedText
+	accesses map[string]Access
+}
+
+// start returns the state without edits.
+func (a *App) start(wants []keysearch.Want) state {
+	return state{App: a, objects: a.Objects, wants: wants, parsed: map[fileText]parsedText{}, accesses: map[string]Access{}}
+}
+
+// CheckSize returns an error if some objects have more than MaxFields wanted fields.
+func CheckSize(wants []keysearch.Want) error {
+	if fields := countFields(wants); fields > MaxFields {
+		return fmt.Errorf("the command changes %d of its fields, and the limit is %d; name fewer objects at once", fields, MaxFields)
+	}
+	return nil
+}
+
+func countFields(wants []keysearch.Want) (count int) {
+	for _, want := range wants {
+		count += len(want.Fields())
+	}
+	return count
+}
+
+// Find searches for the edits that give each object all its wanted fields. With eachField, it keeps those of an object that
+// misses others. It fails only with the context. Call CheckSize first.
+func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (Result, error) {
+	var result Result
+	current, rest := a.start(wants).reachTogether(ctx)
+	for _, want := range rest {
+		next, missed := current, len(result.Misses)
+		for _, change := range stepsOf(want) {
+			var miss *Miss
+			next, miss = next.reach(ctx, want, change)
+			if miss != nil {
+				result.Misses = append(result.Misses, *miss)
+			}
+		}
+		if eachField || len(result.Misses) == missed {
+			current = next
+		}
+	}
+	result.Edited = current.edited
+	result.Copied = current.copied
+	differences, _ := manifest.Compare(a.Objects, current.objects) // The preview reports a document that is no object.
+	for _, d := range differences {
+		isWanted := slices.ContainsFunc(wants, func(w keysearch.Want) bool { return w.ID == d.Object })
+		if !isWanted && !slices.Contains(result.Others, d.Object) {
+			result.Others = append(result.Others, d.Object)
+		}
+	}
+	return result, ctx.Err()
+}
+
+// try makes the edits of a candidate, and renders the result.
+func (s state) try(ctx context.Context, option candidate) (state, error) {
+	next, err := s.with(option)
+	if err != nil {
+		return s, err
+	}
+	return next.rendered(ctx)
+}
+
+// with returns the state with the texts of a candidate. Its objects are still the old ones.
+func (s state) with(option candidate) (state, error) {
+	if option.err != nil {
+		return s, option.err
+	}
+	next := s
+	next.edited = Texts{}
+	maps.Copy(next.edited, s.edited)
+	maps.Copy(next.edited, option.created)
+	for _, p := range option.places {
+		text, err := p.write(next.text(p.file))
+		if err != nil {
+			return s, err
+		}
+		next.edited[p.file] = text
+	}
+	next.copied = slices.Concat(s.copied, option.copied)
+	return next, nil
+}
+
+// rendered returns the state with the objects of its texts.
+func (s state) rendered(ctx context.Context) (state, error) {
+	objects, err := s.Render(ctx, s.edited)
+	s.objects = WithNamesOf(s.Objects, objects)
+	return s, err
+}
+
+func (s state) text(file string) []byte {
+	if text, isEdited := s.edited[file]; isEdited {
+		return text
+	}
+	if file == s.Application.File {
+		return s.Application.Text
+	}
+	return s.Files[file]
+}
+
+// access returns the right to edit a file. A new patch is as much the app's own as its kustomization.
+func (s state) access(file string) Access {
+	if _, isKnown := s.accesses[file]; !isKnown {
+		owner := file
+		if !s.Exists(file) {
+			owner = s.Kustomization
+		}
+		s.accesses[file] = s.Access(owner)
+	}
+	return s.accesses[file]
+}
+
+// blockedPlace returns the first place of a candidate whose file may not be edited, or nil.
+func (s state) blockedPlace(option candidate) *Place {
+	for _, p := range option.places {
+		if s.access(p.file) >= Shared {
+			return new(p.describe())
+		}
+	}
+	return nil
+}
+
+// object returns the last copy of an object, which is the one that Argo CD applies. It has no tree if the app lacks it.
+func (s state) object(id manifest.ID) manifest.Object {
+	for _, o := range slices.Backward(objectsNamed(s.objects, id.Kind, id.Name)) {
+		if o.ID == id {
+			return manifest.Object{ID: id, Tree: tree.AsInFile(o.Tree)}
+		}
+	}
+	return manifest.Object{ID: id}
+}
+
+func objectsNamed(texts []manifest.Text, kind, name string) []manifest.Object {
+	hasWords := func(text manifest.Text) bool {
+		return strings.Contains(text.Content, name) && strings.Contains(text.Content, kind)
+	}
+	objects, _ := manifest.Objects(group.Where(texts, hasWords)) // The preview reports a document that is no object.
+	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind && o.ID.Name == name })
+}

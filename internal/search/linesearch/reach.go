@@ -1,0 +1,169 @@
+package linesearch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// This file searches for the edit of one field.
+
+// candidate is one edit that may change a field.
+type candidate struct {
+	// places holds the values that it writes. The first is the one that a report names.
+	places []place
+	// created holds the file of a new patch.
+	created Texts
+	copied  []CopiedList
+	// err says why the candidate cannot be written.
+	err  error
+	form form
+	// renames is true if it changes the name of an image.
+	renames bool
+	// narrower takes the place of an entry of images that also matches the image with other tags. It can be nil.
+	narrower *candidate
+	rank     int
+}
+
+// form is the kind of thing that a candidate writes. It decides what else may change.
+type form int
+
+const (
+	// inPlace is a value in a manifest or a patch.
+	inPlace form = iota
+	// setEntry is an entry of images that has the changed parts already.
+	setEntry
+	// addedEntry is a new entry of images or replicas, or one that gets a further part.
+	addedEntry
+	// extendedPatch is a strategic merge patch that gets a further field, and addedPatch is a new one.
+	extendedPatch
+	addedPatch
+)
+
+// attempt is the search for one change of an object.
+type attempt struct {
+	state
+	// want has only the change.
+	want   keysearch.Want
+	change treediff.Change
+	before manifest.Object
+	miss   *Miss
+}
+
+func (s state) newAttempt(want keysearch.Want, c treediff.Change) attempt {
+	want.Only = []treediff.Change{c}
+	before := s.object(want.ID)
+	isScalarChange := treediff.IsScalar(c.Before) && treediff.IsScalar(c.After)
+	present := treediff.At(before.Tree, c.Path)
+	if isScalarChange && treediff.IsScalar(present) && !c.Path[len(c.Path)-1].IsIndex { // An earlier edit can have changed it.
+		c.Before = present
+	}
+	return attempt{state: s, want: want, change: c, before: before, miss: &Miss{Object: want.ID, Field: c.Path}}
+}
+
+// reach returns the state with one more change of an object, or else the same state and the reason.
+func (s state) reach(ctx context.Context, want keysearch.Want, c treediff.Change) (state, *Miss) {
+	a := s.newAttempt(want, c)
+	if a.want.Lacks(s.objects) == nil { // An earlier edit has set this field too.
+		return s, nil
+	}
+	edited, option := a.whereItIsSet(ctx)
+	if edited != nil && !a.isLastResort(option) {
+		return *edited, nil
+	}
+	if overridden := a.inOverlay(ctx, option); overridden != nil {
+		return *overridden, nil
+	}
+	if edited != nil {
+		return *edited, nil
+	}
+	a.miss.Blocked = cmp.Or(a.sharedOverlay(), a.miss.Blocked)
+	return s, a.miss
+}
+
+// isLastResort reports whether a candidate renames the image of a joint base. Another overlay may have the old name in its own
+// images, so an entry in each overlay is safer.
+func (s state) isLastResort(option candidate) bool {
+	return option.renames && s.access(option.places[0].file) == Joint
+}
+
+// whereItIsSet returns the state after the first candidate that a render proves and that may be written, or nil. It also returns
+// that candidate, or else the first proven one, which is empty if there is none.
+func (a attempt) whereItIsSet(ctx context.Context) (edited *state, proven candidate) {
+	for i, option := range a.candidatesFor(a.before, a.change, a.want.After) {
+		if i >= MaxRenders || ctx.Err() != nil {
+			a.miss.Err = ErrStopped
+			break
+		}
+		next, err := a.prove(ctx, option)
+		failsFirst := i == 0 && !errors.Is(err, errNotReached)
+		if failsFirst || isRejection(err) {
+			a.miss.Err = err
+		}
+		if err != nil {
+			continue
+		}
+		blocked := a.blockedPlace(option)
+		if blocked == nil {
+			return &next, option
+		}
+		if a.miss.Blocked == nil {
+			a.miss.Blocked = blocked
+			proven = option
+		}
+		if treediff.IsScalar(a.change.Before) { // Only one place sets it.
+			break
+		}
+	}
+	return nil, proven
+}
+
+// inOverlay returns the state after the first override that a render proves, or nil. The candidate is the one that would set the
+// field in place, and can be empty.
+func (a attempt) inOverlay(ctx context.Context, inBase candidate) *state {
+	for _, option := range a.overrides(inBase) {
+		next, err := a.prove(ctx, option)
+		if errors.Is(err, errOtherValues) && option.narrower != nil {
+			next, err = a.prove(ctx, *option.narrower)
+		}
+		if err == nil {
+			return &next
+		}
+		if isRejection(err) {
+			a.miss.OverlayErr = err
+		}
+		isOwnPatch := option.form == extendedPatch && !errors.Is(err, errOtherValues)
+		if isOwnPatch && isRejection(err) { // A second patch of the object would only hide that problem.
+			break
+		}
+	}
+	return nil
+}
+
+var errNotReached = errors.New("the field is not as wanted")
+
+// prove returns the state after a candidate, or an error unless that has the change and does no harm.
+func (a attempt) prove(ctx context.Context, option candidate) (state, error) {
+	next, err := a.try(ctx, option)
+	if err != nil {
+		return next, err
+	}
+	if a.want.Lacks(next.objects) != nil {
+		return next, errNotReached
+	}
+	if err := a.check(option, next); err != nil {
+		return next, rejection{err}
+	}
+	return next, nil
+}
+
+// rejection is a reason against a candidate that a report can show. Most candidates only miss the field.
+type rejection struct{ error }
+
+func (r rejection) Unwrap() error { return r.error }
+
+func isRejection(err error) bool { return errors.As(err, new(rejection)) }

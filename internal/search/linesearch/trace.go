@@ -1,0 +1,97 @@
+package linesearch
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Origin says where a scalar of an object comes from.
+type Origin struct {
+	// Places holds the one that sets it, or none. An image can have two: that of its version, and that of its name.
+	Places []Place
+	// Hides holds the same field in the object's other manifests and patches.
+	Hides []Place
+	// IsComplete is false if the search has stopped at MaxRenders.
+	IsComplete bool
+}
+
+// Trace finds the places that set a scalar of an object: those at which another value changes it.
+func (a App) Trace(ctx context.Context, id manifest.ID, field treediff.Path) Origin {
+	s := a.start(nil)
+	o := s.object(id)
+	origin := Origin{IsComplete: true}
+	isListed := func(p Place) bool {
+		return slices.ContainsFunc(origin.Places, func(other Place) bool { return other.File == p.File && other.Line == p.Line })
+	}
+	for _, p := range probesFor(field, treediff.At(o.Tree, field)) {
+		candidates := group.Where(s.candidatesFor(o, p.Change, nil), func(option candidate) bool { return treediff.IsScalar(option.places[0].value()) })
+		found := slices.IndexFunc(candidates[:min(len(candidates), MaxRenders)], func(option candidate) bool {
+			next, err := s.try(ctx, option)
+			return err == nil && strings.HasPrefix(fmt.Sprint(treediff.At(next.object(id).Tree, field)), p.sign)
+		})
+		switch {
+		case found < 0:
+			origin.IsComplete = origin.IsComplete && len(candidates) <= MaxRenders
+		case !isListed(candidates[found].places[0].describe()):
+			origin.Places = append(origin.Places, candidates[found].places[0].describe())
+		}
+	}
+	manifests := s.manifestsOf(id)
+	for _, m := range slices.Backward(manifests) {
+		p, hasItems := m.below(field)
+		hasField := hasItems && m.isBeside(manifests[0]) && treediff.IsScalar(p.value())
+		if hasField && !isListed(p.describe()) {
+			origin.Hides = append(origin.Hides, p.describe())
+		}
+	}
+	return origin
+}
+
+// probe is a trial change of a field. The field begins with the sign if the change has reached it.
+type probe struct {
+	treediff.Change
+	sign string
+}
+
+// probesFor returns a probe for a scalar, or one for each part of an image.
+func probesFor(field treediff.Path, value any) (probes []probe) {
+	c := treediff.Change{Path: field, Before: value, After: value}
+	add := func(other any, sign string) {
+		c.After = other
+		probes = append(probes, probe{c, sign})
+	}
+	change, isImage := imageChangeOf(c)
+	switch {
+	case !treediff.IsScalar(value):
+	case isImage:
+		upgraded, renamed := change.before, change.before
+		upgraded.Tag += "1"
+		upgraded.Digest = ""
+		if versionOf(change.before) != "" {
+			add(upgraded.String(), upgraded.String())
+		}
+		renamed.Name += "1"
+		add(renamed.String(), renamed.Name) // An entry of images no longer fits that name, so the tag can change too.
+	default:
+		add(OtherValue(value), fmt.Sprint(OtherValue(value)))
+	}
+	return probes
+}
+
+// OtherValue returns another scalar of the same type.
+func OtherValue(scalar any) any {
+	switch value := scalar.(type) {
+	case string:
+		return "1" + value
+	case bool:
+		return !value
+	}
+	return json.Number("1" + strings.TrimPrefix(fmt.Sprint(scalar), "-"))
+}

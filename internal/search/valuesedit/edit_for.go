@@ -1,0 +1,34 @@
+package valuesedit
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// EditFor returns the edit that makes a change in an object, or no edit if the object needs none. The change was made to
+// another object. It does not fit if it names an item by its index, and the two lists differ.
+func EditFor(object, other map[string]any, change treediff.Change) (edit ItemEdit, fits bool) {
+	last := change.Path[len(change.Path)-1]
+	parent := change.Path[:len(change.Path)-1]
+	isThere := !treediff.IsAbsent(treediff.At(object, change.Path))
+	lacksNamedItem := last.Item != nil && !isThere
+	isNewItem := treediff.IsAbsent(change.Before) && (last.IsIndex || lacksNamedItem)
+	switch {
+	case isNewItem:
+		return ItemEdit{Operation: Append, Path: parent, Value: change.After}, true
+	case last.IsIndex && treediff.IsAbsent(change.After):
+		return ItemEdit{Operation: Remove, Path: parent, Value: change.Before}, true
+	}
+	for i, step := range change.Path {
+		if step.IsIndex && !values.Equal(treediff.At(object, change.Path[:i+1]), treediff.At(other, change.Path[:i+1])) {
+			return edit, false
+		}
+	}
+	switch {
+	case !treediff.IsAbsent(change.After):
+		return ItemEdit{Operation: Set, Path: change.Path, Value: change.After}, true
+	case isThere:
+		return ItemEdit{Operation: Delete, Path: change.Path}, true
+	}
+	return edit, true
+}

@@ -1,0 +1,127 @@
+// Package enabled reports whether the settings in a values repo enable an app. Unlike pkg/settings, it also reads
+// env/apps. The console edits that folder, and the operator reads it as long as it exists.
+package enabled
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Flags holds the settings of one revision of a repo.
+type Flags struct {
+	settings *settings.Settings
+	read     func(path string) ([]byte, bool, error)
+}
+
+// Read reads the settings with a function such as gitrepo's ReadFile. Files of env/apps are read on demand.
+func Read(read func(path string) (data []byte, found bool, err error)) (Flags, error) {
+	s, err := settings.Read(read)
+	return Flags{s, read}, err
+}
+
+// Gate reports whether a release is enabled. known is false if the settings do not decide this, and the why result
+// names the deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled, and
+// APP-artifacts goes with APP.
+func (f Flags) Gate(id app.ID) (on, known bool, why string) {
+	gate, listed := settings.GateOf(id)
+	if !listed && artifactapps.Named(id) {
+		return f.Gate(artifactapps.Owner(id))
+	}
+	verdict, _ := f.settings.Evaluate(id)
+	switch {
+	case !listed:
+		gate.Flags = []settings.Flag{enabledFlag(id.Release)}
+		verdict.Readings = []settings.Reading{{State: settings.Unknown}}
+	case gate.Always():
+		return true, true, verdict.Why()
+	}
+	texts := map[settings.State][]string{}
+	for i, flag := range gate.Flags {
+		reading := f.readAppFlag(flag, verdict.Readings[i])
+		texts[reading.State] = append(texts[reading.State], reading.Text)
+	}
+	switch {
+	case len(texts[settings.On]) > 0:
+		return true, true, strings.Join(texts[settings.On], ", ")
+	case len(texts[settings.Unknown]) > 0:
+		return false, false, ""
+	}
+	return false, true, strings.Join(texts[settings.Off], ", ")
+}
+
+// readAppFlag reads a flag from env/apps. If the flag is not set there, it returns the given reading unchanged. An
+// unreadable file makes the flag unknown, so that it cannot cause a removal.
+func (f Flags) readAppFlag(flag settings.Flag, other settings.Reading) settings.Reading {
+	if flag.Root != "apps" || other.State == settings.On && other.File == appflags.ClusterFile {
+		return other
+	}
+	file := appFile(flag.Path[0].Key)
+	data, _, readErr := f.read(file)
+	doc, err := values.Parse(file, data)
+	if readErr != nil || err != nil {
+		return settings.Reading{State: settings.Unknown}
+	}
+	at := append(values.Path{}.Key("spec"), flag.Path[1:]...)
+	value, _ := values.Lookup(doc.Values, at)
+	on, isBool := value.(bool)
+	if !isBool {
+		return other
+	}
+	line, _ := doc.Position(at)
+	reading := settings.Reading{State: settings.Off, Text: fmt.Sprintf("%s is %t at %s:%d", flag, on, file, line)}
+	if on {
+		reading.State = settings.On
+	}
+	return reading
+}
+
+// IgnoredFlag returns a warning without a rule, and reports true, if the settings disable an app that the known versions of
+// the platform always install. A newer version may read that flag, and its operator then deletes the app in each round.
+func (f Flags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
+	if gate, isListed := settings.GateOf(id); !isListed || !gate.Always() {
+		return finding.Finding{}, false
+	}
+	flag := enabledFlag(appOf(id))
+	reading := settings.Reading{State: settings.Unknown}
+	if value, _ := f.settings.Apps.Lookup(appOf(id), flag.Path[1:]); value == false {
+		reading = settings.Reading{State: settings.Off, Text: flag.String() + " is false in " + layout.AppsFile}
+	}
+	reading = f.readAppFlag(flag, reading)
+	warning := finding.Finding{
+		Severity: finding.Warning, App: id.String(), File: layout.ApplicationFile(id),
+		Message: reading.Text + ", but App Platform up to v6.2 always installs the app, so its Application stays in git",
+		Next:    "remove the flag; if your platform reads it, remove the Applications of the app from git, or the operator deletes them in each round",
+	}
+	return warning, reading.State == settings.Off
+}
+
+// SettingsFile returns the file of env/apps that IgnoredFlag reads for a release.
+func SettingsFile(id app.ID) string { return appFile(appOf(id)) }
+
+// appOf returns the name under which the settings have a release that is always installed.
+func appOf(id app.ID) string {
+	switch release := artifactapps.Owner(id).Release; release {
+	case "keycloak-otomi-db", "apl-keycloak-operator":
+		return "keycloak"
+	case "istiod", "istio-base":
+		return "istio"
+	case "cloudnative-pg", "cloudnative-pg-plugin-barman-cloud":
+		return "cnpg"
+	default:
+		return release
+	}
+}
+
+func appFile(name string) string { return layout.AppsDir + "/" + name + ".yaml" }
+
+func enabledFlag(name string) settings.Flag {
+	return settings.Flag{Root: "apps", Path: values.Path{}.Key(name).Key("enabled")}
+}
