@@ -52,55 +52,50 @@ func TestServersLinkNoPreview(t *testing.T) {
 }
 
 func TestLayersAreEnforced(t *testing.T) {
-	const page = "```\nlayer | pkg/ | internal/\n--+--+--\nupper | ./plugin |\n | gone | twice\n--+--+--\nlower | low | twice\n```"
+	const page = "| folder | its job | its part of `pkg/` |\n|---|---|---|\n| upper | a | gone |\n| lower | b | low |\n\n| other | c | |\n"
 	importing := func(name string) *fstest.MapFile {
 		return &fstest.MapFile{Data: []byte(`package p; import _ "` + module + name + `"`)}
 	}
 	repo := fstest.MapFS{
-		"plugin/a.go": importing("pkg/low"), "pkg/low/a.go": importing("plugin"), "internal/new/a.go": importing("pkg/low"),
-		"internal/twice/a.go": importing("pkg/low"), "internal/twice/a_test.go": importing("plugin"),
+		"plugin/a.go": importing("internal/upper"), "internal/upper/a.go": importing("pkg/low/inner"), "internal/other/a.go": importing("pkg/low"),
+		"pkg/low/a.go": importing("plugin"), "pkg/low/inner/a.go": importing("internal/lower/deep"),
+		"internal/lower/deep/a.go": importing("internal/upper"), "internal/lower/a_test.go": importing("plugin"),
 	}
 	want := []string{
-		"internal/new needs a place in the table of layers",
-		"internal/twice is in the table of layers twice",
-		"pkg/gone is in the table of layers, but has no Go files",
-		"pkg/low (lower) imports plugin, which is in the higher layer upper",
+		"internal/lower/deep imports internal/upper, which is above it",
+		"internal/other needs a place in the table of folders",
+		"pkg/gone is in the table of folders, but has no Go files",
+		"pkg/low imports plugin, which is above it",
 	}
 	if diff := cmp.Diff(want, checkLayers(readLayers(page), readImports(t, repo))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 
-// layer is a row of the table. The top layer has the depth 1.
-type layer struct {
-	name  string
-	depth int
-}
-
-// readLayers returns the layers of each package in the first picture of a page. A row has the columns layer, pkg/ and
-// internal/; a name that starts with "./" is relative to the root.
-func readLayers(page string) map[string][]layer {
-	layers := map[string][]layer{}
-	var current layer
-	for _, row := range strings.Split(strings.Split(page, "```")[1], "\n")[2:] {
+// readLayers returns the row of each folder of internal/ and each package of pkg/ in the table of folders, counted from 1.
+func readLayers(page string) map[string]int {
+	_, table, _ := strings.Cut(page, "| its part of `pkg/` |\n|---|---|---|\n")
+	table, _, _ = strings.Cut(table, "\n\n")
+	rows := map[string]int{}
+	for i, row := range strings.Split(table, "\n") {
 		cells := strings.Split(row, "|")
-		if len(cells) < 3 {
-			continue
-		}
-		if name := strings.TrimSpace(cells[0]); name != "" {
-			current = layer{name, current.depth + 1}
-		}
-		for i, top := range []string{"pkg/", "internal/"} {
-			for name := range strings.FieldsSeq(cells[i+1]) {
-				dir, rooted := strings.CutPrefix(name, "./")
-				if !rooted {
-					dir = top + name
-				}
-				layers[dir] = append(layers[dir], current)
-			}
+		rows["internal/"+strings.TrimSpace(cells[1])] = i + 1
+		for name := range strings.FieldsSeq(cells[3]) {
+			rows["pkg/"+name] = i + 1
 		}
 	}
-	return layers
+	return rows
+}
+
+// folderOf returns the name under which the table has a package. It returns "" for one that stands above the table: a program, or
+// a helper of tests.
+func folderOf(dir string) string {
+	parts := strings.Split(dir, "/")
+	isInTable := parts[0] == "pkg" || (parts[0] == "internal" && parts[1] != "test")
+	if !isInTable {
+		return ""
+	}
+	return parts[0] + "/" + parts[1]
 }
 
 // readImports returns the packages of this module that each package imports, under any build tag and without its tests.
@@ -112,7 +107,7 @@ func readImports(t *testing.T, repo fs.FS) map[string][]string {
 			return nil
 		}
 		dir := path.Dir(name)
-		imports[dir] = slices.Clip(imports[dir]) // A package that has only tests needs a layer too.
+		imports[dir] = slices.Clip(imports[dir]) // A package that has only tests needs a place too.
 		if strings.HasSuffix(name, "_test.go") {
 			return nil
 		}
@@ -140,27 +135,23 @@ func readImports(t *testing.T, repo fs.FS) map[string][]string {
 }
 
 // checkLayers returns each way in which the table and the imports disagree, sorted.
-func checkLayers(layers map[string][]layer, imports map[string][]string) []string {
+func checkLayers(rows map[string]int, imports map[string][]string) []string {
 	problems := map[string]bool{}
-	for dir, places := range layers {
-		if len(places) > 1 {
-			problems[dir+" is in the table of layers twice"] = true
-		}
-		if _, exists := imports[dir]; !exists {
-			problems[dir+" is in the table of layers, but has no Go files"] = true
-		}
-	}
+	unused := maps.Clone(rows)
 	for dir, imported := range imports {
-		if layers[dir] == nil {
-			problems[dir+" needs a place in the table of layers"] = true
-			continue
+		folder := folderOf(dir)
+		delete(unused, folder)
+		if folder != "" && rows[folder] == 0 {
+			problems[folder+" needs a place in the table of folders"] = true
 		}
-		own := layers[dir][0]
 		for _, other := range imported {
-			if layers[other] != nil && layers[other][0].depth < own.depth {
-				problems[dir+" ("+own.name+") imports "+other+", which is in the higher layer "+layers[other][0].name] = true
+			if rows[folderOf(other)] < rows[folder] {
+				problems[dir+" imports "+other+", which is above it"] = true
 			}
 		}
+	}
+	for folder := range unused {
+		problems[folder+" is in the table of folders, but has no Go files"] = true
 	}
 	return slices.Sorted(maps.Keys(problems))
 }
