@@ -161,7 +161,7 @@ preview() {
 	printf 'file=%s\ncreate=%s\n' "$file" "$create" >>"$GITHUB_OUTPUT"
 	[ -z "$problem" ] || fail "$problem"
 	if blocks "$code"; then
-		annotate error "the change has what fail-on names; $report_place shows it"
+		annotate error "$(blocked_text "$tmp/report"); $report_place shows it"
 		exit "$code"
 	fi
 	if [ "$verdict" -ne 0 ] && findings_block; then

@@ -144,7 +144,7 @@ fi
 
 [ -z "$problem" ] || fail "$problem"
 if blocks "$code"; then
-	echo 'error: the change has what fail-on names; the preview shows it' >&2
+	echo "error: $(blocked_text "$tmp/page"); the preview shows it" >&2
 	exit "$code"
 fi
 exit "$verdict"

@@ -211,6 +211,19 @@ blocks() {
 	[ -n "$APL_FAIL_ON" ]
 }
 
+# blocked_text REPORT prints why the job fails, from the sentence in which the report names the conditions that the change meets.
+blocked_text() {
+	met=$(sed -n 's/.*Fails --fail-on \([a-z,-]*\)\..*/\1/p' "$1" | head -n 1)
+	case ",$met," in
+	*,data-loss,*) effect='loses data' ;;
+	*,failed,*) effect='breaks the rendering of an app' ;;
+	*,refused,* | *,immutable,*) effect='fails a sync' ;;
+	*,not-compared,*) effect='can affect apps that were not compared' ;;
+	*) effect='has a risk' ;;
+	esac
+	printf 'Blocked: this change %s (fail-on: %s)' "$effect" "${met:-$APL_FAIL_ON}"
+}
+
 # comment_text REPORT PROBLEM prints a comment: the report, or else why there is none. The first line identifies the
 # comment to later runs. kubectl-apl leaves about 300 characters of the host's limit for the lines around the report.
 comment_text() {

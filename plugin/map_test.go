@@ -73,7 +73,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"the way out": {
 			files{"apps/test.yaml": ofBase, "test/kustomization.yaml": "resources: []", "apps/edge.yaml": "", "edge/kustomization.yaml": "resources: []"},
 			memory + " --app test", 1,
-			"prod, test read that file.*if nothing deploys prod, add it to preview.ignore", "",
+			"sets this for both prod and test.*if nothing deploys prod, add it to preview.ignore", "",
 		},
 		"which works": {files{"apps/edge.yaml": "", ".apl.yaml": "preview: {ignore: [/prod/, /edge/]}"}, memory + " --app test", 0, "^OK", "base/web.yaml"},
 		"an override for a real cluster": {

@@ -209,7 +209,7 @@ func TestWaitsAreLoggedWithoutATerminal(t *testing.T) {
 		}
 		progress(rootapp.Waiting+state, 0, 0)
 	}
-	const want = "waiting for Argo CD: no root app\nwaiting for Argo CD: web: is syncing\nwaiting for Argo CD: no change\n"
+	const want = "waiting for Argo CD: no root app\nwaiting for Argo CD: web: is syncing\nstill waiting for Argo CD: web: is syncing\n"
 	if diff := cmp.Diff(want, log.String()); diff != "" {
 		t.Errorf("want the first reason at once, the next after five seconds, and a short line after a minute (-want +got):\n%s", diff)
 	}

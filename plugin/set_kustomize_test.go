@@ -164,11 +164,11 @@ func TestSetWithoutAChart(t *testing.T) {
 	}{
 		"a shared base":    {nil, memory, "^OK: this changes 1 object of prod,", newPatch},
 		"a copied list":    {files{"base/web.yaml": plainWeb + "      tolerations: [key: a]\n"}, taint, "^OK.*has a copy of tolerations", newPatch},
-		"a shared folder":  {sharedFolder, memory, "^Refused.*prod, test read that file.*--file prod/kustomization.yaml", ""},
+		"a shared folder":  {sharedFolder, memory, "^Refused.*sets this for both prod and test.*--file prod/kustomization.yaml", ""},
 		"with that file":   {sharedFolder, memory + " --file prod/kustomization.yaml", "^OK.* 2 apps", newPatch},
 		"its image":        {sharedFolder, image, `^OK: this changes 1 object.*kustomize.images.*shop:v3`, "apps/prod.yaml"},
 		"its replicas":     {sharedFolder, "set replicas prod 5", "^OK: this changes 1 object.*count: 5", "apps/prod.yaml"},
-		"shared manifests": {sharedManifests, image, "^Refused.*plain/web.yaml:13, but prod, test read that file.*--file plain/web.yaml", ""},
+		"shared manifests": {sharedManifests, image, "^Refused.*plain/web.yaml:13 sets this for both prod and test.*--file plain/web.yaml", ""},
 		"an override file": {files{"prod/.argocd-source.yaml": "kustomize: {images: ['shop:v1']}\n"}, image, "^Refused.*Image Updater", ""},
 		"two apps of one overlay": {
 			files{"apps/twin.yaml": teamApplication("twin", folderSource("prod"))}, memory + " --app twin", "^OK.* 2 apps", newPatch,

@@ -83,7 +83,8 @@ func (c *command) progress(delay time.Duration) func(stage string, done, total i
 		}
 		line := stage
 		if stage == logged {
-			line = rootapp.Waiting + "no change"
+			awaited, _, _ := strings.Cut(stage, ";") // The advice has been logged.
+			line = "still " + awaited
 		}
 		logged = stage
 		loggedAt = now

@@ -96,7 +96,7 @@ func TestGitLab(t *testing.T) {
 		"fail-on lets a change pass": {change: files{custom: good}, inputs: files{"fail-on": "data-loss"}, event: "detached",
 			junit: `failures="0"`, page: "Passes --fail-on data-loss"},
 		"fail-on blocks": {change: files{custom: "image: {tag: v2}\n"}, inputs: files{"fail-on": "image"}, event: "merged_result",
-			code: 1, log: "the change has what fail-on names", junit: `failures="0"`, page: "Fails --fail-on image"},
+			code: 1, log: "Blocked: this change has a risk (fail-on: image)", junit: `failures="0"`, page: "Fails --fail-on image"},
 		"a base that cannot be fetched": {event: "detached", env: []string{"CI_MERGE_REQUEST_DIFF_BASE_SHA=" + strings.Repeat("1", 40)},
 			code: 2, log: "set the variable GIT_DEPTH to 0", junit: `failures="0"`},
 		"a branch is built":            {inputs: files{"ref": "main"}, code: 2, log: "cannot build kubectl-apl"},

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // branchNotes returns the sentences about apps that the change does not reach as a reader would expect.
@@ -39,14 +40,24 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair) (notes []string) {
 	if len(apps.Changes.Paths) == 0 {
 		return nil
 	}
+	note := func(names []string, ofOne, ofSeveral string) {
+		text := ofSeveral
+		if len(names) == 1 {
+			text = ofOne
+		}
+		notes = append(notes, fmt.Sprintf("%s %s: %s.", finding.Count(len(names), "app"), text, phrase.List(names, few)))
+	}
 	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {
-		notes = append(notes, fmt.Sprintf("The change is not for the branch %s, from which these read their files: %s.", branch, phrase.List(elsewhere[branch], few)))
+		cause := " the branch " + branch + ", so this change does not reach "
+		note(elsewhere[branch], "follows"+cause+"it yet", "follow"+cause+"them yet")
 	}
 	for _, branch := range slices.Sorted(maps.Keys(assumed)) {
-		notes = append(notes, fmt.Sprintf("These change once the branch %s has the change: %s.", branch, phrase.List(assumed[branch], few)))
+		when := " this change once it is on the branch " + branch
+		note(assumed[branch], "gets"+when, "get"+when)
 	}
 	if frozen != nil {
-		notes = append(notes, fmt.Sprintf("These keep their spec, because the applicationsSync policy of their ApplicationSet updates nothing: %s.", phrase.List(frozen, few)))
+		const cause = " spec, because applicationsSync lets the ApplicationSet update nothing"
+		note(frozen, "keeps its"+cause, "keep their"+cause)
 	}
 	return notes
 }

@@ -78,7 +78,7 @@ func TestSet(t *testing.T) {
 		"the namespace decides":    {web: withAgent, pages: withAgent, words: "node-selector ds/agent a=b", namespace: "blog", commands: []string{"blog/pages --set agent.nodeSelector.a=b"}},
 		"a typo gets a suggestion": {words: "replicas deploy/wbe 3", wantError: "did you mean deployment/web?"},
 		"too many variables":       {words: "env web" + strings.Repeat(" A=b", keysearch.MaxFields+1), wantError: "change at most 200 at once"},
-		"a missing container":      {words: "env deploy/web A=b", flags: workload.Flags{Container: "side"}, wantError: "it has no container side"},
+		"a missing container":      {words: "env deploy/web A=b", flags: workload.Flags{Container: "side"}, wantError: "no container is named side"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			repo := appedit.NewFolder(t, appedit.PlatformFiles("shop/web", tc.web, ""), appedit.PlatformFiles("blog/pages", tc.pages, ""))

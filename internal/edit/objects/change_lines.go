@@ -105,9 +105,9 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 	switch {
 	case miss.Blocked != nil && miss.OverlayErr != nil:
 		cause, _, _ := strings.Cut(miss.OverlayErr.Error(), ";")
-		return fmt.Sprintf("in the overlay, %s. %s:%d has it, but %s", cause, miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
+		return fmt.Sprintf("in the overlay, %s. %s", cause, a.whyNotWritten(miss.Blocked.File, miss.Blocked.Line))
 	case miss.Blocked != nil:
-		return fmt.Sprintf("it belongs in %s:%d, but %s", miss.Blocked.File, miss.Blocked.Line, a.whyNotWritten(miss.Blocked.File))
+		return a.whyNotWritten(miss.Blocked.File, miss.Blocked.Line)
 	case miss.OverlayErr != nil:
 		return miss.OverlayErr.Error()
 	case errors.Is(miss.Err, linesearch.ErrStopped):
@@ -118,18 +118,24 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
 }
 
-func (a *appChange) whyNotWritten(file string) string {
+// whyNotWritten says why the edit does not go to the line that sets the field.
+func (a *appChange) whyNotWritten(file string, line int) string {
+	sets := fmt.Sprintf("%s:%d sets this", file, line)
 	withFile := "to change them all, add --file " + phrase.ShellQuote(file)
-	switch place := a.Argo.PlaceOf(file); {
-	case place.Obstacle != "":
-		return place.Obstacle
-	case a.repo.File != "":
-		return "--file names another file"
-	case place.UnknownAppsOf != "":
-		return "the ApplicationSet " + place.UnknownAppsOf + " reads that file too, for apps that git does not show; " + withFile
-	default:
-		return phrase.Join("; ", phrase.List(place.Apps, maxKeysRead)+" read that file", withFile, place.IgnoreAdvice())
+	place := a.Argo.PlaceOf(file)
+	readers := phrase.List(place.Apps, maxKeysRead)
+	if len(place.Apps) == 2 {
+		readers = "both " + place.Apps[0] + " and " + place.Apps[1]
 	}
+	switch {
+	case place.Obstacle != "":
+		return sets + ", but " + place.Obstacle
+	case a.repo.File != "":
+		return sets + ", but --file names another file"
+	case place.UnknownAppsOf != "":
+		return sets + " also for apps of the ApplicationSet " + place.UnknownAppsOf + " that git does not show; " + withFile
+	}
+	return phrase.Join("; ", sets+" for "+readers, withFile, place.IgnoreAdvice())
 }
 
 // maskedTexts returns the values of the object that kubectl apl render does not show.

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -141,7 +140,7 @@ func (o object) placesInPart(p part, f field) ([]place, error) {
 	case path == "" && !isByContainer:
 		return nil, NoFieldError{Field: string(f)}
 	case !o.selectsDefault(p.container.name):
-		return nil, fmt.Errorf("it has no container %s, but %s", o.container, p.container.name)
+		return nil, o.noSuchContainer(p.container.name)
 	}
 	settings := place{o.Tree, inSpec(p.settings)}
 	if p.isListed {

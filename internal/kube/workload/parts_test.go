@@ -102,7 +102,7 @@ func TestWantedOfParts(t *testing.T) {
 		{"resources webhook", memory, `spec.workloads[name=webhook]={"name":"webhook","resources":[{"container":"webhook","limits":{"memory":"1Gi"}}]}`},
 		{"env activator A=b", workload.Flags{}, `spec.workloads[name=activator].env[0]={"container":"activator","envVars":[{"name":"A","value":"b"}]}`},
 		{"env webhook A-", workload.Flags{}, ""},
-		{"env activator A=b", workload.Flags{Container: "side"}, "it has no container side, but activator"},
+		{"env activator A=b", workload.Flags{Container: "side"}, "no container is named side. Its container is activator"},
 		{"replicas activator 2", workload.Flags{}, "spec.workloads[name=activator].replicas=2"},
 		{"image activator activator=x", workload.Flags{}, "it has no field for image"},
 		{"replicas knativeserving/serving 2", workload.Flags{}, "it makes several Deployments; name one, such as deployment/activator"},

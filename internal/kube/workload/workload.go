@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -152,7 +152,15 @@ func (o object) placesInContainers(k kind, f field) (found []place, err error) {
 	if err := checkInjected(pod, o.container); err != nil {
 		return nil, err
 	}
-	return nil, fmt.Errorf("it has no container %s, but %s", o.container, phrase.List(names, len(names)))
+	return nil, o.noSuchContainer(names...)
+}
+
+// noSuchContainer returns the error for a name that fits none of the object's containers.
+func (o object) noSuchContainer(names ...string) error {
+	if len(names) == 1 {
+		return fmt.Errorf("no container is named %s. Its container is %s", o.container, names[0])
+	}
+	return fmt.Errorf("no container is named %s. Its containers are %s", o.container, strings.Join(names, ", "))
 }
 
 // placesInSpec returns where a field is in a custom resource that has no pod template. Such a resource has its own
@@ -165,7 +173,7 @@ func (o object) placesInSpec(op *operator, f field) ([]place, error) {
 	case pathInSpec == "":
 		return nil, NoFieldError{Field: string(f)}
 	case !o.selectsDefault(defaultContainer.name):
-		return nil, fmt.Errorf("it has no container %s, but %s", o.container, defaultContainer.name)
+		return nil, o.noSuchContainer(defaultContainer.name)
 	}
 	return []place{{o.Tree, inSpec(pathInSpec)}}, nil
 }

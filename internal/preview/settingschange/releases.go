@@ -72,7 +72,7 @@ func (a *applier) apply(id app.ID) {
 	_, wasInGit := a.before.inGit[id.Name()]
 	_, isInGit := a.after.inGit[id.Name()]
 	if was.installed && !isListed {
-		a.note(id, "apl-operator neither updates nor deletes these, because helmfile no longer lists them")
+		a.note(id, "helmfile no longer lists these apps, so apl-operator neither updates nor deletes them")
 	}
 	switch {
 	case isInGit && now.installed:
@@ -138,7 +138,7 @@ func (a *applier) update(id app.ID) {
 	file := a.after.inGit[id.Name()]
 	switch {
 	case a.isExcluded(id):
-		a.note(id, "These keep their values and charts, because "+layout.ConfigFile+" excludes them")
+		a.note(id, layout.ConfigFile+" excludes these apps, so they keep their values and charts")
 		return
 	case !file.readsManaged(id):
 		a.skip(file.path, "apl-operator computes other values or another chart, but the Application does not read its managed file")
@@ -176,7 +176,7 @@ func (a *applier) overlayManaged(id app.ID) {
 	}
 	a.Base.Files[name] = was.text
 	if !valuesinput.SameMeaning(textBefore, was.text) {
-		a.note(id, "In the base, the managed files of these differ from what helmfile computes, and the comparison starts from the latter")
+		a.note(id, "The comparison starts from what helmfile computes, because the base has other managed files for these apps")
 	}
 }
 
@@ -220,6 +220,6 @@ func (a *applier) removeStaleCopies(id app.ID) {
 		a.Work.Files[name] = text
 	}
 	if _, removed := a.Work.Files[name]; removed {
-		a.note(id, "The custom files of these have the old copy of an edited raw value. The preview removes it, as apl-controller does; reconcile only reports it")
+		a.note(id, "The custom files of these apps have the old copy of an edited raw value. The preview removes it, as apl-controller does; reconcile only reports it")
 	}
 }

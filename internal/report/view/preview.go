@@ -88,7 +88,7 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 	differsInUnknownWay := func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }
 	caveats := ""
 	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
-		caveats = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
+		caveats = fmt.Sprintf(" The objects of %s are unknown.", finding.Count(len(names), "affected app"))
 	}
 	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
 		caveats += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))

@@ -24,7 +24,7 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 		if names == nil {
 			return ""
 		}
-		return fmt.Sprintf("%s: %d, of %s.", state, count(sum), v.list(names))
+		return fmt.Sprintf("%s: %d in %s.", state, count(sum), v.list(names))
 	}
 	switch fine := sum.Total - sum.Affected - sum.Unchecked; {
 	case sum.Total == 0:
@@ -34,7 +34,7 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 		g.Line("Overrides: all %d apply as before.", fine)
 	default:
 		g.Line("Overrides: %d of %d apply as before. %s", fine, sum.Total, phrase.Join(" ",
-			part(func(o result.Overrides) int { return o.Affected }, "In need of attention"),
+			part(func(o result.Overrides) int { return o.Affected }, "Need attention"),
 			part(func(o result.Overrides) int { return o.Unchecked }, "Not checked")))
 	}
 	return g

@@ -31,7 +31,7 @@ func (v View) Sources(list *argoapps.List) *report.Report {
 	case len(list.Assumed) == 0:
 	case listsAssumed:
 		assumed := v.SourceTable(list.Assumed)
-		assumed.Title = "ASSUMED, SINCE GIT DOES NOT SHOW THEIR APPLICATIONS"
+		assumed.Title = "ASSUMED APPS, WITHOUT AN APPLICATION IN GIT"
 		r.Add(assumed)
 	default:
 		r.Outcome = AssumedApps(len(list.Assumed), "-o wide")
