@@ -87,8 +87,7 @@ type Request struct {
 	argoCD    argoversion.Version // the version of one comparison
 }
 
-// Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The numbered
-// comments here and in compareSides match the steps in docs/design/architecture.md.
+// Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
 	if request.Workers != nil {
 		return runWith(ctx, repo, request, request.Workers)

@@ -57,11 +57,11 @@ func TestComputedSides(t *testing.T) {
 		},
 		"a release that is no longer listed stays": {
 			edits:  files{"env/teams/red/settings.yaml": gone},
-			before: []string{db, team}, after: []string{db, team}, note: "no longer lists them: team-red/team-ns-red",
+			before: []string{db, team}, after: []string{db, team}, note: "nor deletes them: team-red/team-ns-red",
 		},
 		"an outdated managed file is no part of the change": {
 			base: files{harborManaged: "limits: {memory: 512Mi}\n"}, edits: files{harborSettings: moreMemory},
-			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "from the latter: harbor/harbor",
+			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "managed files for these apps: harbor/harbor",
 		},
 		"the change can bring the computed values along": {
 			edits:  files{harborSettings: moreMemory, harborManaged: "limits:\n  memory: 2Gi\n"},
