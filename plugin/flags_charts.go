@@ -23,7 +23,7 @@ type chartFlags struct {
 // add adds the chart flags. The fetches argument tells whether the command fetches charts by default.
 func (c *chartFlags) add(f flags, fetches bool) {
 	c.command = f.command
-	f.dir(&c.dir, "charts", "checkout of apl-core, for its charts")
+	f.dir(&c.dir, "charts", "folder with charts, such as apl-core")
 	f.mark(fromInputs, "charts")
 	c.addCache(f)
 	c.addNetwork(f, fetches)

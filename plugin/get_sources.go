@@ -23,7 +23,7 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 		return err
 	}
 	var data any = list
-	r := o.view().Sources(list)
+	r := o.view().Sources(list, o.renderer(o.streams.Out).Width)
 	switch {
 	case template != nil:
 		data = printWith(template, data)

@@ -175,7 +175,7 @@ func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 func suggestCommands(root *cobra.Command) {
 	others := map[string][]string{
 		"diff": {"preview", "plan"}, "render": {"template"}, "get": {"describe", "list"}, "history": {"log"},
-		"validate": {"lint"}, "undo": {"revert"},
+		"validate": {"lint"}, "undo": {"revert"}, "set": {"scale"}, "edit": {"patch"},
 	}
 	for _, cmd := range root.Commands() {
 		cmd.SuggestFor = others[cmd.Name()]

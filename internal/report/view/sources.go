@@ -15,7 +15,7 @@ import (
 
 // Sources lists the apps of an Argo CD repository that is no values repo. It only counts the assumed ones, unless the view is wide
 // or there are no others.
-func (v View) Sources(list *argoapps.List) *report.Report {
+func (v View) Sources(list *argoapps.List, width int) *report.Report {
 	editable := group.Where(list.Items, func(a argoapps.Listed) bool { return editPlace(a) != "" })
 	verdict := finding.Count(list.Applications(), "app")
 	if len(list.Items) > list.Applications() {
@@ -25,12 +25,12 @@ func (v View) Sources(list *argoapps.List) *report.Report {
 	if len(list.Items) == 0 && len(list.Assumed) > 0 {
 		r.Verdict = finding.Count(len(list.Assumed), "assumed app") + ", and no known one."
 	}
-	r.Add(v.SourceTable(list.Items))
+	r.Add(v.narrowSources(v.SourceTable(list.Items), width))
 	listsAssumed := v.Wide || len(list.Items) == 0
 	switch {
 	case len(list.Assumed) == 0:
 	case listsAssumed:
-		assumed := v.SourceTable(list.Assumed)
+		assumed := v.narrowSources(v.SourceTable(list.Assumed), width)
 		assumed.Title = "ASSUMED APPS, WITHOUT AN APPLICATION IN GIT"
 		r.Add(assumed)
 	default:
@@ -74,6 +74,21 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 			row = append(row, orDash(a.RepoURL), finding.Finding{File: a.File, Line: a.Line}.Place())
 		}
 		table.Row(row...)
+	}
+	return table
+}
+
+// narrowSources leaves the source, and then the destination, to -o wide, until the rows fit a terminal. The width is 0 without one.
+func (v View) narrowSources(table report.Group, width int) report.Group {
+	for _, name := range []string{"SOURCE", "DESTINATION"} {
+		if excess, _ := table.Excess(width); v.Wide || width == 0 || excess <= 0 {
+			break
+		}
+		column := slices.Index(table.Header, name)
+		table.Header = slices.Delete(table.Header, column, column+1)
+		for i, row := range table.Rows {
+			table.Rows[i] = slices.Delete(row, column, column+1)
+		}
 	}
 	return table
 }

@@ -1,0 +1,26 @@
+package view
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+)
+
+func TestSourcesLeaveColumnsToWideOutput(t *testing.T) {
+	const folder = "infra/k8s/admin-api/overlays/production"
+	list := &argoapps.List{Items: []argoapps.Listed{
+		{App: "admin-api-production", Tool: "kustomize", Path: folder, EditFolder: folder, Namespace: "admin-api", Cluster: "production"},
+	}}
+	for width, want := range map[int][]string{
+		0:   {"APP", "SOURCE", "DESTINATION", "EDITS GO TO"},
+		160: {"APP", "SOURCE", "DESTINATION", "EDITS GO TO"},
+		120: {"APP", "DESTINATION", "EDITS GO TO"},
+		80:  {"APP", "EDITS GO TO"},
+	} {
+		table := View{}.Sources(list, width).Groups[0]
+		if !slices.Equal(table.Header, want) || len(table.Rows[0]) != len(want) {
+			t.Errorf("%d columns: got %q and %q, want %q", width, table.Header, table.Rows[0], want)
+		}
+	}
+}
