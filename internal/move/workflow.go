@@ -1,8 +1,9 @@
-// Package move runs the steps of a command of the platform between its flags and its report: read the inputs, plan, then write to
-// git or the cluster.
+// Package move runs the steps of migrate, reconcile and the other commands for a platform, between their flags and their reports:
+// read the inputs, plan, then write to git or the cluster.
 //
 // Each workflow is a function that takes Deps and a request, and returns a result. It prints nothing and keeps no
-// state, so a process can call it repeatedly. A plan that is refused or has blocked apps is a result, not an error. If
+// state, and opens the repo and the chart store on each call, so a process that calls it again sees new commits.
+// A plan that is refused or has blocked apps is a result, not an error. If
 // a workflow returns both a plan and an error, writing failed, and the result shows which steps were completed.
 package move
 
