@@ -110,7 +110,7 @@ func (o *chartOptions) commitPart(ctx context.Context, part *repoChanges, messag
 		result, err := commit.Apply(ctx, part.repo, plan)
 		return result.Commit, err
 	}
-	return commit.CommitOnBranch(ctx, part.repo, o.branch, part.changes, func(dir string) (string, error) {
+	return commit.OnBranch(ctx, part.repo, o.branch, part.changes, func(dir string) (string, error) {
 		repo, err := gitrepo.Open(dir, o.env.Now, gitrepo.WithEnv(o.env.Lookup), gitrepo.WithDetached())
 		if err != nil {
 			return "", err

@@ -47,9 +47,9 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 	if !hasLog || clone.FileLog() == nil {
 		return unknown
 	}
-	log, synced, custom := clone.FileLog(), synced.SyncedCommit(live), layout.CustomFile(id)
+	log, last, custom := clone.FileLog(), synced.CommitOf(live), layout.CustomFile(id)
 	var commits []string
-	for at := log.Head; len(commits) < maxReverted && (synced == "" || !log.SameAt(at, synced, custom)); {
+	for at := log.Head; len(commits) < maxReverted && (last == "" || !log.SameAt(at, last, custom)); {
 		last, err := log.LastChange(ctx, at, custom)
 		if err != nil || len(last.Parents) != 1 {
 			return unknown
@@ -85,10 +85,10 @@ func (r *reporter) refusalNext(live *argocd.Application, refused synced.Refusal,
 		return dryrun.Recreate(object) + "; or " + back
 	}
 	advice := back + "; or " + dryrun.Recreate(object)
-	synced := synced.SyncedCommit(live)
-	if object.Kind != "StatefulSet" || synced == "" {
+	last := synced.CommitOf(live)
+	if object.Kind != "StatefulSet" || last == "" {
 		return advice
 	}
-	diff := fmt.Sprintf("kubectl apl diff %s --base %.10s", phrase.ShellQuote(live.Name()), synced)
+	diff := fmt.Sprintf("kubectl apl diff %s --base %.10s", phrase.ShellQuote(live.Name()), last)
 	return advice + "; if only a volume's size changes, get the steps with " + diff + r.in.RepoFlags + r.in.ClusterFlags
 }

@@ -88,8 +88,8 @@ func (j *Judge) Of(ctx context.Context, a *argocd.Application) Verdict {
 	return Verdict{State: sinceRefresh}
 }
 
-// SyncedCommit returns the commit of the values repo that an Application has last synced in full, or "".
-func SyncedCommit(a *argocd.Application) string {
+// CommitOf returns the commit of the values repo that an Application has last synced in full, or "".
+func CommitOf(a *argocd.Application) string {
 	last, _ := lastSync(a)
 	return last.Commit
 }

@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// CommitOnBranch calls commit(dir) in a temporary work tree of HEAD, and then creates the branch. An existing branch is
+// OnBranch calls commit(dir) in a temporary work tree of HEAD, and then creates the branch. An existing branch is
 // never moved: its commit is returned if it already has the changes, and otherwise the call fails.
-func CommitOnBranch(ctx context.Context, repo *gitrepo.Repo, name string, changes []gitrepo.Change, commit func(dir string) (string, error)) (id string, err error) {
+func OnBranch(ctx context.Context, repo *gitrepo.Repo, name string, changes []gitrepo.Change, commit func(dir string) (string, error)) (id string, err error) {
 	git := gitcmd.Find(os.Getenv("PATH"), os.Environ(), repo.Root())
 	ctx = context.WithoutCancel(ctx) // an interrupt must not leave half a work tree
 	if err := git.Run(ctx, "check-ref-format", "--branch", name); err != nil {
