@@ -19,6 +19,7 @@ updates:
           - github.com/open-policy-agent/cert-controller
     ignore:
       - dependency-name: github.com/argoproj/gitops-engine # Its tags are older than the commit that we use.
+      - dependency-name: github.com/spf13/pflag # It follows kubectl: v1.1 adds [=true|false] to each switch in the help.
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
     schedule:
