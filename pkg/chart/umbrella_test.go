@@ -22,9 +22,6 @@ func drawUmbrella(t *rapid.T) func() *chart.Chart {
 	return func() *chart.Chart {
 		top := build()
 		for _, d := range declared {
-			if d.Alias == "twin" { // Two subcharts under one key turn pruning off.
-				d.Alias = ""
-			}
 			top.Metadata.Dependencies = append(top.Metadata.Dependencies, &d)
 		}
 		for _, buildSubchart := range subcharts {
@@ -36,6 +33,9 @@ func drawUmbrella(t *rapid.T) func() *chart.Chart {
 		eachChart(top, func(part *chart.Chart) {
 			for _, d := range part.Metadata.Dependencies {
 				d.ImportValues = nil
+				if d.Alias == "twin" { // Two subcharts under one key would turn pruning off.
+					d.Alias = d.Name + "twin"
+				}
 			}
 		})
 		return top
@@ -54,7 +54,7 @@ func TestUmbrellaOfAnyChart(t *testing.T) {
 		build, user := drawUmbrella(t), drawMap(t)
 		umbrella := &Chart{chart: build(), major: rapid.SampledFrom([]helmversion.Major{helmversion.V3, helmversion.V4}).Draw(t, "helm")}
 		if !umbrella.pruner().isUmbrella {
-			t.Skip("two subcharts have one alias")
+			t.Fatal("the chart is not taken for an umbrella")
 		}
 		plain, own := build(), build()
 		wantErr, err := umbrella.library().Process(plain, user), umbrella.process(own, user)
