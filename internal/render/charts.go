@@ -15,6 +15,8 @@ type ChartInput struct {
 	// chart among the generators, it lies past the end of that list.
 	Kustomization string
 	Entry         int
+	// ValuesInline is that field of the entry. Unlike Layers, it is known even if a value file does not parse.
+	ValuesInline map[string]any
 	// Slots holds the value files and the inline values, lowest precedence first.
 	Slots []Slot
 	// Layers parses the values without the chart. It returns a layer for each slot that is not missing, and then the parameters.

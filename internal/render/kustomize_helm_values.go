@@ -26,7 +26,7 @@ func (c *inflatedChart) input(s *Source, index int) *ChartInput {
 	}
 	return &ChartInput{
 		ReleaseName: cmp.Or(c.ReleaseName, path.Base(c.Name)), Namespace: cmp.Or(c.Namespace, c.inherited, c.rendering.Namespace),
-		Folder: c.folder, Kustomization: c.kustomization, Entry: index,
+		Folder: c.folder, Kustomization: c.kustomization, Entry: index, ValuesInline: c.ValuesInline,
 		Slots: c.slots(), Layers: c.layers, Release: sync.OnceValues(withLayers),
 	}
 }

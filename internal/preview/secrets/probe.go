@@ -2,6 +2,7 @@ package secrets
 
 import (
 	"context"
+	"path"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
@@ -54,6 +55,9 @@ func (p *probe) open(ctx context.Context) {
 		p.failed = true
 		for _, file := range filesOf(p.of.Side, p.in) {
 			p.data = append(p.data, secretsIn(file)...)
+		}
+		for _, entry := range p.in.SecretData {
+			p.data = append(p.data, entry.Value)
 		}
 		return
 	}
@@ -146,19 +150,17 @@ func (p *probe) unknown() []marker.Value {
 	})
 }
 
-// written returns the values that this repo and the Application give to a chart. It does not need the chart.
+// written returns the values that this repo and the Application give to the charts of a source. It does not need the charts.
 func (p *probe) written() (out []marker.Value) {
-	options := p.in.Helm()
-	inline, _ := options[render.FieldValues].(string)
-	files := append([]render.File{{Text: []byte(inline)}}, p.in.ValueFiles...)
-	if loaded, _ := p.in.Release(); loaded != nil && p.of.Side.Own(p.in.RepoURL, p.in.TargetRevision) {
-		files = append(files, loaded.Defaults)
-	}
-	for _, file := range files {
+	for _, file := range p.writtenFiles() {
 		if doc, err := p.of.Side.Graph.Loader.Helm.Parse(file.Name, file.Text); err == nil { // No app can show a file that does not parse.
 			out = append(out, marker.Values(values.Plain(doc.Values))...)
 		}
 	}
+	for _, chart := range p.in.Charts {
+		out = append(out, marker.Values(values.Plain(chart.ValuesInline))...)
+	}
+	options := p.in.Helm()
 	tree, _ := options[render.FieldValuesObject].(object)
 	out = append(out, marker.Values(values.Plain(tree))...)
 	parameters, _ := options[render.FieldParameters].([]any)
@@ -167,6 +169,28 @@ func (p *probe) written() (out []marker.Value) {
 		out = append(out, marker.Values(object{render.FieldParameters: parameter["value"]})...)
 	}
 	return out
+}
+
+// writtenFiles returns helm.values, the value files, and the defaults of the charts that are in this repo.
+func (p *probe) writtenFiles() []render.File {
+	inline, _ := p.in.Helm()[render.FieldValues].(string)
+	files := append([]render.File{{Text: []byte(inline)}}, p.in.ValueFiles...)
+	inThisRepo := p.of.Side.Own(p.in.RepoURL, p.in.TargetRevision)
+	if loaded, _ := p.in.Release(); loaded != nil && inThisRepo {
+		files = append(files, loaded.Defaults)
+	}
+	for _, chart := range p.in.Charts {
+		if chart.Kustomization == "" {
+			continue
+		}
+		for _, slot := range chart.Slots {
+			files = append(files, slot.File)
+		}
+		if inThisRepo && chart.Folder != "" {
+			files = append(files, filesBelow(p.of.Side, path.Join(chart.Folder, render.DefaultsFile))...)
+		}
+	}
+	return files
 }
 
 // secretsIn returns the entries of the Secrets in a file that is a manifest without rendering.
