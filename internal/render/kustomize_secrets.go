@@ -23,9 +23,13 @@ func (s *Source) LacksSecrets() bool {
 	return !slices.ContainsFunc(texts, namesSecret)
 }
 
-func namesSecret(text []byte) bool {
+func namesSecret(text []byte) bool { return hasMatchingLine(text, "secret", secretWord) }
+
+// hasMatchingLine reports whether a line of a text matches a pattern. Since patterns are slow, it tries only the lines that have
+// a word in any case. The word is in lower case, and a part of each match.
+func hasMatchingLine(text []byte, word string, pattern *regexp.Regexp) bool {
 	for line := range bytes.Lines(text) {
-		if bytes.Contains(bytes.ToLower(line), []byte("secret")) && secretWord.Match(line) { // The pattern alone is slow.
+		if bytes.Contains(bytes.ToLower(line), []byte(word)) && pattern.Match(line) {
 			return true
 		}
 	}

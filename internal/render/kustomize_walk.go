@@ -270,14 +270,7 @@ func (w *kustomizeWalk) parsedFile(ctx context.Context, from *kustomization, ent
 // sourceField matches a patch for the source of an Application: as a path, or as a key in YAML or JSON.
 var sourceField = regexp.MustCompile(`spec[./]source|\bsources?"?:`)
 
-func namesSource(patch parsedText) bool {
-	for line := range bytes.Lines(patch.Text) {
-		if bytes.Contains(line, []byte("source")) && sourceField.Match(line) { // The pattern alone is slow.
-			return true
-		}
-	}
-	return false
-}
+func namesSource(patch parsedText) bool { return hasMatchingLine(patch.Text, "source", sourceField) }
 
 func (w *kustomizeWalk) followPatches(ctx context.Context, k *kustomization) {
 	first := len(w.result.parsed)

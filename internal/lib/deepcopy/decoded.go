@@ -3,7 +3,7 @@ package deepcopy
 import "reflect"
 
 // Decoded returns a copy of a value of any type that JSON decodes into. Unlike a round trip, it tells an empty list from none. It
-// is ten times as fast as copystructure, which costs as much as parsing again.
+// serves where copystructure would be no faster than parsing again.
 func Decoded[T any](value T) T {
 	unshare(reflect.ValueOf(&value).Elem())
 	return value

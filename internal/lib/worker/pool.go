@@ -38,7 +38,7 @@ type Pool[Job, Answer any] struct {
 	growing sync.Once
 }
 
-// growAfter is how long a pool has only one worker. Starting another costs as much as thirty small jobs.
+// growAfter is how long a pool has only one worker. A short command ends sooner than a second process pays off.
 const growAfter = 400 * time.Millisecond
 
 // NewPool returns a pool whose workers are started by a command that calls Serve. The caller must call Close.

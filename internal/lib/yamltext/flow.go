@@ -3,7 +3,7 @@ package yamltext
 import "strings"
 
 // This file finds the end of an entry in YAML's flow style, as in {a: 1, b: 2}. The YAML libraries only report where
-// a node starts. It is no parser, so callers verify the edits that they base on it.
+// a node starts. This code is not a parser, so a caller has to verify each edit that relies on it.
 
 const blanks = " \t\r\n"
 

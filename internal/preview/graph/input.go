@@ -48,23 +48,21 @@ func (in *Input) Objects(ctx context.Context) ([]manifest.Text, error) {
 	return in.ObjectsReusing(ctx, nil, nil)
 }
 
-// ObjectsReusing is like objects, and saves work with the documents and the parsed templates of the other side.
+// ObjectsReusing is like Objects, and saves work with the documents and the parsed templates of the other side.
 func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, parsed *helmengine.Parsed) ([]manifest.Text, error) {
 	first := in.first
 	first.once.Do(func() {
 		first.output, first.failed = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
 			options := render.Options{Engine: helmengine.Options{Functions: functions, Parsed: parsed, Asked: &first.asked}}
 			options.Known = helmtemplate.AsKnown(slices.Concat(known, first.output.Texts))
-			documents, err := in.Render(ctx, options)
-			texts, _ := helmtemplate.Applied(documents, in.namespace)
-			return texts, err
+			return in.renderApplied(ctx, options)
 		})
 		first.isDone.Store(true)
 	})
 	return first.output.Texts, first.failed
 }
 
-// ObjectsWithoutChartCRDs builds a kustomization without the CRDs of its charts, which can take ten times as long as the rest. It
+// ObjectsWithoutChartCRDs builds a kustomization without the CRDs of its charts, which are often most of its text. It
 // reports false for another source, for one that has been rendered whole, and if the build fails.
 func (in *Input) ObjectsWithoutChartCRDs(ctx context.Context) ([]manifest.Text, bool) {
 	if in.Tool != render.ToolKustomize || len(in.Charts) == 0 || in.first.isDone.Load() {
@@ -74,11 +72,16 @@ func (in *Input) ObjectsWithoutChartCRDs(ctx context.Context) ([]manifest.Text, 
 		return []byte(strings.Join(slices.DeleteFunc(dryrun.Split(string(output)), syncrisk.OnlyCRDs), "\n---\n"))
 	}
 	side, err := random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
-		documents, err := in.Render(ctx, render.Options{Engine: helmengine.Options{Functions: functions}, Rewrite: withoutCRDs})
-		texts, _ := helmtemplate.Applied(documents, in.namespace)
-		return texts, err
+		return in.renderApplied(ctx, render.Options{Engine: helmengine.Options{Functions: functions}, Rewrite: withoutCRDs})
 	})
 	return side.Texts, err == nil
+}
+
+// renderApplied renders the source, and returns the documents that Argo CD applies.
+func (in *Input) renderApplied(ctx context.Context, options render.Options) ([]manifest.Text, error) {
+	documents, err := in.Render(ctx, options)
+	texts, _ := helmtemplate.Applied(documents, in.namespace)
+	return texts, err
 }
 
 // AsksFor reports whether the chart of the source asked the cluster for one of the APIs, when Objects rendered it.

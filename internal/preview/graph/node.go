@@ -60,6 +60,8 @@ type Node struct {
 	// reads holds what a set has read, and scope what it may read if it cannot be generated.
 	reads *source.Reader
 	scope []string
+	// hasOpenedRepo is true if a generator of the set has asked for a repo.
+	hasOpenedRepo bool
 	// scopeElsewhere holds what such a set may read of other repos.
 	scopeElsewhere []source.Place
 	// Clusters is nil unless the node is a set that has run a cluster generator.

@@ -28,7 +28,11 @@ func (n *Node) loadSet(ctx context.Context) {
 		return
 	}
 	set := values.Merge(n.Tree, object{"metadata": object{"namespace": n.namespace}})
-	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, n.generatorFiles(n.reads), n.readClusters)
+	openRepo := func(ctx context.Context, url, revision string) (fs.FS, error) {
+		n.hasOpenedRepo = true
+		return n.generatorFiles(n.reads)(ctx, url, revision)
+	}
+	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, openRepo, n.readClusters)
 	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
 		err = ClustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
 	}
@@ -49,7 +53,7 @@ func (n *Node) loadSet(ctx context.Context) {
 // and clusters, and reads no repo.
 func (n *Node) setTwin(ctx context.Context) *Node {
 	twin := n.inBase(ctx)
-	if twin == nil || twin.Broken != nil || strings.Contains(n.spec(), `"git":`) {
+	if twin == nil || twin.Broken != nil || twin.hasOpenedRepo {
 		return nil
 	}
 	if !slices.EqualFunc(twin.Clusters[twin.Side], twin.Clusters[n.Side], EqualClusters) {
