@@ -30,7 +30,7 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	case previewed.Differs():
 		return errFindings
 	case previewed.Incomplete():
-		return errors.New("no difference was found, but the change can affect apps that were not compared, or only under an assumption")
+		return errors.New("no difference was found, but the change can affect apps that were not compared, or were compared only under an assumption")
 	}
 	return nil
 }

@@ -81,7 +81,7 @@ func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames 
 	return known, nil
 }
 
-// addPlainFacts reads one input of -f that is no recording. It need not have an Application.
+// addPlainFacts reads one input of -f that is not a recording. It need not have an Application.
 func (c *command) addPlainFacts(ctx context.Context, out *facts.Cluster, file string) (err error) {
 	hasFacts := false
 	read := func(name string, r io.Reader, each func(*argocd.Application) error) (argocd.Summary, error) {

@@ -121,7 +121,7 @@ func (o *migrateOptions) complete(apps []string) error {
 	case o.all && o.options.WithArtifacts:
 		return errors.New("--with-artifacts and --all are two ways to move the same objects; use --with-artifacts, which needs no pause")
 	case o.all && (len(apps) > 0 || !selector.Empty()):
-		return errors.New("--all moves the whole platform; leave out the apps and -l, or --all")
+		return errors.New("--all moves the whole platform; use it without apps and without -l, or leave it out")
 	case o.all && !o.objects.Available():
 		return errors.New("--all needs --charts or --rendered, for the objects of -artifacts releases")
 	}
@@ -188,7 +188,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	if o.backupPlace() == "" {
-		o.warn("--backup=none: rollback --push needs no backup, but only while apl-operator keeps the inline values")
+		o.warn("--backup=none: without a backup, rollback --push works only while apl-operator keeps the inline values")
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
 	deps.Charts = o.charts.store

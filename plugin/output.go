@@ -137,7 +137,7 @@ func (c *command) commentLimit() (int, error) {
 	}
 	limit, err := strconv.Atoi(strings.TrimSpace(text))
 	if err != nil || limit < least {
-		return 0, fmt.Errorf("%s is not a number of characters from %d up; correct it, or unset it", variable, least)
+		return 0, fmt.Errorf("%s must be a number of characters, at least %d; correct it, or unset it", variable, least)
 	}
 	return limit, nil
 }

@@ -57,7 +57,7 @@ func (c *command) checkPushTarget(ctx context.Context) error {
 }
 
 func (c *command) confirmPushTarget(ctx context.Context, refusal error) error {
-	c.warn("--push goes to the upstream, although %v", refusal)
+	c.warn("--push updates the upstream branch: %v", refusal)
 	if c.dry() || c.has("yes") || !c.streams.interactive() {
 		return nil
 	}

@@ -274,7 +274,7 @@ func (o *valuesOptions) showByApp(ctx context.Context, repo appedit.Repo, apps [
 	case o.blame:
 		return fmt.Errorf("--blame takes one app; name one of %s", phrase.List(apps, report.Few))
 	case len(selected.Path) == 0:
-		return fmt.Errorf("several apps are shown only for one key; add --path, or name one of %s", phrase.List(apps, report.Few))
+		return fmt.Errorf("showing several apps needs a key; add --path, or name one of %s", phrase.List(apps, report.Few))
 	}
 	list, err := appedit.ListValuesByApp(ctx, repo, apps, selected)
 	if err != nil {

@@ -25,6 +25,9 @@ func NewCmdWebhookManifests(streams Streams) *cobra.Command {
 		if c.cmd.Flags().Changed("image") && options.Image == "" {
 			return errors.New("--image is empty: name the image of apl-webhook")
 		}
+		if err := c.excludes("policy", "cert-manager", "helm", "image"); err != nil {
+			return err
+		}
 		manifests, err := config.Manifests(options)
 		if err != nil {
 			return err
@@ -54,9 +57,6 @@ refuses nothing, even while the webhook is down.`,
 	f.BoolVar(&options.CertManager, "cert-manager", false, "have cert-manager issue the certificate")
 	f.BoolVar(&options.Policy, "policy", false, "print a ValidatingAdmissionPolicy instead")
 	f.BoolVar(&options.Instances, "instances", false, "add ApplicationInstance and Operation, which are enforced in every mode")
-	c.cmd.MarkFlagsMutuallyExclusive("cert-manager", "policy")
 	choice(f, &options.Helm, "helm", "auto", "Helm version; auto is the one that schema publish found", "auto", "3", "4")
-	c.cmd.MarkFlagsMutuallyExclusive("helm", "policy")
-	c.cmd.MarkFlagsMutuallyExclusive("image", "policy")
 	return c.cmd
 }

@@ -33,7 +33,7 @@ func (in *planInput) findValuesRepo(apps []*argocd.Application, request Reconcil
 		warn("but the flags or "+layout.ConfigFile+" name "+filled(flags, root).String(),
 			"if the repo has moved, update --values-repo-url and --values-revision, or inputs: in "+layout.ConfigFile)
 	case argocd.CheckRepoURL(root.URL) != nil || argocd.CheckRevision(root.Revision) != nil:
-		warn("which is no valid git URL and revision", "correct the root app's source")
+		warn("which is not a valid git URL and revision", "correct the root app's source")
 	case argocd.RedactURL(root.URL) != root.URL:
 		warn("and that URL has credentials", "move them to a repository Secret of Argo CD")
 	default:

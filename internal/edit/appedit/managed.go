@@ -280,7 +280,7 @@ func (r Repo) withChartAt(ctx context.Context, a App, version string) (App, erro
 	if err != nil {
 		return App{}, fmt.Errorf("%s waits for the chart at %s: %w: %s", a.Name, version, err, move.NextForChart(err))
 	}
-	r.Deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect is that on %s, until reconcile or apl-controller upgrades the app",
+	r.Deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect shown is for %s, which runs until reconcile or apl-controller upgrades the app",
 		a.Name, version, a.Source.TargetRevision)
 	a.Chart = loaded
 	return a, nil

@@ -200,7 +200,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		"--file names a missing file":       {helm: "valueFiles: [/values/new.yaml]\n", file: "values/new.yaml", want: []string{"values/new.yaml +size: new"}},
 		"--file is hidden by a later layer": {helm: own, file: sharedFile, files: files{ownFile: "size: a\n"}, wantNoPlace: ownFile + " sets size"},
 		"--file is never an encrypted file": {helm: twoOwn, file: "values/last.yaml", files: files{"values/last.yaml": encrypted}, wantNoPlace: "web/values.yaml sets size"},
-		"--file is a file of the app":       {helm: shared, file: ownFile, wantError: "is no value file of shop"},
+		"--file is a file of the app":       {helm: shared, file: ownFile, wantError: "is not a value file of shop"},
 
 		"a list is copied": {
 			helm: own, files: files{sharedFile: "list: [a]\n"}, request: new(setting("list[1]=b")),

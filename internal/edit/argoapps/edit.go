@@ -67,9 +67,9 @@ func (s *Stack) newEditor(named string) (*editor, error) {
 		}
 	}
 	if files == nil {
-		return nil, fmt.Errorf("--file %s is no value file of %s, which has none in this repository; leave out --file", named, s.App.Name)
+		return nil, fmt.Errorf("--file %s is not a value file of %s, which has none in this repository; leave out --file", named, s.App.Name)
 	}
-	return nil, fmt.Errorf("--file %s is no value file of %s; name one of %s", named, s.App.Name, phrase.List(files, maxNamed))
+	return nil, fmt.Errorf("--file %s is not a value file of %s; name one of %s", named, s.App.Name, phrase.List(files, maxNamed))
 }
 
 // Set returns the stack with each change written to the layer that takes it. If the user has named a file, only its layers

@@ -43,7 +43,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
 	if named := a.repo.File; named != "" && lines.Files[named] == nil && named != lines.Application.File {
-		return fmt.Errorf("--file %s is no file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
+		return fmt.Errorf("--file %s is not a file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
 	}
 	lines.Access = func(file string) linesearch.Access { return a.Argo.AccessTo(file, a.repo.File, shared.apps) }
 	for _, w := range wanted {

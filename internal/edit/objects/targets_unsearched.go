@@ -157,7 +157,7 @@ func (f *finder) warnOfFailures(found Target) {
 		return u.err != nil && u.cause != lacksApplication && !isSearchedByOthers
 	})
 	if len(failed) > 0 {
-		const format = "%s could not be searched for an object of the same name, so name yours with --app (%v)"
+		const format = "%s could not be searched, and may have an object of the same name; name your app with --app (%v)"
 		f.repo.Deps.Warn(format, finding.Count(len(failed), "app"), failed[0].err)
 	}
 }

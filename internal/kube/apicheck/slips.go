@@ -55,7 +55,7 @@ func unusableImages(o manifest.Object) (problems []dryrun.Problem) {
 			case err != nil:
 				problems = append(problems, dryrun.Problem{
 					Type: dryrun.Suspect, At: pod.Field(at.Key("image")),
-					Message: "this is no valid image name, so the pods will not start", Next: "write it as REGISTRY/NAME:TAG",
+					Message: "this is not a valid image name, so the pods will not start", Next: "write it as REGISTRY/NAME:TAG",
 				})
 			}
 		}

@@ -279,7 +279,7 @@ func parseEntries(check func(value string) []string) func([]string, Flags) ([]ed
 				return nil, errors.New("a key is invalid; write it as NAME or PREFIX/NAME, as in example.com/pool=infra")
 			}
 			if check(value) != nil {
-				return nil, fmt.Errorf("%s: the value is no label; use at most 63 letters, digits, _, - and dots", key)
+				return nil, fmt.Errorf("%s: the value is not a valid label; use at most 63 letters, digits, _, - and dots", key)
 			}
 			var entry any
 			if hasValue {

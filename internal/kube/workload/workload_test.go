@@ -105,7 +105,7 @@ func TestWanted(t *testing.T) {
 		{"replicas agent 2 3", workload.Flags{}, "expected one number"},
 		{"toleration agent t-", workload.Flags{}, "tolerations[0]={}"},
 		{"toleration agent t:Never", workload.Flags{}, "EFFECT is one of"},
-		{"node-selector agent a=b/c", workload.Flags{}, "the value is no label"},
+		{"node-selector agent a=b/c", workload.Flags{}, "the value is not a valid label"},
 		{"replicas db 3", workload.Flags{}, "spec.instances=3"},
 		{"node-selector db a=b", workload.Flags{}, `spec.affinity={"nodeSelector":{"a":"b"}}`},
 		{"replicas pool 3", workload.Flags{}, "spec.instances=3"},

@@ -32,7 +32,7 @@ const (
 )
 
 // ErrMissing means that a folder does not have the files of a recording.
-var ErrMissing = errors.New("is no recording")
+var ErrMissing = errors.New("is not a recording")
 
 // Cluster is the content of a recording other than the Applications.
 type Cluster struct {

@@ -50,7 +50,7 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 	c.renderSide(ctx, &c.After, c.Pair.Before)
 	c.PairCharts(func(before, after *Release) {
 		if before.In.TargetRevision != after.In.TargetRevision && (before.Inexact || after.Inexact) {
-			c.After.Failed = graph.Worse(c.After.Failed, render.Unsupported("the revision changes, and --charts is no clone that has both revisions"))
+			c.After.Failed = graph.Worse(c.After.Failed, render.Unsupported("the revision changes, and --charts is not a clone that has both revisions"))
 		}
 	})
 	was, is := c.Before.branches(), c.After.branches()

@@ -223,7 +223,7 @@ func TestCompareRevisionsInAFolderOfCharts(t *testing.T) {
 		return files{"app.yaml": appOf(`repoURL: "https://git.example.test/charts", path: db, targetRevision: ` + revision)}
 	}
 	repo := previewtest.Open(t, source.Options{Charts: charts.Dir}, at("v1"), at("v2"))
-	want := outcome{After: "not compared: the revision changes, and --charts is no clone that has both revisions"}
+	want := outcome{After: "not compared: the revision changes, and --charts is not a clone that has both revisions"}
 	checkOutcome(t, want, rendered.Compare(t.Context(), web(t, repo)))
 }
 

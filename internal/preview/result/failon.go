@@ -42,7 +42,7 @@ func ParseFailOn(values []string) (FailOn, error) {
 		}
 	}
 	if len(failOn) > 1 && slices.Contains(failOn, string(finding.FailOnNever)) {
-		return nil, fmt.Errorf("--fail-on %s cannot be used with other values; leave it or them out", finding.FailOnNever)
+		return nil, fmt.Errorf("--fail-on %s cannot be used with other values; use it alone, or leave it out", finding.FailOnNever)
 	}
 	return failOn, nil
 }

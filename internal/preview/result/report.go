@@ -94,7 +94,7 @@ func (r *Report) Differs() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result != Same && a.Result != NotCompared })
 }
 
-// Incomplete reports whether the change can affect an app that was not compared, or only under an assumption.
+// Incomplete reports whether the change can affect an app that was not compared, or was compared only under an assumption.
 func (r *Report) Incomplete() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched })
 }

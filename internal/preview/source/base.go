@@ -51,7 +51,7 @@ func (r *Repo) cutRange(ctx context.Context) error {
 	case start == "":
 		return fmt.Errorf("--base %q has no revision before the dots; name the target branch, as in main...HEAD", typed)
 	case end != "" && end != "HEAD" && end != "@":
-		return fmt.Errorf("--base %q ends at %q, but the other side is always the work tree; check that out, and pass --base %q --merge-base",
+		return fmt.Errorf("--base %q ends at %q, but the other side is always the work tree; check out %[2]q, and pass --base %[3]q --merge-base",
 			typed, end, start)
 	case !threeDots:
 		return fmt.Errorf("--base %q is a range of commits; pass --base %q, and add --merge-base to compare with the common ancestor", typed, start)

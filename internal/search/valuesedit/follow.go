@@ -90,7 +90,7 @@ func errWithoutHistory(key values.Path, cause error) error {
 }
 
 func (e *editor) errUnanswered(key values.Path, c treediff.Conflict) error {
-	const format = "the override has a conflict: %s; answer it first with --follow %s, or with --keep"
+	const format = "the override has a conflict: %s; resolve it first with --follow %s, or with --keep"
 	return fmt.Errorf(format, overridestate.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(e.name(key)))
 }
 
