@@ -76,7 +76,7 @@ func previewVerdict(p *result.Report) string {
 	}
 	caveats := verdictCaveats(p, apps)
 	if len(parts) == 0 {
-		return "No Application was found." + cmp.Or(caveats, " The change has no file that one would deploy.")
+		return "No Application was found." + cmp.Or(caveats, " No changed file looks like part of an app.")
 	}
 	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
 }
