@@ -76,11 +76,14 @@ func (c *command) warnDuplicates(apps []*argocd.Application) {
 // readLiveFiles reads the live Applications from files. As with a cluster, -n names Argo CD's namespace.
 func (c *command) readLiveFiles(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
 	apps, err := c.readApplications(ctx, filenames)
-	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !move.AnyIn(namespace, apps) {
-		err = fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
+	if err != nil {
+		return nil, err
+	}
+	if namespace := *c.connection.flags.Namespace; namespace != "" && !move.AnyIn(namespace, apps) {
+		return nil, fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
 			"To select apps, name them as namespace/releaseName", namespace)
 	}
-	return apps, cmp.Or(err, move.CheckNamespace(c.connection.namespace(), apps))
+	return apps, move.CheckNamespace(c.connection.namespace(), apps)
 }
 
 // clientOrFiles returns a cluster client. If no cluster is configured, the error suggests -f.

@@ -54,7 +54,8 @@ func (o *objectFlags) addCharts(f flags) {
 }
 
 func (o *objectFlags) validate() error {
-	if _, err := version.ParseGeneric(cmp.Or(o.KubeVersion, move.BuiltInKubernetes)); err != nil {
+	kubeVersion := cmp.Or(o.KubeVersion, move.BuiltInKubernetes)
+	if _, err := version.ParseGeneric(kubeVersion); err != nil {
 		return fmt.Errorf("--kube-version %q is not a version like 1.34.0", o.KubeVersion)
 	}
 	if o.ArgoCD == "" {

@@ -32,8 +32,13 @@ func (o *statusOptions) checkFleetFlags() (err error) {
 	if o.allContexts && o.cmd.Flags().Changed("contexts") {
 		return errors.New("--contexts cannot be used with --all-contexts; leave one out")
 	}
-	_, errTimeout := clientcmd.ParseTimeout(*o.connection.flags.Timeout)
-	return cmp.Or(err, errTimeout, move.CheckNamespace(o.in.Namespace, nil))
+	if err != nil {
+		return err
+	}
+	if _, err := clientcmd.ParseTimeout(*o.connection.flags.Timeout); err != nil {
+		return err
+	}
+	return move.CheckNamespace(o.in.Namespace, nil)
 }
 
 // runFleet prints a row for each context. It reads no values repo, because each cluster has its own.

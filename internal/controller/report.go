@@ -174,7 +174,9 @@ func (r *round) summarize(ctx context.Context, s *controllerstatus.State, failed
 	}
 	// Read the commit from git: the process that pushed it may have been killed before saving the state.
 	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // It is zero without a clone.
-	if last.Author == controllerstatus.Name && last.ID != s.Commit && (failed == nil || last.ID == r.head.Load()) {
+	isUnreported := last.Author == controllerstatus.Name && last.ID != s.Commit
+	isPushed := failed == nil || last.ID == r.head.Load()
+	if isUnreported && isPushed {
 		s.Commit = last.ID
 		s.Subject = last.Subject
 		s.CommitTime = last.Time.UTC()

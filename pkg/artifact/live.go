@@ -17,14 +17,17 @@ type Live func(object map[string]any) (declared map[string]any, left string)
 // the original object.
 func (p *preparer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
 	injected := kubefields.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
-	if p.Live == nil || !kubefields.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {
+	isFromCluster := kubefields.FromCluster(metadata) || injected
+	isSecret := i.Object.Kind() == GroupKind{"", "Secret"}
+	if p.Live == nil || !isFromCluster || isSecret {
 		return metadata, nil
 	}
 	tree, err := values.DecodeObject("", i.Object.Text)
 	if err != nil {
 		return nil, err
 	}
-	if tree, i.Left = p.Live(tree); i.Left != "" {
+	tree, i.Left = p.Live(tree)
+	if i.Left != "" {
 		return nil, nil
 	}
 	if i.Object.Text, err = values.Marshal(tree); err != nil {

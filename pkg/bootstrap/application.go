@@ -80,17 +80,19 @@ func (f *folderApp) ignoreGeneration(want map[string]any) {
 // with a custom name already syncs the Application files.
 func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
+	hasWantedRevision := func(d argocd.Directory) bool {
+		return argocd.SameRepo(d.RepoURL, want.RepoURL) && appspec.SameRevision(d.Revision, want.Revision)
+	}
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
 		d := directories[0]
-		if argocd.SameRepo(d.RepoURL, want.RepoURL) && appspec.SameRevision(d.Revision, want.Revision) && d.Path == want.Path && d.Recurse && !d.Filtered() {
+		syncsWholeFolder := d.Path == want.Path && d.Recurse && !d.Filtered()
+		if hasWantedRevision(d) && syncsWholeFolder {
 			return true
 		}
 	}
 	o.Action = Left
 	own := f.root && f.Name != argocd.RootApp
-	applies := slices.ContainsFunc(directories, func(d argocd.Directory) bool {
-		return argocd.SameRepo(d.RepoURL, want.RepoURL) && appspec.SameRevision(d.Revision, want.Revision)
-	})
+	applies := slices.ContainsFunc(directories, hasWantedRevision)
 	if own && applies && f.live.Syncs(layout.ApplicationsDir) {
 		o.Reason = "already syncs " + layout.ApplicationsDir + " with its own spec"
 		return false

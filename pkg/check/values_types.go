@@ -28,11 +28,12 @@ func (l *keyFindings) types(tree map[string]any, at known, parent values.Path) {
 		}
 		value, def, path := tree[key], below.defaults[0], parent.Key(key)
 		_, described := at.schema.Key(key)
+		defaultSetsType := !described && !isEmpty(def)
 		switch got, want := phrase.Type(value), phrase.Type(def); {
 		case got == want:
 			m, _ := value.(map[string]any)
 			l.types(m, below, path)
-		case !described && !isEmpty(def) && !kubefields.BothQuantities(path, value, def) && !l.check.refused[path.String()]:
+		case defaultSetsType && !kubefields.BothQuantities(path, value, def) && !l.check.refused[path.String()]:
 			l.addKey(path, fmt.Sprintf("%s, but the chart's default is %s", got, want),
 				"use "+want+", unless the chart accepts both")
 		}

@@ -72,7 +72,8 @@ func (r *reader) file(root *yaml.Node) {
 	}
 	if n := entries["helm"]; n != nil && !isNull(n) {
 		var err error
-		if r.config.Helm, err = helmversion.ParseMajor(n.Value); err != nil || n.Kind != yaml.ScalarNode {
+		r.config.Helm, err = helmversion.ParseMajor(n.Value)
+		if err != nil || n.Kind != yaml.ScalarNode {
 			r.problem(n, "unknown Helm version", "use auto, 3 or 4")
 		}
 	}

@@ -218,7 +218,8 @@ func (d *defaults) changed(path values.Path, old, now any) {
 		c.Text = "default changed (hidden, may be a secret)"
 	}
 	is, was := kindOf(now), kindOf(old)
-	if is != was && old != nil && now != nil && d.after.schemas[d.part.String()] == nil && !kubefields.BothQuantities(path, old, now) {
+	hasOtherType := is != was && old != nil && now != nil
+	if hasOtherType && d.after.schemas[d.part.String()] == nil && !kubefields.BothQuantities(path, old, now) {
 		c.Kind, c.Breaking, c.Unknown = Retyped, true, true
 		c.Text += fmt.Sprintf(", now a %s instead of a %s; may break existing values", is, was)
 		if d.allChecked() && !d.usage.setsOtherType(path, now) {

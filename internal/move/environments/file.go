@@ -203,7 +203,8 @@ func (n node) checkURLs() {
 	m, _ := n.value().(map[string]any)
 	for key, value := range m {
 		url, _ := value.(string)
-		if url = userName.ReplaceAllString(url, "$1"); strings.HasSuffix(strings.ToLower(key), "url") && url != urlmask.URL(url) {
+		url = userName.ReplaceAllString(url, "$1")
+		if strings.HasSuffix(strings.ToLower(key), "url") && url != urlmask.URL(url) {
 			n.child(key).failCredentials()
 		}
 	}

@@ -107,7 +107,8 @@ func (x *index) prunesProject(p *graph.Pair, name string) *syncrisk.Risk {
 			continue
 		}
 		for _, o := range x.synced[owner].Objects {
-			if argoproject.Is(o.ID) && o.ID.Name == name && o.Change == manifest.Removed && len(o.Risks) > 0 {
+			isProject := argoproject.Is(o.ID) && o.ID.Name == name
+			if isProject && o.Change == manifest.Removed && len(o.Risks) > 0 {
 				return &o.Risks[0]
 			}
 		}

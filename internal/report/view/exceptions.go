@@ -29,7 +29,9 @@ func exceptions(plan *migrate.Plan) report.Group {
 				continue
 			}
 			rule = cmp.Or(rule, f.Rule)
-			if strings.HasPrefix(f.Rule, "secret-") && f.Rule != secret.RuleUnscanned && f.Path != "" && !strings.Contains(f.Path, urlmask.Mask) {
+			isSecret := strings.HasPrefix(f.Rule, "secret-") && f.Rule != secret.RuleUnscanned
+			hasWholePath := f.Path != "" && !strings.Contains(f.Path, urlmask.Mask)
+			if isSecret && hasWholePath {
 				secrets = appendNew(secrets, entry(a.App, "path: "+scalar(f.Path), "rule: "+f.Rule, "reason: accepted in plaintext"))
 			}
 		}

@@ -55,7 +55,9 @@ func SetFlag(name string, value any) string {
 	encoded := phrase.JSON(value)
 	plain := strings.Trim(encoded, `"`)
 	read, err := (&values.Document{}).Set([]values.Assignment{{Name: "key", Value: plain}})
-	if err == nil && plainValue.MatchString(plain) && !appspec.PrintsOtherwise(plain) && values.Equal(read.Values["key"], value) {
+	isPlain := plainValue.MatchString(plain) && !appspec.PrintsOtherwise(plain)
+	readsTheSame := err == nil && values.Equal(read.Values["key"], value)
+	if isPlain && readsTheSame {
 		return "--set " + phrase.ShellQuote(name+"="+plain)
 	}
 	return "--set-json " + phrase.ShellQuote(name+"="+phrase.EscapeInvisible(encoded))
