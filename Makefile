@@ -65,7 +65,7 @@ CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 ENGINES := .cache/engines/.built-$(CONTROLLER_GEN_VERSION)-$(shell git hash-object hack/engines/crds.sh | cut -c 1-12)
 
 # The commits that programs, scripts and stored data may rely on.
-RELEASES := ce9828f 3f7f62c 6490506a d6bc1794 ab18f23a 41e089cb a7f91939 4f911430
+RELEASES := ce9828f 3f7f62c 6490506a d6bc1794 ab18f23a 41e089cb a7f91939 4f911430 4d0978c7
 APIDIFF_VERSION := v0.0.0-20261121134650-e1094eeca1b5
 APIDIFF := .cache/bin/apidiff-$(APIDIFF_VERSION)
 MOVED_PACKAGES := testdata/compat/ab18f23a/moved-packages.txt

@@ -41,7 +41,7 @@ func declaredInputs(t *testing.T, file string) map[string]declaredInput {
 
 // Every released input is still there, with its type and its default.
 func TestReleasedInputs(t *testing.T) {
-	for _, commit := range []string{"d6bc1794", "ab18f23a"} {
+	for _, commit := range []string{"d6bc1794", "ab18f23a", "4d0978c7"} {
 		t.Run(commit, func(t *testing.T) { testReleasedInputs(t, "../../testdata/compat/"+commit+"/ci/") })
 	}
 }
