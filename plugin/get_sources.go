@@ -22,13 +22,13 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 	if err != nil {
 		return err
 	}
-	var data any = list
+	var data any = list.ForScripts()
 	r := o.view().Sources(list, o.renderer(o.streams.Out).Width)
 	switch {
 	case template != nil:
 		data = printWith(template, data)
 	case o.format == formatName:
-		data = printSourceNames(list)
+		data = printSourceNames(list.ForScripts())
 	case o.output.noHeaders:
 		table := o.view().SourceTable(list.Items)
 		table.Header = nil

@@ -179,3 +179,32 @@ func TestValidateAndDiffSeeTheSameApps(t *testing.T) {
 		})
 	}
 }
+
+// A gate on what was not compared passes an assumed app that may be an example, and no app that only the assumption shows.
+func TestGateOnAssumedApps(t *testing.T) {
+	type files = map[string]string
+	newBase := files{"base/web.yaml": strings.Replace(plainWeb, "v2", "v3", 1)}
+	for name, tc := range map[string]struct {
+		files, change files
+		fails         bool
+	}{
+		"a base below a local overlay":   {change: newBase},
+		"the defaults below an example":  {change: files{"web/values.yaml": "size: 3\n"}},
+		"the local overlay itself":       {change: files{"local/kustomization.yaml": "resources: [../base]\nnamePrefix: my-\n"}, fails: true},
+		"the example itself":             {change: files{"web/values-example.yaml": "size: 3\n"}, fails: true},
+		"a base below a set's overlay":   {files: files{"apps/edge.yaml": fleetOf(folderSource("local"))}, change: newBase, fails: true},
+		"an overlay that is not at hand": {files: files{"local/kustomization.yaml": "resources: [../base, 'https://git.example.test/a.git//b']\n"}, change: newBase, fails: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			all := previewtest.Join(overlayFiles("test", "local"), previewtest.Chart("web", "size: 1\n", previewtest.ConfigMap("web", "{{ .Values.size }}")),
+				files{"apps/local.yaml": teamApplication("web", folderSource("web")), "web/values-example.yaml": "other: 1\n"}, tc.files)
+			r := newRemoteRepo(t, all)
+			r.writeAll(t, tc.change)
+			code, want := plugin.ExitDone, "Passes --fail-on not-compared, with the assumptions below"
+			if tc.fails {
+				code, want = plugin.ExitFinding, "Fails --fail-on not-compared"
+			}
+			r.expect(t, "diff --base HEAD --fail-on not-compared --offline", code, want)
+		})
+	}
+}

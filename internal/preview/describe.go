@@ -36,6 +36,8 @@ type describer struct {
 	answers  effect.Answers
 	detector *secret.Detector
 	schemas  *schema.Cache
+	// known returns what the known apps account for.
+	known func() graph.Ledger
 	// unjudged holds why objects that the change may break could not be judged, by their app.
 	unjudged map[*graph.Pair]error
 	// checksKeys is true if new keys that no chart reads are reported.
@@ -118,6 +120,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.describeRelations(synced)
 	c.noteArrival()
 	c.stateDoubt()
+	c.IsBesideKnownApps = c.isBesideKnownApps()
 	c.Files = c.changedFiles()
 }
 

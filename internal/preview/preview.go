@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
@@ -174,7 +175,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
 		isHelmAssumed: request.IsHelmAssumed, isRollback: request.IsRollback, isValidation: request.isNew != nil,
-		unjudged: relations.Unjudged(problems),
+		unjudged: relations.Unjudged(problems), known: sync.OnceValue(func() graph.Ledger { return apps.NewLedger(found.Known) }),
 	}
 	descriptions := make([]*description, len(comparisons))
 	err = concurrent.EachReporting(ctx, request.Progress, "checking apps", comparisons, func(i int, c *rendered.Comparison) {

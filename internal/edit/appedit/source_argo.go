@@ -53,6 +53,11 @@ func ListSources(r Repo, names []string, namespace string) (*argoapps.List, erro
 	s, _ := r.Source.(argoSource)
 	apps, err := s.list(names, namespace)
 	list := argoapps.ListApps(apps)
+	var named []*argoapps.App
+	for _, name := range names {
+		named = append(named, argoapps.Matching(s.apps(), name)...)
+	}
+	list.AddSets(inNamespace(byName(named), namespace))
 	if len(names) == 0 && s.chosen == nil {
 		isInNamespace := func(item argoapps.Listed) bool { return namespace == "" || item.Namespace == namespace }
 		list.Assumed = group.Where(s.index.ListOthers(), isInNamespace)
@@ -80,7 +85,12 @@ func (s argoSource) list(names []string, namespace string) (apps []*argoapps.App
 		}
 		apps = append(apps, named...)
 	}
-	return group.Where(byName(apps), func(a *argoapps.App) bool { return namespace == "" || a.Namespace() == namespace }), nil
+	return inNamespace(byName(apps), namespace), nil
+}
+
+// inNamespace returns the apps whose destination is a namespace, or all if that is "".
+func inNamespace(apps []*argoapps.App, namespace string) []*argoapps.App {
+	return group.Where(apps, func(a *argoapps.App) bool { return namespace == "" || a.Namespace() == namespace })
 }
 
 // byName returns some apps sorted by their names, each once.

@@ -1,6 +1,9 @@
 package argoapps
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
@@ -16,6 +19,24 @@ type List struct {
 	Items      []Listed `json:"items"`
 	// Assumed holds the apps that no known Application deploys, and those that sets have for what git does not show.
 	Assumed []Listed `json:"assumed,omitempty"`
+
+	// namedSets holds the sets that the user has named, and of which no app is known.
+	namedSets []Listed
+}
+
+// AddSets records those of some named apps that are sets of which no app is known.
+func (l *List) AddSets(named []*App) {
+	for _, set := range group.Where(named, (*App).lacksApps) {
+		l.namedSets = append(l.namedSets, set.describe())
+	}
+}
+
+// ForScripts returns the list with the sets of AddSets among its items. Scripts read from such an item why the set has no known app.
+func (l *List) ForScripts() *List {
+	all := *l
+	all.Items = append(slices.Clone(l.Items), l.namedSets...)
+	slices.SortStableFunc(all.Items, func(a, b Listed) int { return strings.Compare(a.App, b.App) })
+	return &all
 }
 
 // Applications counts the Applications of the items.

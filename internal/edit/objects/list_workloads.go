@@ -24,7 +24,9 @@ type ListedContainer struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	App        string `json:"app"`
-	Namespace  string `json:"namespace"`
+	// Assumed is true if git does not show the app's Application. The workload may not exist, and its name can be made up.
+	Assumed   bool   `json:"assumed,omitempty"`
+	Namespace string `json:"namespace"`
 	// Workload is the KIND/NAME that set takes as a target.
 	Workload  string `json:"workload"`
 	Container string `json:"container"`
@@ -99,7 +101,7 @@ func listContainers(ctx context.Context, r *renderedApp) (items []ListedContaine
 	hidden := r.Hider(ctx)
 	for _, t := range workloads {
 		shared := ListedContainer{
-			APIVersion: "kubectl-apl/v1", Kind: "Container", App: r.Name,
+			APIVersion: "kubectl-apl/v1", Kind: "Container", App: r.Name, Assumed: r.Argo != nil && r.Argo.IsAssumed(),
 			Namespace: hidden.Name(t.namespace()), Workload: hidden.Name(workload.NameOf(t.Object.ID)),
 			Scale: workload.ScaleOf(t.Object, autoscalers[t.namespace()]),
 		}

@@ -49,8 +49,11 @@ func ParseFailOn(values []string) (FailOn, error) {
 
 // Found returns the values that apply to a report. A risk counts even if it has a condition.
 func (f FailOn) Found(r *Report) []string {
-	present := map[string]bool{string(NotCompared): r.Incomplete(), string(finding.Warning): r.Warnings() > 0}
+	present := map[string]bool{string(finding.Warning): r.Warnings() > 0}
 	for _, app := range r.Apps {
+		if app.isIncomplete() && !app.IsBesideKnownApps {
+			present[string(NotCompared)] = true
+		}
 		if app.Result == Failed {
 			present[string(Failed)] = true
 		}

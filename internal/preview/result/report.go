@@ -96,8 +96,10 @@ func (r *Report) Differs() bool {
 
 // Incomplete reports whether the change can affect an app that was not compared, or was compared only under an assumption.
 func (r *Report) Incomplete() bool {
-	return slices.ContainsFunc(r.Apps, func(a App) bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched })
+	return slices.ContainsFunc(r.Apps, App.isIncomplete)
 }
+
+func (a App) isIncomplete() bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched }
 
 // Uncertain reports whether the change can do more than the report shows: it is incomplete, or an app has an error.
 func (r *Report) Uncertain() bool {
@@ -179,6 +181,9 @@ type App struct {
 	IsUncounted bool `json:"-"`
 	// IsAssumed is true for what stands for the unknown apps of its Set, and for a folder that no known Application applies.
 	IsAssumed bool `json:"-"`
+	// IsBesideKnownApps is true for an assumed folder or value file that renders, if known apps read its changed files too. It is
+	// as likely an example as an environment, so it does not fail --fail-on not-compared.
+	IsBesideKnownApps bool `json:"-"`
 	// IsBystander is true for an app that is not compared, and is not known to read a changed file.
 	IsBystander bool `json:"-"`
 	// OfOwners holds those Assumptions that are about an owner of the app.

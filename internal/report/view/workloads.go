@@ -25,6 +25,10 @@ func (v View) Containers(list *objects.ContainerList) *report.Report {
 		verdict += fmt.Sprintf(", %d without a memory limit", len(unlimited))
 	}
 	r := newReport(verdict+".", nil, v.ContainerTable(list))
+	if assumed := group.Where(list.Items, func(c objects.ListedContainer) bool { return c.Assumed }); len(assumed) > 0 {
+		names := report.Distinct(assumed, func(c objects.ListedContainer) string { return c.App })
+		r.Outcome = "The workloads of " + v.list(names) + " are assumed, because git does not show their Applications."
+	}
 	CountLeftOut(r, len(list.LeftOut))
 	return r
 }
