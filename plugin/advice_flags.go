@@ -47,6 +47,28 @@ func (c *command) advisor() advisor {
 	return a
 }
 
+// typedCommand returns the command line of this run, quoted for a shell and for findSuggestions. It reports false if the line has
+// credentials or a line break, or if a flag cannot be appended to it.
+func (c *command) typedCommand() (line string, canShow bool) {
+	typed := c.advisor().typed
+	subcommands := strings.Fields(c.cmd.CommandPath())[2:] // after "kubectl apl"
+	words := []string{"kubectl", "apl"}
+	for i, argument := range typed {
+		word := phrase.ShellQuote(argument)
+		isSubcommand := i < len(subcommands) && argument == subcommands[i]
+		isFlagValue := i > 0 && takesValue(c.cmd, typed[i-1])
+		if !isSubcommand && !isFlagValue && !plainArgument.MatchString(word) { // It would be read as prose.
+			word = "'" + word + "'"
+		}
+		words = append(words, word)
+	}
+	line = strings.Join(words, " ")
+	hasCredentials := urlmask.Text(line) != line || c.cmd.Flags().Changed("token") || c.cmd.Flags().Changed("password")
+	startsWithSubcommands := len(typed) >= len(subcommands) && slices.Equal(typed[:len(subcommands)], subcommands)
+	isAwkward := phrase.Printable(line) != line || slices.Contains(typed, "--")
+	return line, startsWithSubcommands && !hasCredentials && !isAwkward
+}
+
 // typedFlags returns the named flags that the user has typed.
 func typedFlags(set *pflag.FlagSet, names ...string) (typed []string) {
 	for _, name := range names {

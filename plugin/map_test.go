@@ -69,13 +69,15 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"a shared base":         {nil, memory + " --app test", 0, "^OK: this changes 1 object of test", "test/kustomization.yaml"},
 		"without an overlay":    {files{"apps/test.yaml": ofBase}, memory + " --app test", 1, "also for apps of the ApplicationSet fleet", ""},
 		"with its file":         {nil, memory + " --app test --file base/web.yaml", 0, `3 apps \(fleet, prod, test\)`, "base/web.yaml"},
-		"with all its apps":     {nil, memory + " --app test --app fleet --app prod", 0, "3 apps", "base/web.yaml"},
+		"with all its apps":     {nil, memory + " --app test --app fleet --app prod", 0, "3 apps.*--file base/web.yaml", "edge/kustomization.yaml prod/kustomization.yaml test/kustomization.yaml"},
 		"the way out": {
 			files{"apps/test.yaml": ofBase, "test/kustomization.yaml": "resources: []", "apps/edge.yaml": "", "edge/kustomization.yaml": "resources: []"},
 			memory + " --app test", 1,
 			"sets this for both prod and test.*if nothing deploys prod, add it to preview.ignore", "",
 		},
-		"which works": {files{"apps/edge.yaml": "", ".apl.yaml": "preview: {ignore: [/prod/, /edge/]}"}, memory + " --app test", 0, "^OK", "base/web.yaml"},
+		"which works": {
+			files{"apps/test.yaml": ofBase, "apps/edge.yaml": "", ".apl.yaml": "preview: {ignore: [/prod/, /edge/, /test/]}"}, memory + " --app test", 0, "^OK", "base/web.yaml",
+		},
 		"an override for a real cluster": {
 			files{"edge/.argocd-source-web-oslo.yaml": "kustomize: {images: ['shop:v9']}"}, image + " --app fleet", 0,
 			"not overridden by edge/.argocd-source-web-oslo.yaml", "edge/kustomization.yaml",

@@ -3,6 +3,8 @@ package plugin_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"path"
+	"slices"
 	"strings"
 )
 
@@ -19,31 +21,38 @@ type environment struct {
 	valueFiles            []string
 	// sharesOverlay is true if the app is one cluster of a set, whose unknown clusters build the same overlay.
 	sharesOverlay bool
+	// isBuiltOn is true if another environment has this one below it, as staging can have production.
+	isBuiltOn bool
 }
 
 // hiddenLayout is a generated repository.
 type hiddenLayout struct {
 	*rand.Rand
-	files        map[string]string
-	environments []environment
+	// files holds what git has. outside holds the files of the environments of which git shows nothing, and the mended text of a
+	// kustomization that is broken in git.
+	files, outside map[string]string
+	environments   []environment
+	// workload is the target of set.
+	workload string
 	// hasSetByName is true if a set has the name of its cluster in a path.
 	hasSetByName bool
 }
 
 const (
-	layoutKinds = 3
+	layoutKinds = 4
 	webChart    = "charts/web"
 	webDefaults = "image: shop:v2\nreplicas: 2\nlevel: '2'\nresources:\n  limits:\n    memory: 2Gi\nhost: web\nnodeSelector: {}\ntolerations: []\npodAnnotations: {}\n"
 )
 
 func newHiddenLayout(seed int) *hiddenLayout {
-	l := &hiddenLayout{Rand: rand.New(rand.NewPCG(109, uint64(seed))), files: map[string]string{}}
+	l := &hiddenLayout{Rand: rand.New(rand.NewPCG(109, uint64(seed))), files: map[string]string{}, outside: map[string]string{}, workload: "deployment/web"}
 	l.files["argo/other.yaml"] = teamApplication("other", folderSource("other"))
 	l.files["other/settings.yaml"] = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"
-	names := []string{"staging", "prod", "dev", "edge"}[:2+l.IntN(3)]
-	[]func([]string){l.addOverlays, l.addValueFiles, l.addPatchedApplications}[seed%layoutKinds](names)
+	names := []string{"staging", "prod", "dev", "edge", "blue"}
+	l.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
+	[]func([]string){l.addDeployments, l.addValueFiles, l.addPatchedApplications, l.addRollouts}[seed%layoutKinds](names[:2+l.IntN(3)])
 	for i, e := range l.environments {
-		if l.hasSetByName && e.app == e.overlay { // The set can be for that folder too, which then has its name.
+		if e.app == e.overlay && (l.hasSetByName || e.isBuiltOn) { // The folder has the name of a set, or is no outermost one.
 			l.environments[i].app = ""
 		}
 	}
@@ -52,25 +61,107 @@ func newHiddenLayout(seed int) *hiddenLayout {
 
 func (l *hiddenLayout) maybe() bool { return l.IntN(2) == 0 }
 
-// addOverlays adds a base, a component, a layer for a region, and an overlay for each environment.
-func (l *hiddenLayout) addOverlays(names []string) {
-	l.files["base/web.yaml"] = plainWeb
-	l.files["base/kustomization.yaml"] = "resources: [web.yaml]\n"
-	l.files["region/kustomization.yaml"] = "resources: [../base]\n"
-	l.files["part/kustomization.yaml"] = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\ncommonAnnotations: {part: '2'}\n"
-	for _, dir := range []string{"base", "region", "part"} {
+func (l *hiddenLayout) oneOf(choices ...string) string { return choices[l.IntN(len(choices))] }
+
+// somewhere returns a path that ends in one of some names, and that has up to two folders before it.
+func (l *hiddenLayout) somewhere(names ...string) string {
+	return path.Join(l.oneOf("", "envs", "deploy", "k8s/shop", "deploy/europe"), l.oneOf(names...))
+}
+
+// leadTo returns the entry by which the kustomization of one folder names another folder.
+func leadTo(from, to string) string { return strings.Repeat("../", strings.Count(from, "/")+1) + to }
+
+// addDeployments adds a base, a component, a layer for a region, and an overlay for each environment. Each sets some fields.
+func (l *hiddenLayout) addDeployments(names []string) {
+	base, region, part := l.somewhere("base", "common", "app"), l.somewhere("region", "large"), l.somewhere("part", "extras")
+	l.files[base+"/web.yaml"] = plainWeb
+	l.files[base+"/kustomization.yaml"] = "resources: [web.yaml]\n"
+	l.files[region+"/kustomization.yaml"] = "resources: [" + leadTo(region, base) + "]\n"
+	l.files[part+"/kustomization.yaml"] = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\ncommonAnnotations: {part: '2'}\n"
+	for _, dir := range []string{base, region, part} {
 		addRandomLayer(l.Rand, l.files, dir)
 	}
-	for _, name := range names {
-		e := environment{name: name, overlay: "overlays/" + name, app: "overlays/" + name}
-		text := fmt.Sprintf("namespace: %s\nresources: [../../%s]\n", name, []string{"base", "region"}[l.IntN(2)])
+	l.addOverlays(names, []string{base, region}, func(files map[string]string, dir string) {
 		if l.maybe() {
-			text += "components: [../../part]\n"
+			files[dir+"/kustomization.yaml"] += "components: [" + leadTo(dir, part) + "]\n"
 		}
-		l.files[e.overlay+"/kustomization.yaml"] = text
-		addRandomLayer(l.Rand, l.files, e.overlay)
-		l.declare(e, func(name string) string { return folderSource("'overlays/" + name + "'") })
+		addRandomLayer(l.Rand, files, dir)
+	})
+}
+
+// addRollouts adds a base with a Rollout, whose image is a placeholder. Kustomize has no schema for that kind, so the patch of each
+// overlay has the whole list of containers.
+func (l *hiddenLayout) addRollouts(names []string) {
+	rollout := strings.NewReplacer("apps/v1", "argoproj.io/v1alpha1", "Deployment", "Rollout", "shop:v2", "placeholder").Replace(plainWeb)
+	base := l.somewhere("base", "common", "app")
+	l.workload = "rollout/web"
+	l.files[base+"/web.yaml"] = rollout
+	l.files[base+"/kustomization.yaml"] = "resources: [web.yaml]\n"
+	l.addOverlays(names, []string{base}, func(files map[string]string, dir string) {
+		files[dir+"/patch.yaml"] = rollout
+		files[dir+"/kustomization.yaml"] += "patches:\n- {path: patch.yaml, target: {name: web}}\nimages:\n- name: placeholder\n  newName: shop\n  newTag: v3\n"
+	})
+}
+
+// addOverlays adds an overlay for each environment, which builds on a base or on an earlier environment. The function completes it.
+func (l *hiddenLayout) addOverlays(names, bases []string, complete func(files map[string]string, dir string)) {
+	pattern := l.somewhere("%s", "overlays/%s", "shop-%s", "%s/shop")
+	for i, name := range names {
+		if l.IntN(3) == 0 {
+			pattern = l.somewhere("%s", "overlays/%s", "shop-%s", "%s/shop")
+		}
+		e := environment{name: name, overlay: fmt.Sprintf(pattern, name)}
+		isLast := i == len(names)-1
+		isOutside := !isLast && l.IntN(4) == 0
+		files, below := l.files, l.oneOf(bases...)
+		if isOutside {
+			files = l.outside
+		} else if earlier := l.maybeBuildOn(); earlier != nil {
+			below = earlier.overlay
+		}
+		files[e.overlay+"/kustomization.yaml"] = fmt.Sprintf("namespace: %s\nresources: [%s]\n", name, leadTo(e.overlay, below))
+		complete(files, e.overlay)
+		if isOutside {
+			l.environments = append(l.environments, e)
+			continue
+		}
+		e.app = e.overlay
+		l.declare(e, isLast, func(name string) string { return folderSource("'" + fmt.Sprintf(pattern, name) + "'") })
 	}
+}
+
+// maybeBuildOn returns nil, or an environment whose files are in git. It marks that environment.
+func (l *hiddenLayout) maybeBuildOn() *environment {
+	if len(l.environments) == 0 || l.maybe() {
+		return nil
+	}
+	earlier := &l.environments[l.IntN(len(l.environments))]
+	if l.isOutside(*earlier) {
+		return nil
+	}
+	earlier.isBuiltOn = true
+	return earlier
+}
+
+func (l *hiddenLayout) isOutside(e environment) bool {
+	lacksFile := func(file string) bool { return l.files[file] == "" }
+	if e.overlay != "" {
+		return lacksFile(e.overlay + "/kustomization.yaml")
+	}
+	return slices.ContainsFunc(e.valueFiles, lacksFile)
+}
+
+// maybeBreakOther can give the kustomization of another environment a mistake, which its owner is going to mend. It leaves those alone
+// that others build on, since the named environment has to render.
+func (l *hiddenLayout) maybeBreakOther(named environment) {
+	other := l.environments[l.IntN(len(l.environments))]
+	canBreak := other.overlay != "" && other.name != named.name && !other.isBuiltOn
+	if !canBreak || l.isOutside(other) {
+		return
+	}
+	file := other.overlay + "/kustomization.yaml"
+	l.outside[file] = l.files[file]
+	l.files[file] += l.oneOf("\tnamePrefix: a-\n", "<<<<<<< HEAD\nnamePrefix: a-\n=======\n>>>>>>> b\n", "labels: [\n", "namePrefx: a-\n")
 }
 
 func (l *hiddenLayout) addChart() {
@@ -94,17 +185,37 @@ func (l *hiddenLayout) someValues(host string) (lines []string) {
 	return append(lines, "host: "+host)
 }
 
-// addValueFiles adds a chart, a common value file, and a value file for each environment.
+// addValueFiles adds a chart, a common value file, and a value file for each environment. An environment can have the files of an
+// earlier one below its own.
 func (l *hiddenLayout) addValueFiles(names []string) {
 	l.addChart()
-	style := l.IntN(3)
-	common := []string{"values/common.yaml", webChart + "/values-common.yaml", "envs/common.yaml"}[style]
-	own := []string{"values/%s.yaml", webChart + "/values-%s.yaml", "envs/%s/values.yaml"}[style]
+	common := l.oneOf(l.somewhere("common.yaml", "all.yaml", "shop/values.yaml"), webChart+"/values-common.yaml")
 	l.files[common] = strings.Join(l.someValues("all"), "\n") + "\n"
-	for _, name := range names {
-		l.files[fmt.Sprintf(own, name)] = strings.Join(l.someValues(name), "\n") + "\n"
-		l.declare(environment{name: name, valueFiles: []string{common, fmt.Sprintf(own, name)}}, func(name string) string {
-			return folderSource(fmt.Sprintf("%s, helm: {valueFiles: [/%s, '/%s']}", webChart, common, fmt.Sprintf(own, name)))
+	newPattern := func() string {
+		return l.oneOf(l.somewhere("%[1]s.yaml", "%[1]s/values.yaml", "%[1]s/values-%[1]s.yaml", "values/shop.%[1]s.yml"), webChart+"/values-%[1]s.yaml")
+	}
+	pattern := newPattern()
+	for i, name := range names {
+		if l.IntN(3) == 0 {
+			pattern = newPattern()
+		}
+		isLast := i == len(names)-1
+		isOutside := !isLast && l.IntN(4) == 0
+		files, below := l.files, []string{common}
+		if isOutside {
+			files = l.outside
+		} else if earlier := l.maybeBuildOn(); earlier != nil {
+			below = earlier.valueFiles
+		}
+		own := fmt.Sprintf(pattern, name)
+		files[own] = strings.Join(l.someValues(name), "\n") + "\n"
+		e := environment{name: name, valueFiles: append(slices.Clip(below), own)}
+		if isOutside {
+			l.environments = append(l.environments, e)
+			continue
+		}
+		l.declare(e, isLast, func(name string) string {
+			return folderSource(fmt.Sprintf("%s, helm: {valueFiles: [/%s, '/%s']}", webChart, strings.Join(below, ", /"), fmt.Sprintf(pattern, name)))
 		})
 	}
 }
@@ -136,8 +247,8 @@ func (l *hiddenLayout) addPatchedApplications(names []string) {
 	}
 }
 
-// declare adds an environment with an Application, or with a set and a cluster. It leaves some of them out of git.
-func (l *hiddenLayout) declare(e environment, source func(name string) string) {
+// declare adds an environment with an Application, or with a set and a cluster. It leaves some of them out of git, unless it must show them.
+func (l *hiddenLayout) declare(e environment, mustShow bool, source func(name string) string) {
 	const set = `apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
 metadata: {name: fleet-%[1]s, namespace: argocd}
@@ -156,7 +267,7 @@ kind: Secret
 metadata: {name: %[1]s, namespace: argocd, labels: {argocd.argoproj.io/secret-type: cluster, stage: %[1]s}}
 stringData: {name: %[1]s, server: "https://%[1]s.example.test"}
 `
-	isShown := len(l.environments) == 0 || l.maybe()
+	isShown := mustShow || l.maybe()
 	switch {
 	case l.IntN(3) == 0:
 		part := []string{e.name, "{{name}}", "{{metadata.labels.stage}}"}[l.IntN(3)]

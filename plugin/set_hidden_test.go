@@ -45,28 +45,35 @@ func repeatedEdits() []repeatedEdit {
 	}
 }
 
-// After set, each environment that was not named has the same objects, whether or not git shows its Application. An overlay is
-// hardly ever refused. HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
+// After set, each environment that was not named has the same objects, whatever git shows of it. An overlay is hardly ever refused.
+// HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
-	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "30")))
+	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "40")))
 	if part.IsQuick() {
-		seeds = 3
+		seeds = layoutKinds
 	}
 	type count struct{ tried, written int }
 	var ofOverlays, ofCharts count
 	for seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			l := newHiddenLayout(seed)
+			named := l.chooseEnvironment()
+			l.maybeBreakOther(named)
 			r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}}
 			r.writeAll(t, l.files)
 			commitAll(t, r.dir)
 			addOrigin(t, r.dir, teamRepoURL)
-			named, edits := r.chooseEnvironment(t, l), repeatedEdits()
+			edits := repeatedEdits()
+			edit := edits[seed/layoutKinds%len(edits)]
 			counted := &ofCharts
-			if named.overlay != "" {
+			switch {
+			case named.applications != "":
+				named.app = r.nameOfPatchedApplication(t, named)
+			case named.isBuiltOn: // Its overlay is shared, so a refusal is right.
+				counted = &count{}
+			case named.overlay != "":
 				counted = &ofOverlays
 			}
-			edit := edits[seed/layoutKinds%len(edits)]
 			if named.sharesOverlay { // Only the name of the set stands for all that read the overlay.
 				_, written := r.setTwice(t, l, named, edit)
 				fixture.Same(t, "the edits for one cluster of a shared overlay", written, 0)
@@ -89,11 +96,12 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 // setTwice makes both edits in the named environment, and checks the objects of all environments after each. It stops at a refusal.
 func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, edit repeatedEdit) (tried, written int) {
 	git := gittest.Repo{Dir: r.dir}
-	before := r.objectsOfAll(t, l.environments)
+	before := r.withFiles(t, l.outside).objectsOfAll(t, l.environments)
 	for i, argument := range []string{edit.first, edit.second} {
 		head := strings.TrimSpace(git.Git(t, "rev-parse", "HEAD"))
-		code, out := r.runAnyBuild(t, "set", edit.subcommand, "deployment/web", argument, "--app", named.app, "--write")
-		after := r.objectsOfAll(t, l.environments)
+		code, out := r.runAnyBuild(t, "set", edit.subcommand, l.workload, argument, "--app", named.app, "--write")
+		whole := r.withFiles(t, l.outside)
+		after := whole.objectsOfAll(t, l.environments)
 		for _, e := range l.environments {
 			if e.name != named.name && after[e.name] != before[e.name] {
 				t.Errorf("set --app %s has changed %s too:\n%s", named.app, e.name, out)
@@ -107,6 +115,9 @@ func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, 
 			}
 			return i + 1, i
 		}
+		if named.isBuiltOn && strings.HasPrefix(git.Git(t, "diff", "--name-only", head), "argo/") {
+			continue // The options of the Application have taken the edit, and kustomize alone does not see those.
+		}
 		for _, value := range []string{"70", "71"} {
 			if has, want := strings.Contains(after[named.name], value), strings.Contains(argument[strings.LastIndex(argument, "=")+1:], value); has != want {
 				t.Errorf("after %s, whether %s has %s is %t:\n%s", argument, named.name, value, has, out)
@@ -116,20 +127,53 @@ func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, 
 		if added := git.Git(t, "diff", "--name-only", "--diff-filter=A", head); i > 0 && !isRemoval && added != "" {
 			t.Errorf("the second edit has added %s", added)
 		}
+		if named.overlay != "" && !whole.takesNewTag(t, named.overlay) {
+			t.Errorf("after %s, a new tag in the images of %s no longer arrives:\n%s", argument, named.overlay, out)
+		}
 	}
 	return 2, 2
 }
 
-// chooseEnvironment returns an environment that --app can name.
-func (r *remoteRepo) chooseEnvironment(t *testing.T, l *hiddenLayout) environment {
+// withFiles returns a copy of the work tree that has some further files, or other texts.
+func (r *remoteRepo) withFiles(t *testing.T, files map[string]string) *remoteRepo {
 	t.Helper()
-	first := l.environments[0]
-	if first.applications == "" {
-		nameable := group.Where(l.environments, func(e environment) bool { return e.app != "" })
-		return nameable[l.IntN(len(nameable))]
+	copied := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}}
+	for file := range strings.FieldsSeq(gittest.Repo{Dir: r.dir}.Git(t, "ls-files")) {
+		copied.write(t, copied.path(file), r.read(t, file))
 	}
-	// The name of an overlay's Application depends on how it differs from the others.
-	built := r.build(t, first.applications)
+	copied.writeAll(t, files)
+	return copied
+}
+
+// takesNewTag gives the first entry of an overlay's images another tag, as a pipeline would. It reports whether the container gets
+// that tag, or the overlay has none.
+func (r *remoteRepo) takesNewTag(t *testing.T, overlay string) bool {
+	t.Helper()
+	file := overlay + "/kustomization.yaml"
+	before, after, hasTag := strings.Cut(r.read(t, file), "newTag:")
+	if !hasTag {
+		return true
+	}
+	r.write(t, r.path(file), before+"newTag: next #"+after)
+	return strings.Contains(r.kustomizeBuild(t, overlay), ":next")
+}
+
+// chooseEnvironment returns an environment that --app can name.
+func (l *hiddenLayout) chooseEnvironment() environment {
+	if first := l.environments[0]; first.applications != "" {
+		return first
+	}
+	nameable := group.Where(l.environments, func(e environment) bool {
+		mayBeReadUnseen := e.isBuiltOn && e.overlay == "" // No value file says which ones come before it.
+		return e.app != "" && !mayBeReadUnseen
+	})
+	return nameable[l.IntN(len(nameable))]
+}
+
+// nameOfPatchedApplication returns what --app calls the Application of an overlay, which depends on how it differs from the others.
+func (r *remoteRepo) nameOfPatchedApplication(t *testing.T, e environment) string {
+	t.Helper()
+	built := r.build(t, e.applications)
 	var list argoapps.List
 	_, out := r.runAnyBuild(t, "get", "-o", "json")
 	fixture.Check(t, json.Unmarshal([]byte(out), &list))
@@ -137,9 +181,8 @@ func (r *remoteRepo) chooseEnvironment(t *testing.T, l *hiddenLayout) environmen
 		name, _, _ := strings.Cut(a.App, "@")
 		return name == built.ID.Name && a.Namespace == kubefields.NestedString(built.Tree, "spec", "destination", "namespace")
 	})
-	i := slices.IndexFunc(same, func(a argoapps.Listed) bool { return strings.HasSuffix(a.App, first.name) })
-	first.app = same[max(i, 0)].App
-	return first
+	i := slices.IndexFunc(same, func(a argoapps.Listed) bool { return strings.HasSuffix(a.App, e.name) })
+	return same[max(i, 0)].App
 }
 
 // runAnyBuild runs a command with this build of the plugin, or with that of JUDGE_PLUGIN.
@@ -173,7 +216,11 @@ func (r *remoteRepo) objectsOfAll(t *testing.T, environments []environment) map[
 			r.write(t, inline, phrase.JSON(helm["valuesObject"]))
 			objects[e.name] = r.helmTemplate(t, r.path(kubefields.Nested[[]any](helm, "valueFiles")[0].(string)), inline)
 		default:
-			objects[e.name] = r.helmTemplate(t, r.path(e.valueFiles[0]), r.path(e.valueFiles[1]))
+			var valueFiles []string
+			for _, file := range e.valueFiles {
+				valueFiles = append(valueFiles, r.path(file))
+			}
+			objects[e.name] = r.helmTemplate(t, valueFiles...)
 		}
 	}
 	return objects

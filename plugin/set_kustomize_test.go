@@ -149,6 +149,7 @@ func TestSetWithoutAChart(t *testing.T) {
 	type files = map[string]string
 	const memory, image = "set resources deployment/web --limits=memory=3Gi --app prod", "set image deployment/web main=shop:v3 --app prod"
 	const taint, newPatch = "set toleration prod pool=web:NoSchedule", "prod/deployment-web-patch.yaml prod/kustomization.yaml"
+	const newPatches = newPatch + " test/deployment-web-patch.yaml test/kustomization.yaml"
 	sharedFolder := files{"apps/test.yaml": teamApplication("test", folderSource("prod"))}
 	sharedManifests := files{"plain/web.yaml": plainWeb}
 	for _, name := range []string{"prod", "test"} {
@@ -179,14 +180,14 @@ func TestSetWithoutAChart(t *testing.T) {
 		},
 		"an unknown kind": {
 			files{"base/web.yaml": strings.NewReplacer("apps/v1", "apps.openshift.io/v1", "Deployment", "DeploymentConfig").Replace(plainWeb)},
-			"set env --all LEVEL=3", "^OK.* 2 apps", "base/web.yaml",
+			"set env --all LEVEL=3", "^Warning: apps outside git may read base/web.yaml.* 2 apps", "base/web.yaml",
 		},
-		"with all its apps":    {nil, memory + " --app test", "^OK.* 2 apps", "base/web.yaml"},
+		"with all its apps":    {nil, memory + " --app test", "^OK.* 2 apps.*overrides base/web.yaml:19", newPatches},
 		"with its file":        {nil, memory + " --file base/web.yaml", "^OK.* 2 apps", "base/web.yaml"},
-		"an item for all apps": {nil, "set toleration --all pool=web:NoSchedule", "^OK.* 2 apps", "base/web.yaml"},
+		"an item for all apps": {nil, "set toleration --all pool=web:NoSchedule", "^OK.* 2 apps", newPatches},
 		"a mirror for all":     {nil, "set registry --all docker.io=a.test/hub", "^OK.*a.test/hub/library/shop:v2", "prod/kustomization.yaml test/kustomization.yaml"},
 		"a secret":             {nil, "set pod-annotation --all url=postgres://shop:Xk29fjq7Lm3pQw8z@db/shop", "^Refused.*seems to be a secret", ""},
-		"a refused object":     {nil, "set resources --all --requests=memory=3Gi", "^Refused.*the API server refuses.*base/web.yaml:21", ""},
+		"a refused object":     {nil, "set resources --all --requests=memory=3Gi", "^Refused.*the API server refuses.*prod/deployment-web-patch.yaml:12", ""},
 		"the Application":      {prodWith(folderSource("prod, kustomize: {images: [shop=shop:v1]}")), image, "^OK: this changes 1 object", "apps/prod.yaml"},
 		"a missing source": {
 			prodWith(folderSource("prod"), "{repoURL: 'https://charts.example.test', chart: db, targetRevision: 1.0.0}"), image, "^OK", "prod/kustomization.yaml",

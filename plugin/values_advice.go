@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 // adviseOnFlags gives advice for a value from a flag where a finding has that for a file. Helm's --set keeps quotes as
@@ -39,4 +40,19 @@ func (o *valuesOptions) refusal(edits *appedit.Edits) outcome {
 		did.next = "to have the object created again, run the same command with --allow-immutable"
 	}
 	return did
+}
+
+// stepToLowerFile returns the advice to make an edit in a lower file that it overrides. It spells out the command, unless that
+// would show a secret.
+func (o *valuesOptions) stepToLowerFile(file string, hidden appedit.Hider) string {
+	step := "to change " + file + " instead, for all apps that read it, "
+	if o.apply {
+		step += "take this edit back and "
+	}
+	flag := "--file " + phrase.ShellQuote(file)
+	command, canShow := o.typedCommand()
+	if !canShow || hidden.Text(command) != command {
+		return step + "run the same command with " + flag
+	}
+	return step + "run: " + command + " " + flag
 }

@@ -65,6 +65,9 @@ func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 	}
 	r := o.view().Edits(edits)
 	r.Summary = phrase.Join(" ", o.caution, o.preface)
+	if file := edits.LowerFile(); file != "" {
+		r.Next = append(r.Next, o.stepToLowerFile(file, edits.Apps[0].Hidden))
+	}
 	return r
 }
 

@@ -47,10 +47,7 @@ func (c *description) noteUnapplied() {
 	if root.HasSetAsOwner() && !root.SameSpec() {
 		root = root.Owner
 	}
-	if root.Owner != nil || root.After == nil || root.SameSpec() {
-		return
-	}
-	if written, _ := root.After.Written(); written == nil || root.After.AppliesItself() {
+	if root.SameSpec() || !root.IsUnapplied() {
 		return
 	}
 	c.Findings = append(c.Findings, finding.Finding{

@@ -7,10 +7,12 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -51,6 +53,8 @@ type EditResult struct {
 	OtherFiles []EditedFile `json:"otherFiles,omitempty"`
 	NoPlace    *NoPlace     `json:"noPlace,omitempty"`
 	Notes      []string     `json:"notes,omitempty"`
+	// Overridden holds the lines of lower files whose values an accepted edit overrides, outside a values repo.
+	Overridden []linesearch.Source `json:"overridden,omitempty"`
 
 	// Changes is true if the edit is accepted and changes a file. Sets is false if it only removes keys.
 	Changes bool `json:"-"`
@@ -70,6 +74,8 @@ type EditResult struct {
 	listed map[string]file
 	// owned holds the names that the preview gives the app and those that it owns. It is nil in a values repo.
 	owned []string
+	// lowerFile is the File of argoapps.Overrides.
+	lowerFile string
 	// writtenKeys holds the keys that the edit writes to the user's values.
 	writtenKeys []values.Path
 	clauses     []valuesedit.Clause
@@ -93,6 +99,8 @@ type placedEdit struct {
 	applied *valuesedit.Edit
 	files   appFiles
 	notes   []string
+	// overrides is empty in a values repo.
+	overrides argoapps.Overrides
 	// secrets and shown are those of a FileEdit.
 	secrets secret.Texts
 	shown   []string
@@ -143,6 +151,8 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	if !edited.Change.Refused && edited.changesAnyFile() {
 		edited.Changes = true
 		edited.NewSecrets = newSecrets
+		edited.Overridden = placed.overrides.Sources
+		edited.lowerFile = placed.overrides.File
 	}
 	return edited, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
@@ -31,7 +32,8 @@ type FileEdit struct {
 	// Shown holds old and new values of the changed fields that are plain settings or images.
 	Shown []string
 	// Notes holds sentences for the report.
-	Notes []string
+	Notes     []string
+	Overrides argoapps.Overrides
 }
 
 // hasOnlyFiles reports whether Kustomize, Jsonnet, a plugin or plain manifests yield the app's objects.
@@ -54,7 +56,9 @@ func placeInFiles(edit FileEdit, all batch) placer {
 		}
 		a.EditFile = files.editable().path
 		applied := &valuesedit.Edit{Clauses: edit.Clauses}
-		return placedEdit{after: a, applied: applied, files: files, notes: edit.Notes, secrets: edit.Secrets, shown: edit.Shown}, nil
+		return placedEdit{
+			after: a, applied: applied, files: files, notes: edit.Notes, overrides: edit.Overrides, secrets: edit.Secrets, shown: edit.Shown,
+		}, nil
 	}
 }
 

@@ -200,6 +200,9 @@ func (r Repo) editOne(ctx context.Context, a App, files FileEdit, request EditRe
 	}
 	edited.isForUpgrade = isForUpgrade
 	edited.noteBranch(ctx)
+	if r.File == "" {
+		edited.warnOfLowerFiles()
+	}
 	return edited, nil
 }
 

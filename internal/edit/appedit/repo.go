@@ -51,6 +51,9 @@ type Repo struct {
 	File string
 	// IsNarrowed is true if Only has chosen the apps. An object is then meant in each of them.
 	IsNarrowed bool
+
+	// editedApps holds the names of all apps of an edit, while that is placed in their layers.
+	editedApps []string
 }
 
 // Close closes the files of the repo.

@@ -30,22 +30,18 @@ func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, 
 		return edit(ctx, a, request, placeInFiles(files, all))
 	}
 	request.Mirrors = nil // No layer follows another.
+	r.editedApps = all.apps
 	stack, err := a.stack.WithFiles(ctx, maps.Clone(all.texts))
 	if err != nil {
 		return nil, err
 	}
 	start := a.WithStack(stack)
 	request.Request = r.withoutMade(ctx, a, start, request.Request)
-	edited, err := edit(ctx, start, request, r.placeInStack)
-	if err != nil || edited.NoPlace == nil || r.File != "" {
-		return edited, err
-	}
-	r.File = argoapps.FileOfOnly(edited.NoPlace.Places, all.apps)
-	if r.File == "" {
-		return edited, nil
-	}
 	return edit(ctx, start, request, r.placeInStack)
 }
+
+// scope returns what the user has named for the edit.
+func (r Repo) scope() argoapps.Scope { return argoapps.Scope{File: r.File, Apps: r.editedApps} }
 
 // withoutMade returns a request without the edits that an earlier app has made in a shared file. The removal of a list's first
 // item, or of a key, would otherwise be made once for each app.
@@ -77,7 +73,7 @@ func (argoSource) try(ctx context.Context, r Repo, a App, request valuesedit.Req
 // wantedValues returns an app whose only layer has the values that a request leads to, apart from its Unset. Its stack and its
 // chart lack the removed keys of the chart's values.yaml already.
 func (r Repo) wantedValues(ctx context.Context, a App, request valuesedit.Request) (App, *valuesedit.Edit, error) {
-	trimmed, err := a.stack.RemoveFromChart(ctx, request.Remove, r.File)
+	trimmed, err := a.stack.RemoveFromChart(ctx, request.Remove, r.scope())
 	if err != nil {
 		return App{}, nil, err
 	}
@@ -124,7 +120,7 @@ func applyToMerged(ctx context.Context, a App, request valuesedit.Request) (_ Ap
 // placeInStack is the placer of an app that has a stack.
 func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.Request) (placedEdit, error) {
 	start := before
-	unset, errPlace := before.stack.Unset(ctx, request.Unset, r.File)
+	unset, errPlace := before.stack.Unset(ctx, request.Unset, r.scope())
 	if errPlace == nil {
 		start = before.WithStack(unset.Stack)
 	}
@@ -135,7 +131,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.R
 	changes := changedKeys(start.Supplied(), wanted.Supplied())
 	var edited argoapps.Edit
 	if errPlace == nil {
-		edited, errPlace = wanted.stack.Set(ctx, changes, r.File)
+		edited, errPlace = wanted.stack.Set(ctx, changes, r.scope())
 	}
 	if cause, lacksPlace := errors.AsType[argoapps.NoPlaceError](errPlace); lacksPlace {
 		return withoutPlace(before, applied, &unplacedEdit{cause: cause, changes: changes, unset: request.Unset}), nil
@@ -160,7 +156,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.R
 	}
 	isAboutCopy := func(f finding.Finding) bool { return f.Rule == valuesedit.RuleCopied } // The notes name the real layers.
 	applied.Findings = after.Locate(slices.DeleteFunc(applied.Findings, isAboutCopy))
-	return placedEdit{after: after, applied: applied, files: files, notes: edited.Notes}, nil
+	return placedEdit{after: after, applied: applied, files: files, notes: edited.Notes, overrides: edited.Overrides}, nil
 }
 
 // withoutPlace returns an edit that changes no file.

@@ -30,6 +30,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -79,17 +80,22 @@ func diffOf(edits *Edits) (lines []string) {
 func TestWhichLayerTakesAnEdit(t *testing.T) {
 	t.Parallel()
 	const (
-		own       = "valueFiles: [/" + sharedFile + ", /" + ownFile + "]\n"
-		shared    = "valueFiles: [/" + sharedFile + "]\n"
-		twoOwn    = "valueFiles: [/" + ownFile + ", /values/last.yaml]\n"
-		optional  = "ignoreMissingValueFiles: true\nvalueFiles: "
-		parameter = "parameters:\n- name: size\n  value: big # Raised.\n"
-		encrypted = "token: ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]\nsops: {mac: a, version: 3.9.0}\n"
+		own        = "valueFiles: [/" + sharedFile + ", /" + ownFile + "]\n"
+		shared     = "valueFiles: [/" + sharedFile + "]\n"
+		twoOwn     = "valueFiles: [/" + ownFile + ", /values/last.yaml]\n"
+		components = "valueFiles: [/common/mail.yaml, /prod/auth.yaml, /prod/reports.yaml]\n"
+		optional   = "ignoreMissingValueFiles: true\nvalueFiles: "
+		parameter  = "parameters:\n- name: size\n  value: big # Raised.\n"
+		encrypted  = "token: ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]\nsops: {mac: a, version: 3.9.0}\n"
 	)
 	type files = previewtest.Files
 	wrapper := files{
 		"own/values.yaml": "sub:\n  limit: 1\n  other: 1\n", "own/charts/sub/Chart.yaml": "{apiVersion: v2, name: sub, version: 1.0.0}\n",
 		"own/Chart.yaml": "{apiVersion: v2, name: own, version: 1.0.0, dependencies: [{name: sub, version: 1.0.0}]}\n",
+	}
+	applied := files{"root.yaml": previewtest.App("root", "path: .")}
+	ofComponents := files{
+		"common/mail.yaml": "mail:\n  size: 1\n", "prod/auth.yaml": "auth:\n  size: 1\n  limits:\n    cpu: 1\n", "prod/reports.yaml": "reports:\n  size: 1\n",
 	}
 	built := func(fields string) files {
 		return previewtest.Join(allValuesChart("built/charts/web", "size: small\nempty: null\n"),
@@ -108,12 +114,37 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		// request is --set size=new unless it is set.
 		request *valuesedit.Request
 		want    []string
-		// wantNote is in the notes, wantNoPlace in the reason for a refusal, and wantError in the error.
+		// wantNote is in the notes or is RuleNotOwn. wantNoPlace is in the reason for a refusal, and wantError in the error.
 		wantNote, wantNoPlace, wantError string
 	}{
-		"the last value file":                  {helm: twoOwn, want: []string{"values/last.yaml +size: new"}},
-		"but first the file that sets the key": {helm: twoOwn, files: files{ownFile: "size: a\n"}, want: []string{ownFile + " -size: a", ownFile + " +size: new"}},
-		"a file after the shared one":          {helm: own, files: files{sharedFile: "size: a\n"}, want: []string{ownFile + " +size: new"}},
+		"the last value file":                 {helm: twoOwn, want: []string{"values/last.yaml +size: new"}},
+		"also if an earlier one sets the key": {helm: twoOwn, files: files{ownFile: "size: a\n"}, want: []string{"values/last.yaml +size: new"}},
+		"the file of the component that sets the key": {
+			helm: components, files: ofComponents, request: new(setting("auth.size=2")), want: []string{"prod/auth.yaml -size: 1", "prod/auth.yaml +size: 2"},
+		},
+		"or that has most of its path": {helm: components, files: ofComponents, request: new(setting("auth.limits.memory=2")), want: []string{"prod/auth.yaml +memory: 2"}},
+		"or else the last one":         {helm: components, files: ofComponents, want: []string{"prod/reports.yaml +size: new"}},
+		"no component in another folder": {
+			helm: components, files: ofComponents, request: new(setting("mail.size=2")), want: []string{"prod/reports.yaml +mail:", "prod/reports.yaml +size: 2"},
+		},
+		"no components if the last file has a second key": {
+			helm: components, files: previewtest.Join(ofComponents, files{"prod/reports.yaml": "reports: {}\nsize: a\n"}),
+			request: new(setting("auth.size=2")), want: []string{"prod/reports.yaml +auth:", "prod/reports.yaml +size: 2"},
+		},
+		"a lower file if no own one can take the edit": {
+			helm: twoOwn, files: files{ownFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, want: []string{ownFile + " -size: a"}, wantNote: RuleNotOwn,
+		},
+		"but not below the value file of an assumed app": {
+			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "other apps read it",
+		},
+		"not an Application that nothing applies, in place of a chart that an example reads": {
+			chart: "own", files: files{"own/values-example.yaml": "size: a\n"}, wantNoPlace: "own/values.yaml sets size, and other apps read it",
+		},
+		"but one that an app applies": {
+			chart: "own", files: previewtest.Join(applied, files{"own/values-example.yaml": "size: a\n"}),
+			want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"},
+		},
+		"a file after the shared one": {helm: own, files: files{sharedFile: "size: a\n"}, want: []string{ownFile + " +size: new"}},
 		"no file before the shared one": {
 			helm: "valueFiles: [/" + ownFile + ", /" + sharedFile + "]\n", files: files{sharedFile: "size: a\n"},
 			want: []string{appsFile + " +valuesObject:", appsFile + " +size: new"},
@@ -128,16 +159,20 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		"which --unset leaves too":             {chart: "own", helm: own, request: &valuesedit.Request{Unset: keys("size")}},
 		"and which --remove hides":             {chart: "own", helm: own, request: &valuesedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
 		"what a wrapper sets for its dependency": {
-			chart: "own", helm: own, files: wrapper, request: new(setting("sub.limit=2")), want: []string{"own/values.yaml -limit: 1", "own/values.yaml +limit: 2"},
+			chart: "own", helm: "values: 'other: 1'\n", files: wrapper, request: new(setting("sub.limit=2")), want: []string{"own/values.yaml -limit: 1", "own/values.yaml +limit: 2"},
 		},
-		"--remove deletes that":       {chart: "own", helm: own, files: wrapper, request: &valuesedit.Request{Remove: keys("sub.limit")}, want: []string{"own/values.yaml -limit: 1"}},
+		"unless the app has a value file": {chart: "own", helm: own, files: wrapper, request: new(setting("sub.limit=2")), want: []string{ownFile + " +sub:", ownFile + " +limit: 2"}},
+		"--remove deletes what a null would not": {
+			chart: "own", helm: "valueFiles: [/values/last.yaml]\n", files: previewtest.Join(wrapper, files{ownFile: "other: 1\n"}),
+			request: &valuesedit.Request{Remove: keys("sub.limit")}, want: []string{"own/values.yaml -limit: 1"}, wantNote: RuleNotOwn,
+		},
 		"an optional file is created": {helm: optional + "[/values/new.yaml]\n", want: []string{"values/new.yaml +size: new"}},
-		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}},
+		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}, wantNote: RuleNotOwn},
 		"nor one that another app names": {
-			helm: optional + "[/" + ownFile + ", /values/new.yaml]\n", want: []string{ownFile + " +size: new"},
+			helm: optional + "[/" + ownFile + ", /values/new.yaml]\n", wantNoPlace: "web/values.yaml sets size",
 			files: files{"more.yaml": previewtest.App("more", "path: web, helm: {ignoreMissingValueFiles: true, valueFiles: [/values/new.yaml]}")},
 		},
-		"the file of one cluster":      {files: perCluster("'/values/{{name}}.yaml', /" + ownFile), want: []string{"values/in-cluster.yaml +size: new"}},
+		"the file of one cluster":      {files: perCluster("'/values/{{name}}.yaml', /" + ownFile), want: []string{"values/in-cluster.yaml +size: new"}, wantNote: RuleNotOwn},
 		"not that of unknown clusters": {files: perCluster("/" + ownFile), wantNoPlace: "web/values.yaml sets size"},
 		"the valuesFile of helmCharts": {chart: "built", files: built("valuesFile: a.yaml"), want: []string{"built/a.yaml -size: a", "built/a.yaml +size: new"}},
 		"an additional one":            {chart: "built", files: built("additionalValuesFiles: [b.yaml]"), want: []string{"built/b.yaml +size: new"}},
@@ -166,7 +201,11 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: twoOwn, files: files{"values/last.yaml": encrypted}, want: []string{ownFile + " +size: new"},
 			wantNote: "values/last.yaml comes later and is encrypted",
 		},
-		"not a generated file": {helm: twoOwn, files: files{"values/last.yaml": "---\n# Code generated by gen. DO NOT EDIT.\n"}, want: []string{ownFile + " +size: new"}},
+		"not a generated file": {helm: twoOwn, files: files{"values/last.yaml": "---\n# Code generated by gen. DO NOT EDIT.\n"}, want: []string{ownFile + " +size: new"}, wantNote: RuleNotOwn},
+		"not the file before it in another folder": {
+			helm: "valueFiles: [/" + ownFile + ", /prod/last.yaml]\n", files: previewtest.Join(applied, files{"prod/last.yaml": encrypted}),
+			want: []string{appsFile + " +valuesObject:", appsFile + " +size: new"},
+		},
 		"a comment about a generated password is no header": {
 			helm: twoOwn, files: files{"values/last.yaml": "# The password is generated by the chart.\n"}, want: []string{"values/last.yaml +size: new"},
 		},
@@ -218,7 +257,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		"--unset leaves a shared chart": {helm: own, request: &valuesedit.Request{Unset: keys("size")}},
 		"--remove takes all layers": {
 			helm: twoOwn, files: files{ownFile: "more: 1\n", "values/last.yaml": "more: 2\n"}, request: &valuesedit.Request{Remove: keys("more")},
-			want: []string{"values/last.yaml -more: 2", ownFile + " -more: 1"},
+			want: []string{"values/last.yaml -more: 2", ownFile + " -more: 1"}, wantNote: RuleNotOwn,
 		},
 		"--remove hides a default":         {helm: own, request: &valuesedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
 		"--remove deletes the own default": {chart: "own", request: &valuesedit.Request{Remove: keys("size")}, want: []string{"own/values.yaml -size: small"}},
@@ -252,6 +291,9 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			fixture.Same(t, "the changed lines", diffOf(edits), tc.want)
 			fixture.Same(t, "whether it is refused", edits.Refused(), tc.wantNoPlace != "")
 			said := strings.Join(edited.Notes, " ") + cmp.Or(edited.NoPlace, &NoPlace{}).Reason
+			if slices.ContainsFunc(edited.Change.Findings, func(f finding.Finding) bool { return f.Rule == RuleNotOwn }) {
+				said += RuleNotOwn
+			}
 			if want := tc.wantNote + tc.wantNoPlace; !strings.Contains(said, want) || (want == "" && said != "") {
 				t.Errorf("the report says %q, want %q", said, want)
 			}
@@ -334,6 +376,7 @@ func drawStack(t *rapid.T) previewtest.Files {
 		helm += "parameters:\n- name: " + key + "\n  value: parameter\n"
 	}
 	files[appsFile] = previewtest.ShopAndBlog(rapid.SampledFrom([]string{"web", "own"}).Draw(t, "chart"), helm)
+	files["root.yaml"] = previewtest.App("root", "path: .")
 	save := rapid.SampledFrom([]func(string) string{
 		strings.Clone,
 		func(text string) string { return strings.ReplaceAll(text, "\n", "\r\n") },

@@ -5,11 +5,12 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 )
 
-// refuseOthers refuses an edit without --file if its preview changes an app that was not named. The map keeps an edit out of the
+// refuseOthers refuses an edit without --file if its preview changes an app that was not named, or can affect one. The map keeps an edit out of the
 // files that others read, so this is for what the map cannot know, such as a generator that reads a value file.
 func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest, hasEarlierCommits bool) error {
 	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool { return edited.Changes })
@@ -26,24 +27,25 @@ func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest
 		}
 	}
 	others := e.unnamedApps(repo, effect)
-	if others == nil {
+	if len(others) == 0 {
 		return nil
 	}
-	const few = 8
 	edited := e.Apps[first]
-	place := argoapps.Place{File: edited.files.editable().path, Apps: append([]string{edited.App}, others...)}
-	edited.NoPlace = &NoPlace{Reason: "the edit would also change " + phrase.List(others, few), Places: []argoapps.Place{place}}
+	place := argoapps.Place{File: edited.files.editable().path, Apps: append([]string{edited.App}, namesOfEntries(others)...)}
+	edited.NoPlace = &NoPlace{Reason: describeOthers(others), Places: []argoapps.Place{place}}
 	edited.Change.Refused = true
 	edited.Changes = false
 	return nil
 }
 
-// unnamedApps returns the apps whose objects change, apart from the named ones, those that these own, and the owners that only
-// pass on an edited Application.
-func (e *Edits) unnamedApps(repo Repo, effect *result.Report) (others []string) {
-	var named []string
+// unnamedApps returns the apps whose objects change, and those that were not compared although they read an edited file. It leaves out
+// the named apps, those that these own, and the owners that only pass on an edited Application.
+func (e *Edits) unnamedApps(repo Repo, effect *result.Report) []result.App {
+	var named, owners []string
 	for _, edited := range e.Apps {
+		named = append(named, edited.App)
 		named = append(named, edited.owned...)
+		owners = append(owners, edited.before.Argo.OwnerNames()...)
 	}
 	if repo.IsNarrowed {
 		for _, ref := range repo.Deployed() {
@@ -51,10 +53,26 @@ func (e *Edits) unnamedApps(repo Repo, effect *result.Report) (others []string) 
 		}
 	}
 	isChanged := func(o result.Object) bool { return o.Change != "" && !e.isEditedApplication(o) }
-	for _, entry := range effect.Apps {
-		if !slices.Contains(named, entry.Name) && slices.ContainsFunc(entry.Objects, isChanged) {
-			others = append(others, entry.Name)
-		}
+	return group.Where(effect.Apps, func(entry result.App) bool {
+		isNotCompared := entry.Reason != "" && entry.Result != result.Failed
+		mayBeAffected := isNotCompared && !entry.IsBystander && !entry.IsFile() && !slices.Contains(owners, entry.Name)
+		isAffected := mayBeAffected || slices.ContainsFunc(entry.Objects, isChanged)
+		return isAffected && !slices.Contains(named, entry.Name)
+	})
+}
+
+func namesOfEntries(entries []result.App) (names []string) {
+	for _, entry := range entries {
+		names = append(names, entry.Name)
 	}
-	return others
+	return names
+}
+
+// describeOthers says which of the unnamedApps an edit changes. If that is not known of any, it says why.
+func describeOthers(others []result.App) string {
+	const few = 8
+	if changed := group.Where(others, func(entry result.App) bool { return len(entry.Objects) > 0 }); len(changed) > 0 {
+		return "the edit would also change " + phrase.List(namesOfEntries(changed), few)
+	}
+	return "the edit can also change " + phrase.List(namesOfEntries(others), few) + ": " + others[0].Reason
 }

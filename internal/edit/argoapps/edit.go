@@ -9,8 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -38,26 +37,29 @@ type Edit struct {
 	Notes []string
 	// HasFollowers is true if further keys have changed, because they share an anchor with an edited one.
 	HasFollowers bool
+	Overrides    Overrides
 }
 
 // editor collects the texts of the files that an edit of a stack changes.
 type editor struct {
 	*Stack
-	// named is the file that the user has named, or "".
-	named string
+	scope Scope
 	// changes holds what each layer is to get, by the layer's index.
 	changes      map[int][]Change
 	notes        []string
 	hasFollowers bool
+	// sources has an entry for each changed key that a layer sets. The defaults of a chart's own templates do not count.
+	sources []linesearch.Source
 }
 
-func (s *Stack) newEditor(named string) (*editor, error) {
+func (s *Stack) newEditor(scope Scope) (*editor, error) {
+	named := scope.File
 	if doubt := s.App.Pair.After.DoubtOfRepo(); doubt != nil && named == "" { // The edit would pass over the app's own files.
 		return nil, doubt
 	}
 	hasFile := func(l Layer) bool { return l.Place.File == named }
 	if named == "" || slices.ContainsFunc(s.Layers, hasFile) {
-		return &editor{Stack: s, named: named, changes: map[int][]Change{}}, nil
+		return &editor{Stack: s, scope: scope, changes: map[int][]Change{}}, nil
 	}
 	var files []string
 	for _, place := range s.layerPlaces() {
@@ -74,8 +76,8 @@ func (s *Stack) newEditor(named string) (*editor, error) {
 
 // Set returns the stack with each change written to the layer that takes it. If the user has named a file, only its layers
 // take changes, even if other apps read it. The error is a NoPlaceError if a change has no such layer.
-func (s *Stack) Set(ctx context.Context, changes []Change, named string) (Edit, error) {
-	e, err := s.newEditor(named)
+func (s *Stack) Set(ctx context.Context, changes []Change, scope Scope) (Edit, error) {
+	e, err := s.newEditor(scope)
 	if err != nil {
 		return Edit{}, err
 	}
@@ -93,16 +95,16 @@ func (s *Stack) Set(ctx context.Context, changes []Change, named string) (Edit, 
 
 // Unset returns the stack with each key removed from the highest layer that has it, or from the named file. A lower layer
 // then decides the key. The chart's defaults stay, unless they are the app's overrides.
-func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Edit, error) {
-	e, err := s.newEditor(named)
+func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edit, error) {
+	e, err := s.newEditor(scope)
 	if err != nil {
 		return Edit{}, err
 	}
 	for _, key := range keys {
 		for i, layer := range slices.Backward(s.Layers) {
 			_, isSet := values.Lookup(layer.Values, key)
-			isOtherFile := named != "" && !layer.Place.takesEdit(named)
-			if !isSet || isOtherFile || e.isOnlyDefault(layer, key) {
+			isOtherFile := scope.File != "" && !scope.mayWrite(layer.Place)
+			if !isSet || isOtherFile || e.isOnlyDefault(layer, key, scope.mayWrite) {
 				continue
 			}
 			if err := e.give(i, Change{Key: key, Value: treediff.Absent{}}); err != nil {
@@ -115,30 +117,20 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, named string) (Ed
 }
 
 // RemoveFromChart returns the stack without some keys in the chart's values.yaml, as far as they are the app's overrides. A
-// null in a later layer would not do, because Helm can pass that on to a dependency.
-func (s *Stack) RemoveFromChart(ctx context.Context, keys []values.Path, named string) (Edit, error) {
-	e := &editor{Stack: s, named: named, changes: map[int][]Change{}}
+// null in a later layer need not do, because Helm can pass that on to a dependency.
+func (s *Stack) RemoveFromChart(ctx context.Context, keys []values.Path, scope Scope) (Edit, error) {
+	e := &editor{Stack: s, scope: scope, changes: map[int][]Change{}}
 	lowest := s.Layers[0]
 	for _, key := range keys {
-		if _, isSet := values.Lookup(lowest.Values, key); isSet && lowest.IsDefaults() && !e.isOnlyDefault(lowest, key) {
+		_, isSet := values.Lookup(lowest.Values, key)
+		if !isSet || !lowest.IsDefaults() || e.isOnlyDefault(lowest, key, scope.mayWrite) {
+			continue
+		}
+		if scope.access(lowest.Place) != linesearch.Lower || !e.ownFileCanRemove(key) {
 			e.changes[0] = append(e.changes[0], Change{Key: key, Value: treediff.Absent{}})
 		}
 	}
 	return e.apply(ctx)
-}
-
-// isOnlyDefault reports whether a layer is the chart's values.yaml, and an edit of a key belongs above it. The next copy of a
-// chart replaces the defaults of its own templates, so those are edited only if the app has no better place.
-func (e *editor) isOnlyDefault(layer Layer, key values.Path) bool {
-	switch {
-	case !layer.IsDefaults():
-		return false
-	case !layer.Place.takesEdit(e.named):
-		return true
-	}
-	isBestPlace := placeForNewKey(e.layerPlaces(), e.named) == 0
-	isValueFile := slices.ContainsFunc(e.Layers[1:], e.holdsDefaults)
-	return !isBestPlace && !isValueFile && !e.isForDependency(key)
 }
 
 // holdsDefaults reports whether a layer is the chart's values.yaml, which an Application can also name as a value file.
@@ -148,29 +140,19 @@ func (s *Stack) holdsDefaults(layer Layer) bool {
 
 // set gives a change to the layer that takes it.
 func (e *editor) set(c Change) error {
-	chosen, highest := e.choose(c, len(e.Layers))
+	chosen, highest, err := e.choose(c, len(e.Layers))
 	switch {
+	case err != nil:
+		return err
 	case chosen < 0:
 		return e.noPlace(c.Key, highest)
-	case c.Value == nil:
+	}
+	e.noteSource(c.Key, chosen, highest)
+	if c.Value == nil {
 		return e.setNull(c, chosen)
 	}
 	e.noteCopy(c, chosen, highest)
 	return e.give(chosen, c)
-}
-
-// choose returns the one of the first layers that takes a change, and the highest of them that sets its key. Each can be -1. It
-// chooses that highest layer, or else the best of those after it.
-func (e *editor) choose(c Change, first int) (chosen, highest int) {
-	highest = (&Stack{Layers: e.Layers[:first]}).highestThatSets(c.Key)
-	if highest >= 0 && e.canTake(highest, c) && !e.isOnlyDefault(e.Layers[highest], c.Key) {
-		return highest, highest
-	}
-	later := placeForNewKey(e.layerPlaces()[highest+1:first], e.named)
-	if later < 0 {
-		return -1, highest
-	}
-	return highest + 1 + later, highest
 }
 
 // remove takes a key out of each layer of user-supplied values that has it.
@@ -179,6 +161,7 @@ func (e *editor) remove(c Change) error {
 		if _, isSet := values.Lookup(layer.Values, c.Key); !isSet || layer.IsDefaults() {
 			continue
 		}
+		e.noteSource(c.Key, i, i)
 		if err := e.give(i, c); err != nil {
 			return err
 		}
@@ -188,7 +171,7 @@ func (e *editor) remove(c Change) error {
 
 // give records a change for a layer, or returns a NoPlaceError if the layer cannot take it.
 func (e *editor) give(layer int, c Change) error {
-	if !e.canTake(layer, c) {
+	if !e.canTake(layer, c, e.scope.mayWrite) {
 		return e.noPlace(c.Key, layer)
 	}
 	e.changes[layer] = append(e.changes[layer], c)
@@ -200,20 +183,16 @@ func (e *editor) give(layer int, c Change) error {
 	return nil
 }
 
-// canTake reports whether a layer may be written. Parameters take only a scalar, and only for the key of one of them.
-func (e *editor) canTake(layer int, c Change) bool {
-	place := e.Layers[layer].Place
-	if !place.takesEdit(e.named) {
-		return false
+// noteSource records the highest layer that sets a key, which the chosen layer overrides unless it is the same.
+func (e *editor) noteSource(key values.Path, chosen, highest int) {
+	if highest < 0 {
+		return
 	}
-	if place.kind != parameters {
-		return true
+	layer := e.Layers[highest]
+	if layer.IsDefaults() && !e.isOverrideInDefaults(key) {
+		return
 	}
-	switch c.Value.(type) {
-	case map[string]any, []any:
-		return false
-	}
-	return rendered.ParameterOf(helmOptions(e.chart)[render.FieldParameters], c.Key) >= 0
+	e.sources = append(e.sources, linesearch.Source{File: layer.File, Line: layer.Line(key), IsOverridden: chosen != highest})
 }
 
 // noteCopy says so if a change replaces a list that a lower layer, or a chart of another repo, has items in.
@@ -239,7 +218,7 @@ func (e *editor) note(text string) {
 	}
 }
 
-func (e *editor) noPlace(key values.Path, decides int) error {
+func (e *editor) noPlace(key values.Path, decides int) NoPlaceError {
 	err := NoPlaceError{Key: key, Places: e.layerPlaces()[max(decides, 0):]}
 	if decides >= 0 {
 		err.Decides = &e.Layers[decides].Place
@@ -277,5 +256,11 @@ func (e *editor) apply(ctx context.Context) (Edit, error) {
 		}
 	}
 	edited, err := e.WithFiles(ctx, texts)
-	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers}, err
+	overrides := e.scope.overridesOf(e.sources, e.placeIn)
+	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Overrides: overrides}, err
+}
+
+// placeIn returns the place of the first layer that a file has. The file must be that of a layer.
+func (s *Stack) placeIn(file string) Place {
+	return s.Layers[slices.IndexFunc(s.Layers, func(l Layer) bool { return l.File == file })].Place
 }

@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -19,7 +21,8 @@ func (e *editor) setNull(c Change, chosen int) error {
 	case isSet && e.holdsDefaults(layer): // A null removes a default only from a layer above it.
 		return e.give(chosen, deletion)
 	case layer.IsDefaults() && e.App.index.Request.Helm.Is4(): // Helm 4 drops the nulls of a chart's own values.
-		if later := 1 + placeForNewKey(e.layerPlaces()[1:], e.named); later > 0 && !e.dropsNulls(later) {
+		later := 1 + e.scope.firstChoice(func(mayWrite placeFilter) int { return placeForNewKey(e.layerPlaces()[1:], mayWrite) })
+		if later > 0 && !e.dropsNulls(later) {
 			return e.give(later, c)
 		}
 		return e.noPlaceForNull(c.Key, chosen, "Helm 4 drops a null there; give the app a value file")
@@ -29,15 +32,29 @@ func (e *editor) setNull(c Change, chosen int) error {
 	if isSet {
 		e.changes[chosen] = append(e.changes[chosen], deletion)
 	}
-	lower, highest := e.choose(c, chosen)
+	below, highest, err := e.choose(c, chosen)
+	if err != nil {
+		return err
+	}
 	defaults, _ := e.Release.Chart.Effective(nil) // The checks of the edit report this error.
 	switch _, hasDefault := values.Lookup(defaults, c.Key); {
 	case highest < 0 && !hasDefault:
 		return nil
-	case lower < 0:
+	case below < 0:
 		return e.noPlaceForNull(c.Key, chosen, "client-side apply drops a null there; apply the Application with ServerSideApply=true, or give it a value file")
 	}
-	return e.setNull(c, lower)
+	return e.setNull(c, below)
+}
+
+// ownFileCanRemove reports whether the app has a value file of its own, and the templates lose a key if that file sets it to null.
+func (e *editor) ownFileCanRemove(key values.Path) bool {
+	isOwnFile := func(l Layer) bool { return l.Place.kind == valueFile && e.scope.access(l.Place) == linesearch.Own }
+	if !slices.ContainsFunc(e.Layers, isOwnFile) {
+		return false
+	}
+	effective, err := e.Release.Chart.Effective(tree.With(e.Release.Values, key, nil))
+	_, stays := values.Lookup(effective, key)
+	return err == nil && !stays
 }
 
 // dropsNulls reports whether a layer is a valuesObject that loses its nulls on the way to the cluster.

@@ -34,7 +34,7 @@ func (a *App) Lines(ctx context.Context, edited linesearch.Texts) (linesearch.Ap
 // PlaceOf returns one of the app's Files with its readers.
 func (a *App) PlaceOf(file string) Place {
 	n := a.Pair.After
-	if file == n.File && !slices.Contains(a.Input.Reads.Paths, file) {
+	if a.isApplicationFile(file) {
 		return a.placeOfField(render.ToolKustomize, inlineValues)
 	}
 	place := a.placeWith(file, valueFile, a.index.ReadersOf(file))
@@ -46,19 +46,23 @@ func (a *App) PlaceOf(file string) Place {
 	return place
 }
 
-// AccessTo returns the right to edit one of the app's Files, in a command that edits some apps. named is the file of --file, or "".
-func (a *App) AccessTo(file, named string, apps []string) linesearch.Access {
-	switch place := a.PlaceOf(file); {
-	case place.Obstacle == hasGeneratedHeader:
-		return linesearch.Shared
-	case place.Obstacle != "":
-		return linesearch.Closed
-	case place.takesEdit(named):
-		return linesearch.Own
-	case named == "" && FileOfOnly([]Place{place}, apps) != "":
-		return linesearch.Joint
+// LinesToEdit is like Lines, but also says which files a command may write.
+func (a *App) LinesToEdit(ctx context.Context, edited linesearch.Texts, scope Scope) (linesearch.App, error) {
+	lines, err := a.Lines(ctx, edited)
+	if err != nil {
+		return linesearch.App{}, err
 	}
-	return linesearch.Shared
+	lines.Access = func(file string) linesearch.Access { return scope.access(a.PlaceOf(file)) }
+	lines.HasRemoteBase = lines.HasRemoteBase || slices.ContainsFunc(a.Kustomized, (*App).IsChartOfBase)
+	if lines.Kustomization != "" && a.wouldNotDeploy(a.PlaceOf(lines.Kustomization), scope) {
+		lines.Application = linesearch.Application{}
+	}
+	return lines, nil
+}
+
+// OverridesOf returns what the result of a search in LinesToEdit overrides.
+func (a *App) OverridesOf(found linesearch.Result, scope Scope) Overrides {
+	return scope.overridesOf(found.Sources, a.PlaceOf)
 }
 
 // WhyNoFiles says why no file of the app is ever edited, or returns "".
@@ -99,8 +103,7 @@ func (a *App) WhyNoLine() string {
 	return "it may come from " + strings.Join(causes, ", or ")
 }
 
-// editFolder returns the folder whose files take the edits of an app without a chart. It returns "" if an edit can go elsewhere,
-// as to a base that no other app reads, and if the folder is shared.
+// editFolder returns the folder whose files take the edits of an app without a chart. It returns "" if the folder is shared.
 func (a *App) editFolder() string {
 	if a.Input == nil || a.IsChart() || !a.isInThisRepo() {
 		return ""
@@ -109,20 +112,11 @@ func (a *App) editFolder() string {
 	if hasOnlyJsonnet || a.WhyNoFiles() != "" {
 		return ""
 	}
-	folder := path.Clean(a.Input.Path)
-	hasOwnFile := false
-	for _, file := range a.Files() {
-		isInside := changeset.Paths{folder: true}.Covers(file)
-		if (isInside && hasOwnFile) || !a.PlaceOf(file).takesEdit("") {
-			continue
-		}
-		if !isInside {
-			return ""
-		}
-		hasOwnFile = true
+	takesEdits := func(file string) bool {
+		return !a.isApplicationFile(file) && a.positionOf(file) != lower && Scope{}.access(a.PlaceOf(file)) == linesearch.Own
 	}
-	if !hasOwnFile {
+	if !slices.ContainsFunc(a.Files(), takesEdits) {
 		return ""
 	}
-	return folder
+	return path.Clean(a.Input.Path)
 }

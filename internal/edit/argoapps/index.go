@@ -273,6 +273,14 @@ func (a *App) WithOwnedAmong(pairs []*graph.Pair) (names []string) {
 	return names
 }
 
+// OwnerNames returns the names of the apps and sets that lead to the app's Application.
+func (a *App) OwnerNames() (names []string) {
+	for p := cmp.Or(a.Pair.Owner, a.Pair.StandsFor); p != nil; p = cmp.Or(p.Owner, p.StandsFor) {
+		names = append(names, p.Name())
+	}
+	return names
+}
+
 // Export returns the app's Application as kubectl apl render prints it, but with only some objects.
 func (a *App) Export(ctx context.Context, ids []manifest.ID) ([]output.App, error) {
 	a.Pair.Interest = graph.Selected

@@ -30,8 +30,11 @@ type Place struct {
 	// Obstacle says why the place is never written, as in "it is encrypted", or is "".
 	Obstacle string `json:"obstacle,omitempty"`
 
-	kind    placeKind
-	readers []*App
+	kind     placeKind
+	position position
+	readers  []*App
+	// hasOtherKnownReader is true if a reader is neither the app itself nor among the Assumed.
+	hasOtherKnownReader bool
 	// isNew is true for an optional value file that does not exist yet.
 	isNew bool
 }
@@ -54,6 +57,7 @@ const (
 	isEncrypted    = "it is encrypted"
 	isOverrideFile = "it overrides the Application, and tools such as Argo CD Image Updater write it"
 	isMissing      = "it does not exist yet"
+	isUnapplied    = "no known app applies it, so a push would deploy nothing"
 	isElsewhere    = "it is in another repository or revision, or behind a symbolic link"
 )
 
@@ -68,12 +72,18 @@ func (p Place) String() string {
 // IsShared reports whether the only thing that keeps the place from taking an edit is that other apps read it.
 func (p Place) IsShared() bool { return p.Obstacle == "" && len(p.Apps) > 1 }
 
+// IsLower reports whether the only thing that keeps the place from taking an edit is that it is not the app's own.
+func (p Place) IsLower() bool { return p.Obstacle == "" && !p.IsShared() && p.position == lower }
+
+// IsUnapplied reports whether the place is an Application that only --file writes, because no known app applies it.
+func (p Place) IsUnapplied() bool { return p.Obstacle == isUnapplied }
+
 // IgnoreAdvice says how to take the Assumed readers off the map, or returns "" if there are none.
 func (p Place) IgnoreAdvice() string {
 	if len(p.Assumed) == 0 {
 		return ""
 	}
-	return result.IgnoreAdvice(p.Assumed[0])
+	return result.IgnoreAdvice(p.Assumed...)
 }
 
 // IsPlainText reports whether this repository has the values of the place, and not in an encrypted form.
@@ -81,14 +91,6 @@ func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstac
 
 // IsMissing reports whether the place is a file that does not exist, and that --file can create.
 func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
-
-// takesEdit reports whether a place may be written. If the user has named a file, only the places in it may.
-func (p Place) takesEdit(named string) bool {
-	if named != "" {
-		return p.File == named && p.Obstacle == ""
-	}
-	return p.Obstacle == "" && !p.IsShared()
-}
 
 // inWorkTree returns the app's chart without any edit.
 func (a *App) inWorkTree() rendered.Chart {
@@ -166,7 +168,7 @@ func (a *App) placeOfFile(c rendered.Chart, file string, kind placeKind) Place {
 	readers := []*App{a}
 	isOfWorkTree := a.reads(file)
 	if isOfWorkTree {
-		readers = a.index.ReadersOf(file)
+		readers = a.readersOfValues(file)
 	}
 	place := a.placeWith(file, kind, readers)
 	place.Obstacle = obstacleOf(c.Of, c.In, file, isOfWorkTree)
@@ -270,29 +272,16 @@ func isGenerated(text []byte) bool { return generatedNote.Match(header.Find(text
 
 // placeForNewKey returns the index of the place that takes a key which none of the places sets, or -1. Among value files, the
 // last one comes first.
-func placeForNewKey(places []Place, named string) int {
+func placeForNewKey(places []Place, mayWrite placeFilter) int {
 	best := -1
 	for i, p := range places {
-		takesNewKey := p.takesEdit(named) && p.kind != parameters
+		takesNewKey := mayWrite(p) && p.kind != parameters
 		ranksFirst := best < 0 || p.kind <= places[best].kind
 		if takesNewKey && ranksFirst {
 			best = i
 		}
 	}
 	return best
-}
-
-// FileOfOnly returns the best of some shared places that no apps read but the given ones, or "". A chart's defaults never count.
-func FileOfOnly(places []Place, apps []string) (file string) {
-	for _, p := range places {
-		hasOtherReader := slices.ContainsFunc(p.Apps, func(name string) bool { return !slices.Contains(apps, name) })
-		ranksFirst := file == "" || p.kind == valueFile
-		mayTake := p.IsShared() && p.kind != chartDefaults
-		if mayTake && !hasOtherReader && ranksFirst {
-			file = p.File
-		}
-	}
-	return file
 }
 
 // PlaceForNewKey returns the place that takes a key which no layer sets yet, and reports whether the app has one.
@@ -302,8 +291,20 @@ func (a *App) PlaceForNewKey() (Place, bool) {
 		return Place{}, false
 	}
 	places := charts[0].places(charts[0].inWorkTree())
-	if i := placeForNewKey(places, ""); i >= 0 {
-		return places[i], true
+	chosen, isDeployed := a.choosePlace(places, Scope{}, func(mayWrite placeFilter) int { return placeForNewKey(places, mayWrite) })
+	if chosen < 0 || !isDeployed {
+		return Place{}, false
 	}
-	return Place{}, false
+	return places[chosen], true
+}
+
+// choosePlace returns the index of the best place that a function chooses among those that may be written, or -1. It reports false if
+// that is an Application which must not take the edit; see wouldNotDeploy.
+func (a *App) choosePlace(places []Place, scope Scope, choose func(placeFilter) int) (chosen int, isDeployed bool) {
+	chosen = scope.firstChoice(choose)
+	if chosen < 0 || !a.isApplicationFile(places[chosen].File) {
+		return chosen, true
+	}
+	withoutDoubt := choose(lacksKnownReader)
+	return chosen, withoutDoubt < 0 || !a.wouldNotDeploy(places[withoutDoubt], scope)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 )
 
@@ -33,19 +34,34 @@ func (x *Index) ReadersOf(file string) (apps []*App) {
 	return apps
 }
 
+// readersOfValues returns the readers of one of the app's value files. Git does not show the other value files of an assumed app, so
+// one that reads the app's last file counts for the lower ones too.
+func (a *App) readersOfValues(file string) []*App {
+	readers := a.index.ReadersOf(file)
+	if a.Input.Tool != render.ToolHelm || a.positionOf(file) != lower {
+		return readers
+	}
+	files := a.valueFiles()
+	lacksSource := func(reader *App) bool { return reader.IsAssumed() && reader.Input == nil }
+	return append(readers, group.Where(a.index.ReadersOf(files[len(files)-1].Name), lacksSource)...)
+}
+
 // placeWith returns a place of the app that some apps read.
 func (a *App) placeWith(file string, kind placeKind, readers []*App) Place {
-	place := Place{File: file, kind: kind, readers: readers}
+	place := Place{File: file, kind: kind, position: a.positionOf(file), readers: readers}
 	for _, reader := range readers {
 		if slices.Contains(place.Apps, reader.Name) {
 			continue
 		}
 		place.Apps = append(place.Apps, reader.Name)
 		switch root := reader.Pair.Root(); {
-		case reader.Pair == a.Pair:
+		case reader.Name == a.Name:
+		case reader.Pair == a.Pair, !reader.IsAssumed():
+			place.hasOtherKnownReader = true
 		case root.StandsFor != nil:
+			place.hasOtherKnownReader = true
 			place.UnknownAppsOf = cmp.Or(place.UnknownAppsOf, root.StandsFor.Name())
-		case reader.IsAssumed() && !slices.Contains(place.Assumed, root.Name()):
+		case !slices.Contains(place.Assumed, root.Name()):
 			place.Assumed = append(place.Assumed, root.Name())
 		}
 	}
@@ -54,8 +70,8 @@ func (a *App) placeWith(file string, kind placeKind, readers []*App) Place {
 
 // reads reports whether the app's source takes a file from the work tree.
 func (a *App) reads(file string) bool {
-	isOwn := func(reader *App) bool { return reader.Input == a.Input }
-	return slices.ContainsFunc(a.index.ReadersOf(file), isOwn) || slices.Contains(a.Input.Reads.Paths, file)
+	isSameSource := func(reader assume.Reader) bool { return reader.Input == a.Input }
+	return slices.ContainsFunc(a.index.found.Map.Readers(file), isSameSource) || slices.Contains(a.Input.Reads.Paths, file)
 }
 
 // Others returns the apps that are not known, and that may have an object of a name: each of its words is in the app's name or

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
@@ -22,30 +23,31 @@ import (
 
 // This file has the search of an app without a chart, whose fields come from lines and not from keys.
 
-// sharedFiles holds the apps without a chart that one command edits, and the files that they have edited so far.
+// sharedFiles holds what the apps without a chart of one command have in common: its scope, and the files that they have edited so far.
 type sharedFiles struct {
-	apps  []string
+	scope argoapps.Scope
 	texts linesearch.Texts
 }
 
-func newSharedFiles(apps []*appChange) *sharedFiles {
-	shared := &sharedFiles{texts: linesearch.Texts{}}
-	for _, a := range apps {
-		shared.apps = append(shared.apps, a.Name)
+// scopeOf returns the scope of the command that changes some objects.
+func scopeOf(wanted []wantedObject) (scope argoapps.Scope) {
+	for _, w := range wanted {
+		scope.File = w.app.repo.File
+		scope.Apps = append(scope.Apps, w.app.Name)
 	}
-	return shared
+	scope.Apps = group.Once(scope.Apps)
+	return scope
 }
 
 // searchLines finds the edits of the app's files for some objects, and stores the result in a.
 func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
-	lines, err := a.Argo.Lines(ctx, shared.texts)
+	lines, err := a.Argo.LinesToEdit(ctx, shared.texts, shared.scope)
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
 	if named := a.repo.File; named != "" && lines.Files[named] == nil && named != lines.Application.File {
 		return fmt.Errorf("--file %s is not a file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
 	}
-	lines.Access = func(file string) linesearch.Access { return a.Argo.AccessTo(file, a.repo.File, shared.apps) }
 	for _, w := range wanted {
 		secrets, err := w.maskedTexts(ctx)
 		if err != nil {
@@ -59,6 +61,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	}
 	maps.Copy(shared.texts, result.Edited)
 	a.files.Texts = result.Edited
+	a.files.Overrides = a.Argo.OverridesOf(result, shared.scope)
 	for _, list := range result.Copied {
 		const format = "The patch of %s has a copy of %s, which no longer follows the base."
 		a.files.Notes = append(a.files.Notes, fmt.Sprintf(format, a.objectName(list.Object), a.shownPath(list.Field[len(list.Field)-1:])))

@@ -40,8 +40,9 @@ func (a *appChange) isInexact() bool { return len(a.outcome.Missed) > 0 || len(a
 func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error) {
 	var apps []*appChange
 	byApp := map[*renderedApp][]wantedObject{}
+	scope := scopeOf(wanted)
 	for _, w := range wanted {
-		w = w.ofChart(ctx)
+		w = w.ofChart(ctx, scope)
 		if byApp[w.app] == nil {
 			apps = append(apps, &appChange{renderedApp: w.app})
 		}
@@ -49,7 +50,7 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 	}
 	withChart := group.Where(apps, func(a *appChange) bool { return a.Chart != nil })
 	withFiles := group.Where(apps, func(a *appChange) bool { return a.Chart == nil })
-	shared := newSharedFiles(withFiles)
+	shared := &sharedFiles{scope: scope, texts: linesearch.Texts{}}
 	for _, a := range withFiles { // Each starts from the edits of the earlier ones.
 		if err := a.search(ctx, byApp[a.renderedApp], shared); err != nil {
 			return nil, err

@@ -6,11 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -114,8 +116,8 @@ func withEditedObject(text []byte, id manifest.ID, edit valuesedit.ItemEdit) []b
 }
 
 // ofChart returns the same changes of the object as its kustomization's chart renders it. It returns any other object as it is,
-// and also one in which Kustomize changes a wanted field afterwards.
-func (w wantedObject) ofChart(ctx context.Context) wantedObject {
+// and also one in which Kustomize changes a wanted field afterwards, or whose overlay takes the edit in place of a base's values.
+func (w wantedObject) ofChart(ctx context.Context, scope argoapps.Scope) wantedObject {
 	inChart, isOfChart := w.inKustomizedChart(ctx)
 	if !isOfChart {
 		return w
@@ -129,9 +131,22 @@ func (w wantedObject) ofChart(ctx context.Context) wantedObject {
 			return w
 		}
 	}
+	if inChart.app.Argo.IsChartOfBase() && w.fitsOverlay(ctx, scope) {
+		return w
+	}
 	moved := inChart.changedLike(w)
 	moved.want.Only = w.want.Only
 	moved.mirrors = w.mirrors
 	moved.built = &w.want
 	return moved
+}
+
+// fitsOverlay reports whether the files of a kustomization can give an object all its wanted fields.
+func (w wantedObject) fitsOverlay(ctx context.Context, scope argoapps.Scope) bool {
+	lines, err := w.app.Argo.LinesToEdit(ctx, nil, scope)
+	if err != nil {
+		return false
+	}
+	result, err := lines.Find(ctx, []keysearch.Want{w.want}, false)
+	return err == nil && len(result.Misses) == 0
 }

@@ -47,7 +47,7 @@ type guess struct {
 	cannotRender error
 	// alsoReads holds the files that the real Application probably reads.
 	alsoReads []string
-	// isUnlisted is true if a known app has the same folder, so that the guess only counts as a reader.
+	// isUnlisted is true if the guess only counts as a reader, as when a known app has its folder on another branch.
 	isUnlisted bool
 
 	before, after *graph.Node
@@ -65,12 +65,6 @@ func guessKustomization(dir string) *guess {
 
 func guessFolder(dir string) *guess {
 	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
-}
-
-// shares reports whether the guess counts as a reader of one of its files. What has the name of a known cluster in its path is
-// that cluster's alone.
-func (g *guess) shares(file string) bool {
-	return !g.isUnlisted || g.fit.path == "" || !strings.Contains(file, g.fit.word)
 }
 
 // notInName matches what a release name cannot have.

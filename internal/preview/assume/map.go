@@ -34,6 +34,8 @@ type Map struct {
 	// guesses holds the apps that are not known, once hasGuesses is set, and with the folders once hasFolders is.
 	guesses                []*guess
 	hasGuesses, hasFolders bool
+	// links holds the symbolic links of the work tree that addLinksTo has not come to yet.
+	links []link
 	// The fields below describe the apps that are loaded.
 	readers map[string][]Reader
 	// madeFrom holds the apps by the file of their Application, and naming by the folders and value files of their sources.
@@ -119,6 +121,7 @@ func (m *Map) Readers(file string) []Reader {
 	m.lock.Lock()
 	defer m.lock.Unlock()
 	m.loadReadersOf(file)
+	m.addLinksTo(file)
 	return slices.Clip(m.readers[file])
 }
 
@@ -186,7 +189,7 @@ func (m *Map) load(guesses []*guess) {
 		if m.usesLongNames {
 			graph.UseLongNames(g.pairs)
 		}
-		m.record(g.pairs, g.shares)
+		m.record(g.pairs)
 		m.recordUnpaired(g)
 	}
 }

@@ -21,10 +21,11 @@ func (m *Map) findGuesses() {
 	}
 	m.hasGuesses = true
 	removed := group.Where(m.Known, func(p *graph.Pair) bool { return !p.IsCurrent() })
-	m.record(slices.Concat(m.Deployed(), removed), func(string) bool { return true })
+	m.record(slices.Concat(m.Deployed(), removed))
 	m.addSets(m.Deployed())
 	m.addKustomizations()
 	m.addValueFiles(m.addCharts())
+	m.links = m.findLinks()
 }
 
 // add gives some guesses their nodes, and puts them on the map.

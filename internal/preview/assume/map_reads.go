@@ -18,8 +18,8 @@ import (
 
 // This file records which files the apps of a map reach.
 
-// record adds some loaded pairs as the readers of those of their files that pass a test.
-func (m *Map) record(pairs []*graph.Pair, counts func(file string) bool) {
+// record adds some loaded pairs as the readers of their files.
+func (m *Map) record(pairs []*graph.Pair) {
 	for _, p := range pairs {
 		read := p.ReadPaths()
 		maps.Copy(m.read, read)
@@ -28,16 +28,16 @@ func (m *Map) record(pairs []*graph.Pair, counts func(file string) bool) {
 		case p.IsSet():
 			maps.Copy(m.opaque, read)
 		case p.After.Broken != nil:
-			m.addReader(Reader{Pair: p}, group.Where(m.reachedOnceMended(p.After), counts))
+			m.addReader(Reader{Pair: p}, m.reachedOnceMended(p.After))
 		default:
-			m.recordApp(p, counts)
+			m.recordApp(p)
 		}
 	}
 }
 
-func (m *Map) recordApp(p *graph.Pair, counts func(file string) bool) {
+func (m *Map) recordApp(p *graph.Pair) {
 	n := p.After
-	if !n.Guessed && counts(n.File) {
+	if !n.Guessed {
 		m.madeFrom[n.File] = append(m.madeFrom[n.File], p)
 	}
 	m.elsewhere.Add(n.FoldersOnOtherBranches()...)
@@ -47,7 +47,7 @@ func (m *Map) recordApp(p *graph.Pair, counts func(file string) bool) {
 		if in.Tool == render.ToolKustomize && in.Err != nil && n.Side.Own(in.RepoURL, in.TargetRevision) { // Loading stops at an invalid kustomization.
 			files = append(files, n.Side.Kustomizations().ReferredFrom(path.Clean(in.Path))...)
 		}
-		m.addReader(Reader{Pair: p, Input: in}, group.Where(files, counts))
+		m.addReader(Reader{Pair: p, Input: in}, files)
 		m.naming[path.Clean(in.Path)] = append(m.naming[path.Clean(in.Path)], p)
 		for _, file := range in.ValueFiles {
 			m.naming[file.Name] = append(m.naming[file.Name], p)
@@ -58,11 +58,18 @@ func (m *Map) recordApp(p *graph.Pair, counts func(file string) bool) {
 		case in.Tool == render.ToolDirectory && n.Side.Own(in.RepoURL, in.TargetRevision):
 			m.listed.Add(in.Folders...)
 		}
-		for _, place := range in.Reads.Elsewhere {
-			if hasOtherURL {
-				m.elsewhere.Add(place.Path)
-			}
+		if hasOtherURL {
+			m.recordElsewhere(p, in.Reads.Elsewhere)
 		}
+	}
+}
+
+// recordElsewhere records what an app reads under another URL that is most likely this repo's, such as that of a mirror.
+func (m *Map) recordElsewhere(p *graph.Pair, places []source.Place) {
+	for _, place := range places {
+		m.elsewhere.Add(place.Path)
+		files := m.Work.Kustomizations().ReferredFrom(place.Path)
+		m.addReader(Reader{Pair: p}, append(files, path.Join(place.Path, render.DefaultsFile)))
 	}
 }
 
@@ -75,14 +82,12 @@ func (m *Map) recordUnpaired(g *guess) {
 		if isPaired || g.set == nil {
 			continue
 		}
-		if g.shares(n.File) {
-			m.madeFrom[n.File] = append(m.madeFrom[n.File], g.pair)
-		}
+		m.madeFrom[n.File] = append(m.madeFrom[n.File], g.pair)
 		for _, in := range n.Inputs {
 			files = append(files, reached(in.Source, in.Reads)...)
 		}
 	}
-	m.addReader(Reader{Pair: g.pair}, group.Where(files, g.shares))
+	m.addReader(Reader{Pair: g.pair}, files)
 }
 
 func (m *Map) addReader(reader Reader, files []string) {

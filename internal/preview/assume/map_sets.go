@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 )
 
 // This file adds the apps that a set has for the clusters and pull requests that git does not show.
@@ -67,7 +68,7 @@ func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 				key := phrase.JSON([]any{spec["source"], spec["sources"], kubefields.NestedString(spec, "destination", "namespace")})
 				if !isSeen[key] {
 					isSeen[key] = true
-					g.isUnlisted = g.isUnlisted || set.After.Fails() // The apps that it has generated before go on syncing.
+					g.isUnlisted = set.After.Fails() // The apps that it has generated before go on syncing.
 					guesses = append(guesses, g)
 				}
 			}
@@ -84,17 +85,14 @@ func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 func (m *Map) guessesOfApp(set *graph.Pair, side *graph.Side, app object) (guesses []*guess) {
 	f := fitter{side: side, app: app}
 	for _, fitting := range f.fits() {
-		isTaken, isOfSet := m.takenBy(set, fitting)
-		if isTaken && !isOfSet {
+		if !m.mayBeOfUnknownApp(set, fitting) {
 			continue
 		}
 		if g := f.guess(set, fitting); g != nil {
-			g.isUnlisted = isTaken
 			guesses = append(guesses, g)
 		}
 	}
-	isListed := func(g *guess) bool { return !g.isUnlisted }
-	if slices.ContainsFunc(guesses, isListed) && !f.ignoresMissing() {
+	if guesses != nil && !f.ignoresMissing() {
 		return guesses
 	}
 	if g := f.guess(set, fit{}); g != nil { // It stands for the clusters that have no file of their own.
@@ -103,16 +101,17 @@ func (m *Map) guessesOfApp(set *graph.Pair, side *graph.Side, app object) (guess
 	return guesses
 }
 
-// takenBy reports whether a folder or a value file belongs to a known app, and whether that is one of the set's. A path with the
-// value of a label does not belong to one cluster, because others can have that value too.
-func (m *Map) takenBy(set *graph.Pair, fit fit) (isTaken, isOfSet bool) {
-	for _, p := range m.naming[fit.path] {
-		if p.Owner == set {
-			return fit.hasClusterName(), true
-		}
-		isTaken = isTaken || !p.IsOnDemand()
+// mayBeOfUnknownApp reports whether an unknown app of a set can have a folder or a value file. A path with the name of a cluster
+// belongs to the known app that names it. A path with the value of a label does not, because other clusters can have that value too.
+func (m *Map) mayBeOfUnknownApp(set *graph.Pair, fit fit) bool {
+	known := group.Where(m.naming[fit.path], func(p *graph.Pair) bool { return p.Owner == set || !p.IsOnDemand() })
+	switch {
+	case fit.hasClusterName():
+		return len(known) == 0
+	case set.After.AssumesClusters():
+		return appset.MaySelectLabel(set.After.Tree, fit.word)
 	}
-	return isTaken, false
+	return len(known) == 0 || slices.ContainsFunc(known, func(p *graph.Pair) bool { return p.Owner == set })
 }
 
 // nameVariants tells the guesses of one set from each other, and from its known apps.

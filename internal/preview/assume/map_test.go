@@ -52,6 +52,9 @@ func TestMap(t *testing.T) {
 	cluster := files{"clusters.yaml": `{apiVersion: v1, kind: Secret, stringData: {name: test, server: "https://test.example.test"},
   metadata: {name: test, labels: {argocd.argoproj.io/secret-type: cluster, tier: edge, stage: test}}}`}
 	byFolder := "{matrix: {generators: [" + edge + ", {git: {repoURL: '" + previewtest.URL + "', directories: [{path: envs/*}]}}]}}"
+	byStage := func(expression string) files {
+		return setOf("{clusters: {selector: {matchExpressions: ["+expression+"]}}}", "path: 'envs/{{metadata.labels.stage}}'")
+	}
 	for name, tc := range map[string]struct {
 		files files
 		// others lists the apps that are not known, and readers those of some files.
@@ -95,9 +98,9 @@ func TestMap(t *testing.T) {
 		"but not that of another Application": {
 			files: join(overlays, test, setOf(edge, "path: 'envs/{{name}}'")), others: "fleet", readers: map[string]string{"envs/test/kustomization.yaml": "test"},
 		},
-		"the folder of a known cluster is its own, and its base is not": {
+		"the folder of a known cluster is its own": {
 			files: join(overlays, cluster, files{"envs/prod/kustomization.yaml": removed}, setOf(edge, "path: 'envs/{{name}}'")), others: ".",
-			readers: map[string]string{"envs/test/kustomization.yaml": "web-test", base: "fleet web-test"},
+			readers: map[string]string{"envs/test/kustomization.yaml": "web-test", base: "web-test"},
 		},
 		"other clusters can have the same label": {
 			files: join(overlays, cluster, setOf(edge, "path: 'envs/{{metadata.labels.stage}}'")), others: ". fleet@prod fleet@test",
@@ -106,6 +109,34 @@ func TestMap(t *testing.T) {
 		"a selector decides a label": {
 			files:  join(overlays, setOf("{clusters: {selector: {matchLabels: {stage: prod}}}}", "path: 'envs/{{metadata.labels.stage}}'")),
 			others: "envs/test fleet",
+		},
+		"a label's folder stays shared if another Application has it": {
+			files: join(overlays, test, setOf(edge, "path: 'envs/{{metadata.labels.stage}}'")), others: "fleet@prod fleet@test",
+			readers: map[string]string{"envs/test/kustomization.yaml": "fleet@test test"},
+		},
+		"unless In leaves it out": {
+			files: join(overlays, test, byStage("{key: stage, operator: In, values: [prod, edge]}")), others: "fleet",
+			readers: map[string]string{"envs/test/kustomization.yaml": "test", "envs/prod/kustomization.yaml": "fleet"},
+		},
+		"or NotIn names it": {files: join(overlays, test, byStage("{key: stage, operator: NotIn, values: [test]}")), others: "fleet"},
+		"another label says nothing": {
+			files: join(overlays, test, byStage("{key: tier, operator: In, values: [prod]}")), others: "fleet@prod fleet@test",
+		},
+		"an overlay that cannot be parsed": {
+			files:  join(overlays, test, files{"envs/prod/kustomization.yaml": "resources:\n\t- ../test # ../../other\n", "other/kustomization.yaml": "resources: []"}),
+			others: "envs/prod other", readers: map[string]string{"envs/test/kustomization.yaml": "envs/prod test", "other/kustomization.yaml": "other"},
+		},
+		"one with a misspelt list": {
+			files: join(overlays, test, files{"envs/prod/kustomization.yaml": "resouces: [../test]"}), others: "envs/prod",
+			readers: map[string]string{"envs/test/kustomization.yaml": "envs/prod test"},
+		},
+		"the patch of a transformer": {
+			files: join(overlays, test, files{
+				"envs/test/kustomization.yaml": overlay + "\npatches: [path: a.yaml]", "envs/test/a.yaml": configMap("a", "2"),
+				"envs/prod/kustomization.yaml": overlay + "\ntransformers: [t.yaml]",
+				"envs/prod/t.yaml":             "{apiVersion: builtin, kind: PatchTransformer, metadata: {name: a}, path: ../test/a.yaml}",
+			}),
+			others: "envs/prod", readers: map[string]string{"envs/test/a.yaml": "envs/prod test"},
 		},
 		"folders for each cluster": {
 			files:  join(overlays, files{"set.yaml": strings.Replace(setOf(byFolder, "path: '{{path}}'")["set.yaml"], "{{name}}", "{{name}}-{{path.basename}}", 1)}),

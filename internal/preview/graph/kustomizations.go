@@ -29,13 +29,16 @@ func (s *Side) Kustomizations() Kustomizations {
 	return s.kustomizations.Get(struct{}{}, func() Kustomizations {
 		all := Kustomizations{ByFolder: map[string]Kustomization{}, NamedBy: map[string][]string{}}
 		for _, file := range s.Tree.Paths() {
-			if !render.IsKustomization(path.Base(file)) {
-				continue
+			if render.IsKustomization(path.Base(file)) {
+				all.ByFolder[path.Dir(file)] = s.readKustomization(file)
 			}
-			k := s.readKustomization(file)
-			all.ByFolder[path.Dir(file)] = k
+		}
+		for _, dir := range slices.Sorted(maps.Keys(all.ByFolder)) {
+			k := all.ByFolder[dir]
+			k.Others = append(k.Others, s.readByPlugins(all, k)...)
+			all.ByFolder[dir] = k
 			for _, name := range slices.Concat(k.Resources, k.Patches, k.Others) {
-				all.NamedBy[name] = append(all.NamedBy[name], path.Dir(file))
+				all.NamedBy[name] = append(all.NamedBy[name], dir)
 			}
 		}
 		return all
@@ -47,20 +50,38 @@ func (s *Side) readKustomization(file string) Kustomization {
 		text, _ := s.Tree.ReadFile(file) // Its app reports a kustomization that cannot be read.
 		return kustomize.ReadReferences(render.AsUTF8(text))
 	})
-	fromTop := func(entries []string) (names []string) {
-		for _, entry := range entries {
-			name := path.Join(path.Dir(file), entry)
-			if remote, isRemote := kustomize.ParseRemote(entry); isRemote && s.Own(remote.URL, remote.Ref) {
-				name = remote.Dir
-			}
-			names = append(names, s.Tree.RealPath(name))
-		}
-		return names
-	}
-	references.Resources = fromTop(references.Resources)
-	references.Patches = fromTop(references.Patches)
-	references.Others = fromTop(references.Others)
+	references.Resources = s.fromTop(file, references.Resources)
+	references.Patches = s.fromTop(file, references.Patches)
+	references.Others = s.fromTop(file, references.Others)
 	return Kustomization{References: references, File: file}
+}
+
+// fromTop returns the paths that some entries of a kustomization lead to.
+func (s *Side) fromTop(kustomization string, entries []string) (names []string) {
+	for _, entry := range entries {
+		name := path.Join(path.Dir(kustomization), entry)
+		if remote, isRemote := kustomize.ParseRemote(entry); isRemote && s.Own(remote.URL, remote.Ref) {
+			name = remote.Dir
+		}
+		names = append(names, s.Tree.RealPath(name))
+	}
+	return names
+}
+
+// readByPlugins returns the files that the generators and transformers of a kustomization name in their configurations. Such a
+// configuration is an entry itself, a file, or a resource of a folder.
+func (s *Side) readByPlugins(all Kustomizations, k Kustomization) []string {
+	var entries []string
+	for _, entry := range k.Plugins {
+		if kustomize.IsInline(entry) {
+			entries = append(entries, kustomize.PluginReferences([]byte(entry))...)
+			continue
+		}
+		for _, file := range slices.Sorted(maps.Keys(all.IncludedBy(s.fromTop(k.File, []string{entry})...))) {
+			entries = append(entries, kustomize.PluginReferences(s.Tree.Peek(file))...)
+		}
+	}
+	return s.fromTop(k.File, entries)
 }
 
 // Including returns some folders, and those of all kustomizations that build on them.
@@ -96,7 +117,7 @@ func (k Kustomizations) ReferredFrom(folder string) (paths []string) {
 }
 
 // MayReach returns the folders of the kustomizations that can read a file. Besides those that name the file or its chart, these
-// are the ones above a file that none names, because the configuration of a transformer can name it.
+// are the ones above a file that none names, because the configuration of an external plugin can name it.
 func (k Kustomizations) MayReach(file string) changeset.Paths {
 	nearest := slices.Clone(k.NamedBy[file])
 	isNamed := len(nearest) > 0

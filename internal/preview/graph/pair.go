@@ -79,6 +79,15 @@ func (p *Pair) IsSet() bool { return p.Node().isSet() }
 // HasSetAsOwner reports whether an ApplicationSet generates the pair.
 func (p *Pair) HasSetAsOwner() bool { return p.Owner != nil && p.Owner.IsSet() }
 
+// IsUnapplied reports whether the manifest of the pair is in a file of the work tree that no known app applies.
+func (p *Pair) IsUnapplied() bool {
+	if p.Owner != nil || p.After == nil {
+		return false
+	}
+	written, _ := p.After.Written()
+	return written != nil && !p.After.AppliesItself()
+}
+
 // KeepsNulls reports whether a null in the valuesObject of the work tree's Application is known to reach the cluster. Client-side
 // apply takes a null for the removal of that key, and so does the patch with which an ApplicationSet updates its apps.
 func (p *Pair) KeepsNulls() bool {

@@ -67,7 +67,7 @@ func Lines(ctx context.Context, n *graph.Node, in *graph.Input, read func(string
 			return a, err
 		}
 		a.Files[file] = text
-		if render.IsKustomization(path.Base(file)) && path.Dir(file) == path.Clean(in.Path) {
+		if render.IsKustomization(path.Base(file)) && path.Dir(file) == n.Side.Tree.RealPath(path.Clean(in.Path)) {
 			a.Kustomization = file
 		}
 	}

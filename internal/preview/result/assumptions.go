@@ -2,6 +2,8 @@ package result
 
 import (
 	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 // Assumption is something that git does not show, and that was taken for granted to compare an app.
@@ -39,7 +41,15 @@ func (a *App) Assume(assumptions ...Assumption) {
 	}
 }
 
-// IgnoreAdvice says how to take an assumed app off the map.
-func IgnoreAdvice(app string) string {
-	return "if nothing deploys " + app + ", add it to preview.ignore in .apl.yaml"
+// IgnoreAdvice says how to take some assumed apps off the map. A pattern cannot name the top folder, so for the app "." it names the
+// kustomization there.
+func IgnoreAdvice(apps ...string) string {
+	const few = 8
+	switch {
+	case len(apps) > 1:
+		return "if nothing deploys " + phrase.List(apps, few) + ", add them to preview.ignore in .apl.yaml"
+	case apps[0] == ".":
+		return "if nothing deploys the top folder, add its files to preview.ignore in .apl.yaml, as in /kustomization.yaml"
+	}
+	return "if nothing deploys " + apps[0] + ", add it to preview.ignore in .apl.yaml"
 }

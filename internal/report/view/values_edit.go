@@ -178,6 +178,7 @@ func (v View) unreadKeys(edits *appedit.Edits) []report.Group {
 func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 	own, _ := edits.OwnEffect()
 	isPreviewed := own != nil && !own.Uncertain()
+	lines = v.overridden(edits)
 	for _, a := range edits.Apps {
 		lines = append(lines, a.Notes...)
 		if a.Choices != nil && !a.Change.Refused {

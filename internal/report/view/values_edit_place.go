@@ -36,12 +36,16 @@ func (v View) withoutPlace(edits *appedit.Edits) (groups []report.Group) {
 
 func whyNotWritten(place argoapps.Place) string {
 	switch {
+	case place.IsUnapplied():
+		return place.Obstacle + "; to apply it by hand, add --file " + phrase.ShellQuote(place.File)
 	case place.Obstacle != "":
 		return place.Obstacle
 	case place.UnknownAppsOf != "":
 		return "the ApplicationSet " + place.UnknownAppsOf + " reads it for each cluster; pass -f with the cluster Secrets if there are no others"
 	case place.IsShared():
 		return phrase.Join("; ", "it is shared", place.IgnoreAdvice())
+	case place.IsLower():
+		return "it is not the app's own, so apps outside git may read it"
 	}
 	return "it cannot take this key"
 }
@@ -52,7 +56,7 @@ func stepsWithoutPlace(edits *appedit.Edits) []string {
 	if len(unplaced) == 0 {
 		return nil
 	}
-	offered := group.Where(unplaced[0].NoPlace.Places, func(p argoapps.Place) bool { return p.IsShared() || p.IsMissing() })
+	offered := group.Where(unplaced[0].NoPlace.Places, func(p argoapps.Place) bool { return p.IsShared() || p.IsMissing() || p.IsLower() })
 	var best *argoapps.Place
 	for _, place := range offered {
 		lacksPlace := func(a *appedit.EditResult) bool {
@@ -73,6 +77,22 @@ func stepsWithoutPlace(edits *appedit.Edits) []string {
 		return []string{"to change the app on all clusters, add --file " + phrase.ShellQuote(best.File)}
 	case best.IsShared():
 		return []string{"to change the " + finding.Count(len(best.Apps), "app") + " that read the file, add --file " + phrase.ShellQuote(best.File)}
+	case best.IsLower():
+		return []string{"if no app outside git reads the file, add --file " + phrase.ShellQuote(best.File)}
 	}
 	return []string{"to create the file, add --file " + phrase.ShellQuote(best.File)}
+}
+
+// overridden returns a sentence that names the lines of lower files which an accepted edit overrides, if there are any.
+func (v View) overridden(edits *appedit.Edits) []string {
+	var places []string
+	for _, a := range edits.Apps {
+		for _, source := range a.Overridden {
+			places = append(places, finding.Finding{File: source.File, Line: source.Line}.Place())
+		}
+	}
+	if places == nil || edits.Refused() {
+		return nil
+	}
+	return []string{"The edit overrides " + v.list(group.Once(places)) + "."}
 }

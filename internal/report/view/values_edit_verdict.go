@@ -59,9 +59,14 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == overridestate.RuleIdle })
 	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return syncrisk.DoubtsArrival(f.Rule) })
 	assumed := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.WhyAssumed() != "" })
+	notOwn := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == appedit.RuleNotOwn })
 	switch danger := Danger(effect); {
+	case danger != "" && notOwn >= 0:
+		return "this change " + danger + ", and apps outside git may read " + warnings[notOwn].File
 	case danger != "":
 		return "this change " + danger
+	case notOwn >= 0:
+		return "apps outside git may read " + warnings[notOwn].File
 	case stuck >= 0:
 		return meaningOf(warnings[stuck])
 	case isIgnored(effect):

@@ -1,7 +1,7 @@
 // Package linesearch finds the lines of manifests, patches and kustomizations that give an object its fields, and edits them. It
 // has three rules. A field that exists is changed where it is set: the search tries the scalars that equal its value, the one with
-// the most similar path first. A field is added or removed in the manifest that declares its object. What belongs in a shared or
-// remote base goes to the app's own overlay instead. Only a render proves an edit.
+// the most similar path first. A field is added or removed in the manifest that declares its object. What belongs in a file that is
+// not the app's own, such as a base, goes to the app's overlay instead. Only a render proves an edit.
 package linesearch
 
 import (
@@ -58,11 +58,14 @@ type Application struct {
 // Access is the right to edit a file.
 type Access int
 
-// The kinds of access.
+// The kinds of access. A file of an earlier kind is preferred.
 const (
 	Own Access = iota
-	// Joint is for a file that other apps read, which are all edited too.
+	// Joint is for an own file that other apps read, which are all edited too.
 	Joint
+	// Lower is for a file that is not the app's own, such as a base, and that no further app is known to read. It is written only
+	// if no own file can take the edit.
+	Lower
 	// Shared is for a file that further apps read, or that is generated. The app's overlay may override it.
 	Shared
 	// Closed is for a file that is never written, such as an encrypted one.
@@ -85,6 +88,16 @@ type Result struct {
 	// Others holds the further objects that change.
 	Others []manifest.ID
 	Copied []CopiedList
+	// Sources has an entry for each changed field.
+	Sources []Source
+}
+
+// Source is the place that has set a field before an edit, or the manifest that lacks a new field. Its file is "" if that is not known.
+type Source struct {
+	File string `json:"file"`
+	Line int    `json:"line,omitempty"`
+	// IsOverridden is true if the place keeps its value, and the edit has gone to a file above it.
+	IsOverridden bool `json:"-"`
 }
 
 // CopiedList is a list that a patch has copied from the base, because Kustomize replaces it as a whole.
@@ -116,6 +129,10 @@ type state struct {
 	// wants holds all that the search is for, and copied the lists that its patches have copied so far.
 	wants  []keysearch.Want
 	copied []CopiedList
+	// sources has an entry for each field that has been changed so far.
+	sources []Source
+	// writesLower is true while the search tries the files whose access is Lower.
+	writesLower bool
 	// parsed caches the documents by their texts, and accesses the results of Access. All states of a search share both.
 	parsed   map[fileText]parsedText
 	accesses map[string]Access
@@ -161,6 +178,7 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 	}
 	result.Edited = current.edited
 	result.Copied = current.copied
+	result.Sources = current.sources
 	differences, _ := manifest.Compare(a.Objects, current.objects) // The preview reports a document that is no object.
 	for _, d := range differences {
 		isWanted := slices.ContainsFunc(wants, func(w keysearch.Want) bool { return w.ID == d.Object })
@@ -217,7 +235,8 @@ func (s state) text(file string) []byte {
 	return s.Files[file]
 }
 
-// access returns the right to edit a file. A new patch is as much the app's own as its kustomization.
+// access returns the right to edit a file. A new patch is as much the app's own as its kustomization. A lower file counts as
+// shared, unless the state has writesLower.
 func (s state) access(file string) Access {
 	if _, isKnown := s.accesses[file]; !isKnown {
 		owner := file
@@ -225,6 +244,9 @@ func (s state) access(file string) Access {
 			owner = s.Kustomization
 		}
 		s.accesses[file] = s.Access(owner)
+	}
+	if s.accesses[file] == Lower && !s.writesLower {
+		return Shared
 	}
 	return s.accesses[file]
 }

@@ -15,7 +15,7 @@ import (
 // This file says what an app's overlay can do about a field of its base, and has the new entries of images and replicas.
 
 // overrides returns the candidates that set the field above its base and that may be written: an entry of images or replicas, a
-// patch that exists, and last a new patch. Only a field of a shared or remote base gets a new entry or patch. inBase is the
+// patch that exists, and last a new patch. Only a field of a lower, shared or remote base gets a new entry or patch. inBase is the
 // candidate that would set the field in place, and can be empty.
 func (a attempt) overrides(inBase candidate) []candidate {
 	blocked := a.blockedPlace(inBase)

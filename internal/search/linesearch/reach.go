@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
@@ -65,28 +67,52 @@ func (s state) newAttempt(want keysearch.Want, c treediff.Change) attempt {
 	return attempt{state: s, want: want, change: c, before: before, miss: &Miss{Object: want.ID, Field: c.Path}}
 }
 
-// reach returns the state with one more change of an object, or else the same state and the reason.
+// reach returns the state with one more change of an object, or else the same state and the reason. It tries the lower files only
+// if the app's own cannot take the change.
 func (s state) reach(ctx context.Context, want keysearch.Want, c treediff.Change) (state, *Miss) {
+	next, miss := s.reachInWritable(ctx, want, c)
+	if miss == nil || !slices.Contains(slices.Collect(maps.Values(s.accesses)), Lower) {
+		return next, miss
+	}
+	s.writesLower = true
+	next, miss = s.reachInWritable(ctx, want, c)
+	next.writesLower = false
+	return next, miss
+}
+
+// reachInWritable is like reach, but tries only the files that the state may write.
+func (s state) reachInWritable(ctx context.Context, want keysearch.Want, c treediff.Change) (state, *Miss) {
 	a := s.newAttempt(want, c)
 	if a.want.Lacks(s.objects) == nil { // An earlier edit has set this field too.
 		return s, nil
 	}
 	edited, option := a.whereItIsSet(ctx)
 	if edited != nil && !a.isLastResort(option) {
-		return *edited, nil
+		return edited.withSource(option, false), nil
 	}
 	if overridden := a.inOverlay(ctx, option); overridden != nil {
-		return *overridden, nil
+		return overridden.withSource(option, true), nil
 	}
 	if edited != nil {
-		return *edited, nil
+		return edited.withSource(option, false), nil
 	}
 	a.miss.Blocked = cmp.Or(a.sharedOverlay(), a.miss.Blocked)
 	return s, a.miss
 }
 
-// isLastResort reports whether a candidate renames the image of a joint base. Another overlay may have the old name in its own
-// images, so an entry in each overlay is safer.
+// withSource returns the state with the Source of one more field. The candidate would change the field in place, and can be empty.
+func (s state) withSource(inPlace candidate, wentToOverlay bool) state {
+	var source Source
+	if inPlace.places != nil {
+		p := inPlace.places[0].describe()
+		source = Source{File: p.File, Line: p.Line, IsOverridden: wentToOverlay && !treediff.IsAbsent(p.Value)}
+	}
+	s.sources = append(slices.Clip(s.sources), source)
+	return s
+}
+
+// isLastResort reports whether a candidate renames the image in a joint file. An overlay that builds on that file may have the old
+// name in its own images, so an entry is safer.
 func (s state) isLastResort(option candidate) bool {
 	return option.renames && s.access(option.places[0].file) == Joint
 }

@@ -51,9 +51,8 @@ func (s state) withGuesses(wants []keysearch.Want) state {
 			if isImage && hasEntry[image.changedParts()] {
 				continue
 			}
-			option, isFound := s.newAttempt(want, c).likeliest()
-			next, err := s.with(option)
-			if !isFound || err != nil {
+			next, option, isWritten := s.newAttempt(want, c).withLikeliest()
+			if !isWritten {
 				continue
 			}
 			s = next
@@ -63,20 +62,23 @@ func (s state) withGuesses(wants []keysearch.Want) state {
 	return s
 }
 
-// likeliest returns the candidate that reach takes if the first render proves it, and reports whether there is one.
-func (a attempt) likeliest() (candidate, bool) {
+// withLikeliest returns the state with the candidate that reach takes if the first render proves it, and that candidate. It reports
+// false if there is none, or if it cannot be written.
+func (a attempt) withLikeliest() (_ state, _ candidate, isWritten bool) {
 	var inBase candidate
 	if candidates := a.candidatesFor(a.before, a.change, a.want.After); len(candidates) > 0 {
 		inBase = candidates[0]
 		if a.blockedPlace(inBase) == nil && !a.isLastResort(inBase) {
-			return inBase, true
+			next, err := a.with(inBase)
+			return next.withSource(inBase, false), inBase, err == nil
 		}
 	}
 	overrides := a.overrides(inBase)
 	if len(overrides) == 0 {
-		return candidate{}, false
+		return a.state, candidate{}, false
 	}
-	return overrides[0], true
+	next, err := a.with(overrides[0])
+	return next.withSource(inBase, true), overrides[0], err == nil
 }
 
 // has reports whether an object has all its wanted fields, and its containers and variables in an order that works.

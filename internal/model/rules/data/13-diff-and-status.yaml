@@ -294,6 +294,20 @@ rules:
   example: |-
     kubectl apply -f apps/shop.yaml
 
+- id: file-not-own
+  severity: warning
+  meaning: apps outside git may read the edited file
+  cause: >-
+    No file of the app's own can take the edit, so it goes to a lower file, such as a base or a common value file. No other
+    app in git reads that file, but one whose Application is elsewhere may. The same holds for the value file before an
+    encrypted one, for a folder behind a symbolic link, and for an Application that an overlay takes from a base and gives
+    another destination.
+  fix: >-
+    Pass the other Applications with `-f`, or give the app a value file or an overlay of its own. If only this app reads the
+    file, name it with `--file`.
+  example: |-
+    kubectl apl values shop-staging --unset replicas --file values/common.yaml
+
 - id: branch-not-followed
   severity: warning
   meaning: the app follows another branch

@@ -1,0 +1,118 @@
+package plugin_test
+
+import (
+	"encoding/json"
+	"os"
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
+)
+
+// An edit goes to the app's own files, and get names the same place. No app applies the Application of staging here.
+func TestEditGoesToOwnFiles(t *testing.T) {
+	type files = map[string]string
+	const (
+		overlay, ownValues = "staging/kustomization.yaml", "staging/values.yaml"
+		notWritten         = "^Refused.*--file "
+	)
+	overlays := files{"base/web.yaml": plainWeb, "base/kustomization.yaml": "resources: [web.yaml]\n", overlay: "resources: [../base]\n"}
+	chart := previewtest.Chart("web", "replicas: 2\n", strings.Replace(plainWeb, "replicas: 2", "replicas: {{ .Values.replicas }}", 1))
+	ofChart := previewtest.Join(chart, files{"all.yaml": "replicas: 3\n", ownValues: "", "staging.yaml": teamApplication("staging", folderSource(
+		"web, helm: {valueFiles: [/all.yaml, /staging/values.yaml]}"))})
+	with := previewtest.Join
+	ofMirror := func(source string) files {
+		return files{"prod.yaml": teamApplication("prod", strings.Replace(folderSource(source), "://", "://mirror.", 1))}
+	}
+	for name, tc := range map[string]struct {
+		// links holds the target of each symbolic link.
+		files, links files
+		// changed is the file that is written, or "".
+		want, changed string
+	}{
+		"not a base that no other app is known to read": {files: overlays, want: "^OK.*overrides base/web.yaml:6.*--file base/web.yaml", changed: overlay},
+		"nor a common value file":                       {files: ofChart, want: "^OK.*overrides all.yaml:1.*--file all.yaml", changed: ownValues},
+		"nor the values of a chart in the base": {
+			files: with(overlays, previewtest.Chart("base/charts/web", "", chart["web/templates/all.yaml"]), files{
+				"base/web.yaml": "", "base/values.yaml": "replicas: 3\n", "base/kustomization.yaml": "helmCharts: [{name: web, valuesFile: values.yaml}]\n",
+			}),
+			want: "^OK", changed: overlay,
+		},
+		"nor a base that is linked into the overlay": {
+			files: with(overlays, files{overlay: "resources: [base]\n"}), links: files{"staging/base": "../base"}, want: "^OK", changed: overlay,
+		},
+		"a folder that the path reaches through a link, with a warning": {
+			files: with(overlays, files{"staging.yaml": teamApplication("staging", folderSource("current/staging"))}), links: files{"current": "."},
+			want: "^Warning: apps outside git may read " + overlay, changed: overlay,
+		},
+		"an Application that an overlay takes from a base, with a warning": {
+			files: with(chart, files{
+				"staging.yaml": teamApplication("overlay", folderSource("staging")), "prod/kustomization.yaml": "resources: [web.yaml]\n",
+				"prod/web.yaml": teamApplication("staging", folderSource("web, helm: {valuesObject: {replicas: 3}}")),
+				overlay:         "resources: [../prod]\npatches: [{target: {name: staging}, patch: '- {op: add, path: /spec/destination/namespace, value: b}'}]\n",
+			}),
+			want: "^Warning: apps outside git may read prod/web.yaml", changed: "prod/web.yaml",
+		},
+
+		"an overlay that a laptop builds on": {
+			files: with(overlays, files{"laptop/kustomization.yaml": "resources: [../staging]\n"}), want: notWritten + overlay + "; if nothing deploys laptop, add it",
+		},
+		"or the top folder": {files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n"}), want: notWritten + ".* as in /kustomization.yaml"},
+		"unless that is ignored": {
+			files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n", ".apl.yaml": "preview: {ignore: [/kustomization.yaml]}"}), want: "^OK", changed: overlay,
+		},
+		"an overlay that a link leads to": {files: overlays, links: files{"prod": "staging"}, want: notWritten + overlay + "; if nothing deploys prod, add it"},
+		"unless the link is ignored": {
+			files: with(overlays, files{".apl.yaml": "preview: {ignore: [/prod/]}"}), links: files{"prod": "staging"}, want: "^OK", changed: overlay,
+		},
+		"or leads to the whole repository":  {files: overlays, links: files{"docs/top": ".."}, want: "^OK", changed: overlay},
+		"a value file that a link leads to": {files: ofChart, links: files{"prod/eu/shop.yaml": "../../" + ownValues}, want: notWritten + ownValues},
+		"or a link to its folder":           {files: ofChart, links: files{"prod": "staging"}, want: notWritten + ownValues},
+		"or a link in a chart": {files: ofChart, links: files{"web/values-prod.yaml": "../" + ownValues}, want: notWritten + ownValues},
+		"an overlay that a mirror's app has": {
+			files: with(overlays, ofMirror("staging")), want: "^Warning: the edited Application has to be applied", changed: "staging.yaml",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}, cache: t.TempDir()}
+			r.writeAll(t, with(files{"staging.yaml": teamApplication("staging", folderSource("staging"))}, tc.files))
+			for link, target := range tc.links {
+				fixture.Check(t, os.MkdirAll(r.path(path.Dir(link)), 0o755))
+				fixture.Check(t, os.Symlink(target, r.path(link)))
+			}
+			commitAll(t, r.dir)
+			addOrigin(t, r.dir, teamRepoURL)
+			var list argoapps.List
+			_, out, _ := runMain(t, "get", "staging", "-o", "json", "--repo", r.dir, "--offline")
+			fixture.Check(t, json.Unmarshal([]byte(out), &list))
+
+			code := 0
+			if tc.changed == "" {
+				code = 1
+			}
+			r.expect(t, "set replicas deployment/web 5 --app staging --write --no-commit --offline", code, tc.want)
+			fixture.Same(t, "the changed files", strings.TrimSpace(gittest.Repo{Dir: r.dir}.Git(t, "diff", "--name-only")), tc.changed)
+			listed := list.Items[0]
+			if listed.EditFolder != "" {
+				fixture.Same(t, "the file in the folder that get names", tc.changed, overlay)
+			} else if tc.changed != "staging.yaml" { // get names no Application for an app without a chart.
+				fixture.Same(t, "the file that get names", listed.EditFile, tc.changed)
+			}
+		})
+	}
+}
+
+// The map does not know which value files the chart of a mirror's app has. The preview says that the edit can affect that app.
+func TestEditThatCanAffectAnotherAppIsRefused(t *testing.T) {
+	source := folderSource("web, helm: {valueFiles: [values-test.yaml]}")
+	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "size: 1\n", previewtest.ConfigMap("web", "{{ .Values.size }}")), previewtest.Files{
+		"web/values-test.yaml": "size: 2\n", "apps/test.yaml": teamApplication("test", source),
+		"apps/prod.yaml": teamApplication("prod", strings.Replace(source, "://", "://mirror.", 1)),
+	}))
+	r.expect(t, "values test --set size=3 --write --no-commit --offline", 1, "^Refused.*can also change prod.*--repo-map.*--file web/values-test.yaml")
+	fixture.Same(t, "the file", r.read(t, "web/values-test.yaml"), "size: 2\n")
+}
