@@ -78,6 +78,11 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"which works": {
 			files{"apps/test.yaml": ofBase, "apps/edge.yaml": "", ".apl.yaml": "preview: {ignore: [/prod/, /edge/, /test/]}"}, memory + " --app test", 0, "^OK", "base/web.yaml",
 		},
+		"a file that only a failing set would read": {
+			files{"apps/edge.yaml": strings.Replace(fleetOf(folderSource("edge")), "{clusters: {selector: {matchLabels: {tier: edge}}}}",
+				"{list: {elements: [{name: a, server: b}, {name: a, server: c}]}}", 1)},
+			image + " --file edge/kustomization.yaml", 2, "could not be checked.*it generates web-a twice; correct the ApplicationSet", "",
+		},
 		"an override for a real cluster": {
 			files{"edge/.argocd-source-web-oslo.yaml": "kustomize: {images: ['shop:v9']}"}, image + " --app fleet", 0,
 			"not overridden by edge/.argocd-source-web-oslo.yaml", "edge/kustomization.yaml",

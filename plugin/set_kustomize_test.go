@@ -156,6 +156,11 @@ func TestSetWithoutAChart(t *testing.T) {
 		sharedManifests["apps/"+name+".yaml"] = teamApplication(name, folderSource("plain"))
 	}
 	prodWith := func(sources ...string) files { return files{"apps/prod.yaml": teamApplication("prod", sources...)} }
+	withRollout := files{
+		"prod/kustomization.yaml": "resources: [../base, rollout.yaml]\n",
+		"prod/rollout.yaml": "apiVersion: argoproj.io/v1alpha1\nkind: Rollout\nmetadata: {name: web}\nspec:\n  replicas: 3\n" +
+			"  workloadRef: {apiVersion: apps/v1, kind: Deployment, name: web}\n",
+	}
 	other := &platformRepo{dir: t.TempDir()}
 	other.writeAll(t, overlayFiles())
 	commitAll(t, other.dir)
@@ -213,6 +218,15 @@ func TestSetWithoutAChart(t *testing.T) {
 				"prod/a.yaml":             "- op: add\n  path: /spec/replicas\n  value: 3\n",
 			},
 			"set replicas prod 5", "^OK.*value: 5", "prod/a.yaml",
+		},
+		"an app with a Rollout for its Deployment": {withRollout, "set replicas prod 5", "^OK: this changes 1 object", "prod/rollout.yaml"},
+		"that Deployment": {
+			withRollout, "set replicas deployment/web 5 --app prod", "^Refused.*run kubectl apl set replicas rollout/web 5 --app prod", "",
+		},
+		"which may stop": {withRollout, "set replicas deployment/web 0 --app prod", "^OK", "prod/kustomization.yaml"},
+		"a secret on the edited line": {
+			files{"prod/kustomization.yaml": "{resources: [../base], replicas: [{name: web, count: 3}], secretGenerator: [{name: db, literals: [word=kettle]}]}\n"},
+			"set replicas prod 5", `kustomization.yaml - 1 \| \*\*\* \+ 1 \| \*\*\* `, "prod/kustomization.yaml",
 		},
 		"a generated file": {files{"base/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, memory, "^OK", newPatch},
 		"without an overlay": {

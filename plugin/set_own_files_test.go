@@ -72,7 +72,7 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 		"or leads to the whole repository":  {files: overlays, links: files{"docs/top": ".."}, want: "^OK", changed: overlay},
 		"a value file that a link leads to": {files: ofChart, links: files{"prod/eu/shop.yaml": "../../" + ownValues}, want: notWritten + ownValues},
 		"or a link to its folder":           {files: ofChart, links: files{"prod": "staging"}, want: notWritten + ownValues},
-		"or a link in a chart": {files: ofChart, links: files{"web/values-prod.yaml": "../" + ownValues}, want: notWritten + ownValues},
+		"or a link in a chart":              {files: ofChart, links: files{"web/values-prod.yaml": "../" + ownValues}, want: notWritten + ownValues},
 		"an overlay that a mirror's app has": {
 			files: with(overlays, ofMirror("staging")), want: "^Warning: the edited Application has to be applied", changed: "staging.yaml",
 		},

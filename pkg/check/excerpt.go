@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -100,6 +102,12 @@ func (e *Excerpts) findSecrets(text []byte) redactions {
 			}
 		}
 	}
+	for _, leaf := range itempath.Leaves(doc.Values, nil) {
+		if makesSecret(doc.Values, leaf) {
+			line, _ := doc.Position(leaf.At)
+			out.lines[line] = true
+		}
+	}
 	secrets := map[string]bool{}
 	for _, plain := range out.whole {
 		if len(plain) >= minRepeated {
@@ -115,6 +123,28 @@ func (e *Excerpts) findSecrets(text []byte) redactions {
 		}
 	})
 	return out
+}
+
+// secretKind matches the kind of a Secret or of its generator, in an inline patch or configuration.
+var secretKind = regexp.MustCompile(`kind["']?: *["']?Secret(?:Generator)?\b`)
+
+// makesSecret reports whether Kustomize can put a value of a kustomization into a Secret: it is a literal of a secretGenerator, or an
+// inline generator or patch of a Secret. In flow style, such a value shares its line with others.
+func makesSecret(file map[string]any, leaf itempath.Leaf) bool {
+	text, isText := leaf.Value.(string)
+	if !isText {
+		return false
+	}
+	hasKey := func(key string) bool {
+		return slices.ContainsFunc(leaf.At, func(step values.Step) bool { return step.Key == key })
+	}
+	if hasKey("secretGenerator") && hasKey("literals") {
+		return true
+	}
+	entry, _ := values.Lookup(file, leaf.At[:len(leaf.At)-1])
+	targetsSecret := hasKey("patch") && kubefields.NestedString(entry, "target", "kind") == "Secret"
+	isInline := hasKey("patch") || hasKey("patchesStrategicMerge") || hasKey("generators") || hasKey("transformers")
+	return targetsSecret || (isInline && secretKind.MatchString(text))
 }
 
 // repeats masks the line of every value that equals a secret, however it is quoted or escaped.

@@ -209,6 +209,15 @@ func (a *App) Uncommitted() []string {
 // Err returns why the app's files already show that it cannot be rendered, without a secret of its manifest. It loads no chart.
 func (a *App) Err() error { return a.withoutSecrets(a.failure()) }
 
+// ErrOfSet returns why Argo CD fails on the ApplicationSet whose unknown apps this app stands for, or nil.
+func (a *App) ErrOfSet() error {
+	set := a.Pair.Root().StandsFor
+	if set == nil || !set.After.Fails() {
+		return nil
+	}
+	return a.index.appsOf(set)[0].Err()
+}
+
 func (a *App) failure() error {
 	if a.Input == nil {
 		return cmp.Or[error](a.Pair.After.Broken, graph.ErrNoCluster)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
@@ -107,6 +108,9 @@ func (a *appChange) prove(ctx context.Context, edits *appedit.Edits) error {
 	if len(edits.LeftAlone) > 0 {
 		return fmt.Errorf("%s: the edit could not be checked, and nothing was written; run kubectl apl validate", a.Name)
 	}
+	if a.Chart == nil && edited.Previewed == nil {
+		return fmt.Errorf("%s: the edit could not be checked, and nothing was written: %s", a.Name, a.whyNotPreviewed(edits))
+	}
 	documents, err := a.editedObjects(ctx, edited)
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
@@ -120,10 +124,34 @@ func (a *appChange) prove(ctx context.Context, edits *appedit.Edits) error {
 			continue
 		}
 		if lacking := w.want.Lacks(documents); lacking != nil {
-			return fmt.Errorf("%s would not get %s, and nothing was written; commit or discard the changes of its files", w.Name(), a.shownPath(lacking[0]))
+			return fmt.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
 		}
 	}
 	return nil
+}
+
+// whyNotPreviewed says why the preview of an edit lacks the objects of an app without a chart, and what to do.
+func (a *appChange) whyNotPreviewed(edits *appedit.Edits) string {
+	if err := a.Argo.ErrOfSet(); err != nil {
+		return fmt.Sprintf("its ApplicationSet generates no app that reads the file, because %v; correct the ApplicationSet", err)
+	}
+	if own, _ := edits.OwnEffect(); own != nil {
+		for _, entry := range own.Apps {
+			if entry.Reason != "" {
+				return entry.Reason
+			}
+		}
+	}
+	return "the preview does not render this app; run kubectl apl validate"
+}
+
+// stepAfterFailedProof says what to do if the edited files do not give an object a field. Only an app with uncommitted changes can
+// have the edits of a killed run.
+func (a *appChange) stepAfterFailedProof(w wantedObject, field treediff.Path) string {
+	if a.Argo == nil || len(a.Argo.Uncommitted()) > 0 {
+		return "commit or discard the changes of its files"
+	}
+	return "find the file that sets it with kubectl apl why " + w.Name() + " " + phrase.ShellQuote(a.shownPath(field)) + " --app " + phrase.ShellQuote(a.Name)
 }
 
 // editedObjects returns the documents that the app has after an edit: those of the preview if it has kept them, or else a new render.

@@ -178,6 +178,12 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 		return wantedObject{}, t.explain(err)
 	}
 	wanted := wantedObject{Target: t, want: t.wantAs(after)}
+	if change.SetsReplicas() {
+		wanted.refusal = t.whyNotScaled(after)
+	}
+	if wanted.refusal != "" && t.isImplied { // The name of the app stands for the Rollout.
+		return wantedObject{}, errors.New(wanted.refusal)
+	}
 	if name := secretAmong(t.app.Detector, change.Literals); name != "" {
 		wanted.refusal = name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY"
 	}

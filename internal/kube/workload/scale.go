@@ -121,3 +121,13 @@ func replicaCount(value any) *int {
 	}
 	return &count
 }
+
+// IsRollout reports whether objects of a kind are Rollouts of Argo Rollouts.
+func IsRollout(id manifest.ID) bool { return id.Kind == "Rollout" && id.Group == "argoproj.io" }
+
+// RunsPodsOf reports whether a Rollout takes the template of its pods from a workload of its namespace. The Rollout then has the
+// number of pods, and each replica of that workload is a pod outside the Rollout.
+func RunsPodsOf(rollout manifest.Object, id manifest.ID) bool {
+	source := kubefields.NestedMap(rollout.Tree, "spec", "workloadRef")
+	return source["kind"] == id.Kind && source["name"] == id.Name
+}

@@ -135,6 +135,9 @@ func (s Subcommand) errUsage() error {
 // Len returns the number of the change's arguments.
 func (c Change) Len() int { return len(c.edits) }
 
+// SetsReplicas reports whether the change sets the number of pods.
+func (c Change) SetsReplicas() bool { return c.field == replicas }
+
 // Spares reports whether the change skips the object o when the user targets a whole app. Only a node selector skips
 // objects: a DaemonSet belongs on every node, so it must not move to a node pool with the rest of its app.
 func (c Change) Spares(o manifest.Object) bool { return c.field == nodeSelector && RunsOnEveryNode(o) }

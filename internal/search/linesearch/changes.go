@@ -86,9 +86,12 @@ func withChange(object map[string]any, c treediff.Change, wanted map[string]any)
 // editOf returns the edit that makes the change of a rendered object in one of its manifests, and reports whether it fits.
 func editOf(written, rendered map[string]any, c treediff.Change, wanted map[string]any) (valuesedit.ItemEdit, bool) {
 	edit, fits := valuesedit.EditFor(written, rendered, c)
-	if edit.Operation == valuesedit.Append {
+	switch {
+	case edit.Operation == valuesedit.Append:
 		edit.Operation = valuesedit.Set
 		edit.Value = withItem(listAround(written, c.Path), c, wanted)
+	case isReordering(c):
+		edit.Value = asWritten(c.After, c.Before, treediff.At(written, c.Path))
 	}
 	return edit, fits
 }

@@ -88,9 +88,11 @@ func (c imageChange) inEntry(entry any) map[string]any {
 	return fields
 }
 
-// imageCandidates returns the entries of images that set a changed part, and then the scalars that have those parts.
+// imageCandidates returns the entries of images that set a changed part, and then the scalars that have those parts. A new name
+// goes to any entry of the image first, since that entry would no longer match a renamed scalar.
 func (s state) imageCandidates(o manifest.Object, c treediff.Change, image imageChange) []candidate {
-	setting := group.Where(s.imageEntries(image), func(option candidate) bool { return !treediff.IsAbsent(option.places[0].value()) })
+	comesFirst := func(option candidate) bool { return image.renames() || !treediff.IsAbsent(option.places[0].value()) }
+	setting := group.Where(s.imageEntries(image), comesFirst)
 	documents := s.documents(image.before.Name, cmp.Or(image.before.Tag, image.before.Digest))
 	candidates := slices.Concat(setting, byRank(scalarCandidates(o, c, documents, image.inText)))
 	for i := range candidates {

@@ -118,6 +118,7 @@ func TestFind(t *testing.T) {
 		entry     = "images:\n- name: shop\n"
 		operation = "- op: replace\n  path: /spec/replicas\n  value: 3\n"
 		target    = "patches:\n- target: {kind: Deployment, name: web}\n"
+		twoNames  = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n"
 		memoryKey = "            memory: 1Gi\n"
 	)
 	// replaced holds a text of each file that changes, and what takes its place.
@@ -151,7 +152,18 @@ func TestFind(t *testing.T) {
 		"a stale digest": {
 			lines: entry + "  newTag: v1\n  digest: " + old + "\n", field: image, value: "shop:v2", want: replaced{overlay: {"v1\n  digest: " + old, "v2"}}, said: "api",
 		},
-		"a new name there":     {lines: entry + "  newTag: v1\n", field: image, value: "a.test/shop:v1", want: replaced{overlay: {"v1\n", "v1\n  newName: a.test/shop\n"}}, said: "api"},
+		"a new name there": {lines: entry + "  newTag: v1\n", field: image, value: "a.test/shop:v1", want: replaced{overlay: {"v1\n", "v1\n  newName: a.test/shop\n"}}, said: "api"},
+		"also if the manifest has that tag": {
+			lines: entry + "  newTag: '1'\n", field: image, value: "a.test/shop:1", want: replaced{overlay: {"'1'\n", "'1'\n  newName: a.test/shop\n"}}, said: "api",
+		},
+		"containers change places without the tag of an entry": {
+			lines: entry + "  newTag: v1\n", files: files{base: twoNames + "      - {name: a, image: shop}\n      - {name: b, image: db}\n"},
+			field: "spec.template.spec.containers", value: "[{name: b, image: db}, {name: a, image: 'shop:v1'}]",
+			want: replaced{base: {"{name: a, image: shop}\n      - {name: b, image: db}", "{name: b, image: db}\n      - {name: a, image: shop}"}},
+		},
+		"the overlay before a lower file": {
+			base: linesearch.Lower, field: "spec.replicas", value: "5", want: replaced{overlay: {"base\n", "base\nreplicas:\n- name: web\n  count: 5\n"}},
+		},
 		"a tag below a rename": {lines: entry + "  newName: other\n", field: image, value: "other:2", want: replaced{base: {"shop:1", "shop:2"}}},
 		"a shared image": {
 			base: linesearch.Shared, field: image, value: "shop:v2", want: replaced{overlay: {"base\n", "base\n" + entry + "  newTag: v2\n"}}, said: "api",

@@ -148,6 +148,26 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 			},
 			said: "envFrom",
 		},
+		"or its prefix": {
+			lines: "namePrefix: p-\n", files: files{base: web + "        envFrom: [configMapRef: {name: site}]\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: site}}\n"},
+			steps: steps{{container + "envFrom", "+{secretRef: {name: db}}"}},
+			want: files{
+				overlay: start + "namePrefix: p-\npatches:\n- path: deployment-web-patch.yaml\n",
+				newFile: inMain + "        envFrom:\n        - configMapRef:\n            name: site\n        - secretRef:\n            name: db\n",
+			},
+			said: "envFrom",
+		},
+		"but with what a patch of the base has changed": {
+			files: files{"base/kustomization.yaml": "resources: [web.yaml]\npatches:\n- target: {name: web}\n" +
+				"  patch: '- {op: replace, path: /spec/template/spec/containers/0/args/0, value: x}'\n"},
+			steps: steps{{container + "args", "+c"}}, want: newPatch(inMain + "        args:\n        - x\n        - b\n        - c\n"), said: "args",
+		},
+		"a list in the patch of a custom resource keeps its placeholders": {
+			kind: "Bot", lines: withPatch + "images: [{name: bot, newName: a.test/bot, newTag: v1}]\n",
+			files: files{base: bot + "  containers: []\n", patchFile: bot + "  containers:\n  - name: main\n    image: bot\n"},
+			steps: steps{{"spec.containers[name=main].tty", "true"}},
+			want:  files{patchFile: bot + "  containers:\n  - name: main\n    image: bot\n    tty: true\n"},
+		},
 		"containers and references keep their order": {
 			files: files{base: twoContainers}, steps: steps{{container + "env[name=URL].value", "http://$(HOST)"}},
 			want: newPatch(inSecond + "        env:\n        - name: PORT\n        - name: HOST\n        - name: URL\n          value: http://$(HOST)\n"),

@@ -94,7 +94,8 @@ func (w *patchWriter) writeInList(at values.Path, steps int) {
 		w.addItem(at, list, key, w.change.After)
 	case w.change.Path[len(item)].Key == key: // With another name, it is another item.
 		w.set(w.resetItem(at, key, old).Key(directive), "delete")
-		w.addItem(at, list, key, tree.With(kubefields.NestedMap(old), tree.Path(key), w.change.After))
+		renamed := tree.With(kubefields.NestedMap(old), tree.Path(key), w.change.After)
+		w.addItem(at, list, key, w.copyOf(item, renamed))
 	default:
 		w.listPredecessors(at, list, key, wanted)
 		w.writeBelow(w.listItem(at, key, wanted), len(item))
@@ -112,15 +113,19 @@ func (w *patchWriter) replaceList(at values.Path, list treediff.Path, isKnownKin
 		w.set(at, nil)
 		return
 	}
-	_, hasList := values.Lookup(w.written, at)
-	isCopy := !hasList && !tree.IsEmpty(treediff.At(w.before.Tree, list))
-	if isCopy && !isKnownKind {
+	rendered := treediff.At(w.before.Tree, list)
+	written, hasList := values.Lookup(w.written, at)
+	switch {
+	case hasList:
+		w.set(at, asWritten(items, rendered, written))
+	case tree.IsEmpty(rendered):
+		w.set(at, items)
+	case isKnownKind:
+		w.result.copied = []CopiedList{{Object: w.want.ID, Field: list}}
+		w.set(at, w.copyOf(list, items))
+	default:
 		w.result.err = rejection{errReplacesList}
 	}
-	if isCopy {
-		w.result.copied = []CopiedList{{Object: w.want.ID, Field: list}}
-	}
-	w.set(at, items)
 }
 
 // addItem writes a new item with all its fields, after its key.

@@ -119,7 +119,8 @@ func (a attempt) newPatchesFor(own *document, object baseName) []candidate {
 		created[path.Join(path.Dir(own.file), name)] = text
 	}
 	withEntry := func(entry map[string]any) candidate {
-		return candidate{places: []place{place{document: own}.appendTo("patches", entry)}, created: created, copied: edits.copied, form: addedPatch}
+		listed := place{document: own}.appendTo("patches", entry)
+		return candidate{places: []place{listed}, created: created, copied: edits.copied, copiesManifest: edits.copiesManifest, form: addedPatch}
 	}
 	byName := withEntry(entry)
 	byTarget := withEntry(tree.With(entry, tree.Path("target"), map[string]any{"kind": a.want.ID.Kind, "name": object.name}))

@@ -24,6 +24,8 @@ type candidate struct {
 	// err says why the candidate cannot be written.
 	err  error
 	form form
+	// copiesManifest is true if it copies a value as a manifest has it, and the rendered value is another one.
+	copiesManifest bool
 	// renames is true if it changes the name of an image.
 	renames bool
 	// narrower takes the place of an entry of images that also matches the image with other tags. It can be nil.
@@ -54,6 +56,8 @@ type attempt struct {
 	change treediff.Change
 	before manifest.Object
 	miss   *Miss
+	// copiesRendered is true if a patch copies a value as it is rendered; see copyOf.
+	copiesRendered bool
 }
 
 func (s state) newAttempt(want keysearch.Want, c treediff.Change) attempt {
@@ -151,7 +155,18 @@ func (a attempt) whereItIsSet(ctx context.Context) (edited *state, proven candid
 // inOverlay returns the state after the first override that a render proves, or nil. The candidate is the one that would set the
 // field in place, and can be empty.
 func (a attempt) inOverlay(ctx context.Context, inBase candidate) *state {
-	for _, option := range a.overrides(inBase) {
+	options := a.overrides(inBase)
+	next := a.firstProven(ctx, options)
+	if next != nil || !slices.ContainsFunc(options, func(option candidate) bool { return option.copiesManifest }) {
+		return next
+	}
+	a.copiesRendered = true
+	return a.firstProven(ctx, a.overrides(inBase))
+}
+
+// firstProven returns the state after the first of some overrides that a render proves, or nil.
+func (a attempt) firstProven(ctx context.Context, overrides []candidate) *state {
+	for _, option := range overrides {
 		next, err := a.prove(ctx, option)
 		if errors.Is(err, errOtherValues) && option.narrower != nil {
 			next, err = a.prove(ctx, *option.narrower)

@@ -1,0 +1,30 @@
+package objects
+
+import (
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// This file keeps set replicas from starting a Deployment that a Rollout only takes its template from.
+
+// whyNotScaled says why the target must not get the replicas of a wanted object, or returns "". It may always be scaled to zero.
+func (t Target) whyNotScaled(wanted map[string]any) string {
+	count := workload.ScaleOf(manifest.Object{ID: t.Object.ID, Tree: wanted}, nil).Replicas
+	if count == nil || *count == 0 {
+		return ""
+	}
+	for _, rollout := range t.app.objects(workload.IsRollout) {
+		if rollout.namespace() != t.namespace() || !workload.RunsPodsOf(rollout.Object, t.Object.ID) {
+			continue
+		}
+		command := fmt.Sprintf("kubectl apl set replicas %s %d", rollout.Name(), *count)
+		if t.app.Argo != nil { // Each environment can have a Rollout of that name.
+			command += " --app " + phrase.ShellQuote(t.app.Name)
+		}
+		return t.app.hide(rollout.Name() + " runs its pods, and only takes the template from it; run " + command)
+	}
+	return ""
+}
