@@ -222,6 +222,7 @@ func (l *hiddenLayout) addValueFiles(names []string) {
 
 // addPatchedApplications adds one Application with inline values, and an overlay of it for each environment.
 func (l *hiddenLayout) addPatchedApplications(names []string) {
+	const unchanged = "resources: [../base]\n"
 	const patch = "patches:\n- target: {kind: Application}\n  patch: |-\n    - {op: replace, path: /spec/%s, value: %s}\n"
 	l.addChart()
 	l.files["values/common.yaml"] = strings.Join(l.someValues("all"), "\n") + "\n"
@@ -230,7 +231,7 @@ func (l *hiddenLayout) addPatchedApplications(names []string) {
 	l.files["apps/base/kustomization.yaml"] = "resources: [web.yaml]\n"
 	for i, name := range names {
 		e := environment{name: name, applications: "apps/" + name}
-		text := "resources: [../base]\n"
+		text := unchanged
 		switch l.IntN(4) {
 		case 0:
 			text += fmt.Sprintf(patch, "sources/0/helm/valuesObject/host", name)
@@ -240,10 +241,15 @@ func (l *hiddenLayout) addPatchedApplications(names []string) {
 			text += "nameSuffix: -" + name + "\n"
 		}
 		l.files[e.applications+"/kustomization.yaml"] = text
-		if i == 0 || l.maybe() {
+		isShown := i == 0 || l.maybe()
+		if isShown {
 			l.files["argo/"+name+".yaml"] = teamApplication("apps-"+name, folderSource(e.applications))
 		}
-		l.environments = append(l.environments, e)
+		// Two known apps that apply an equal Application to one cluster make one app, which --app names for both.
+		isFirstAgain := i > 0 && isShown && text == unchanged && l.files["apps/"+names[0]+"/kustomization.yaml"] == unchanged
+		if !isFirstAgain {
+			l.environments = append(l.environments, e)
+		}
 	}
 }
 

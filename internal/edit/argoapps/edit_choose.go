@@ -49,7 +49,7 @@ func (e *editor) componentFor(key values.Path, layers []Layer, mayWrite placeFil
 		for i, layer := range slices.Backward(layers) {
 			_, hasPart := values.Lookup(layer.Values, key[:depth])
 			isValueFile := layer.Place.kind == valueFile && mayWrite(layer.Place)
-			if hasPart && isValueFile && e.App.isComponent(layer.File) {
+			if hasPart && isValueFile && e.App.valueFiles().components[layer.File] {
 				return i
 			}
 		}

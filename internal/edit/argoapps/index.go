@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -60,8 +61,9 @@ type App struct {
 	Kustomized []*App
 
 	index *Index
-	// chart is nil unless the app is a chart.
-	chart *render.ChartInput
+	// chart and valueFiles are nil unless the app is a chart.
+	chart      *render.ChartInput
+	valueFiles func() valueFiles
 }
 
 // Input is what Open needs.
@@ -159,11 +161,18 @@ func (a *App) addCharts() {
 	for i, name := range a.Input.ChartNames(a.Name) {
 		switch chart := a.Input.Charts[i]; a.Input.Tool {
 		case render.ToolHelm:
-			a.chart = chart
+			a.setChart(chart)
 		case render.ToolKustomize:
-			a.Kustomized = append(a.Kustomized, &App{Name: name, Pair: a.Pair, Input: a.Input, index: a.index, chart: chart})
+			entry := &App{Name: name, Pair: a.Pair, Input: a.Input, index: a.index}
+			entry.setChart(chart)
+			a.Kustomized = append(a.Kustomized, entry)
 		}
 	}
+}
+
+func (a *App) setChart(chart *render.ChartInput) {
+	a.chart = chart
+	a.valueFiles = sync.OnceValue(a.describeValueFiles)
 }
 
 // IsChart reports whether the app has Helm values: it is a Helm source, or an entry of helmCharts.

@@ -77,20 +77,45 @@ func (a *App) positionOfApplication() position {
 // positionOfValues returns the position of a value file of a Helm source, or of its chart's values.yaml.
 func (a *App) positionOfValues(file string) position {
 	files := a.valueFiles()
-	hasOnlyDefaults := len(files) == 0
 	switch {
-	case hasOnlyDefaults, file == files[len(files)-1].Name, a.isComponent(file):
+	case files.last == "", file == files.last, files.components[file]:
 		return own
-	case file == a.plainFileBesideLast():
+	case file == files.besideLast:
 		return doubtful
 	}
 	return lower
 }
 
+// valueFiles describes the value files of a chart.
+type valueFiles struct {
+	// last is "" if the chart has no value file. An optional one need not exist.
+	last string
+	// components holds the files in the folder of the last one, if the chart has a file for each of its components.
+	components changeset.Paths
+	// besideLast is the result of plainFileBesideLast.
+	besideLast string
+}
+
+// describeValueFiles returns the valueFiles of an app that is a chart.
+func (a *App) describeValueFiles() valueFiles {
+	slots := group.Where(a.chart.Slots, func(s render.Slot) bool { return !s.IsInline })
+	if len(slots) == 0 {
+		return valueFiles{}
+	}
+	last := slots[len(slots)-1]
+	files := valueFiles{last: last.Name, components: changeset.Paths{}, besideLast: a.plainFileBesideLast(slots)}
+	inFolder := group.Where(slots, func(s render.Slot) bool { return path.Dir(s.Name) == path.Dir(last.Name) })
+	if len(inFolder) > 1 && isNamedAfterOnlyKey(last.File) {
+		for _, file := range inFolder {
+			files.components.Add(file.Name)
+		}
+	}
+	return files
+}
+
 // plainFileBesideLast returns the file that takes the edits of a chart whose last value files are encrypted or generated: the layer
 // before those, if it is in the folder of the last one. An example is prod/values.yaml before prod/secrets.yaml. It can return "".
-func (a *App) plainFileBesideLast() string {
-	files := a.valueFiles()
+func (a *App) plainFileBesideLast(files []render.Slot) string {
 	plain := a.inWorkTree().DefaultsFile()
 	for _, file := range slices.Backward(files) {
 		if !a.isWrittenByTool(file) {
@@ -113,22 +138,6 @@ func (a *App) isWrittenByTool(file render.Slot) bool {
 	return obstacle == isEncrypted || obstacle == hasGeneratedHeader
 }
 
-// valueFiles returns the value files of a chart, lowest precedence first. An optional one need not exist.
-func (a *App) valueFiles() []render.Slot {
-	return group.Where(a.chart.Slots, func(s render.Slot) bool { return !s.IsInline })
-}
-
-// isComponent reports whether the chart has a value file for each of its components, and a file is one of them.
-func (a *App) isComponent(file string) bool {
-	files := a.valueFiles()
-	isValueFile := slices.ContainsFunc(files, func(s render.Slot) bool { return s.Name == file })
-	if !isValueFile || len(files) < 2 {
-		return false
-	}
-	last := files[len(files)-1]
-	return path.Dir(file) == path.Dir(last.Name) && isNamedAfterOnlyKey(last.File)
-}
-
 // isNamedAfterOnlyKey reports whether a value file has one key at its top, and that key's name, as reports.yaml with reports.
 func isNamedAfterOnlyKey(file render.File) bool {
 	key := strings.TrimSuffix(path.Base(file.Name), path.Ext(file.Name))
@@ -146,6 +155,6 @@ func (a *App) IsChartOfBase() bool {
 	if !a.IsChart() || a.chart.Kustomization == "" {
 		return false
 	}
-	isOwn := func(s render.Slot) bool { return a.positionOf(s.Name) != lower }
-	return a.positionOf(a.chart.Kustomization) == lower && !slices.ContainsFunc(a.valueFiles(), isOwn)
+	isOwnFile := func(s render.Slot) bool { return !s.IsInline && a.positionOf(s.Name) != lower }
+	return a.positionOf(a.chart.Kustomization) == lower && !slices.ContainsFunc(a.chart.Slots, isOwnFile)
 }

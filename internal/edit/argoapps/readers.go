@@ -41,9 +41,8 @@ func (a *App) readersOfValues(file string) []*App {
 	if a.Input.Tool != render.ToolHelm || a.positionOf(file) != lower {
 		return readers
 	}
-	files := a.valueFiles()
 	lacksSource := func(reader *App) bool { return reader.IsAssumed() && reader.Input == nil }
-	return append(readers, group.Where(a.index.ReadersOf(files[len(files)-1].Name), lacksSource)...)
+	return append(readers, group.Where(a.index.ReadersOf(a.valueFiles().last), lacksSource)...)
 }
 
 // placeWith returns a place of the app that some apps read.

@@ -108,7 +108,7 @@ func (m *Map) mayBeOfUnknownApp(set *graph.Pair, fit fit) bool {
 	switch {
 	case fit.hasClusterName():
 		return len(known) == 0
-	case set.After.AssumesClusters():
+	case set.After.AssumesClusters() && appset.UsesLabels(set.After.Tree):
 		return appset.MaySelectLabel(set.After.Tree, fit.word)
 	}
 	return len(known) == 0 || slices.ContainsFunc(known, func(p *graph.Pair) bool { return p.Owner == set })

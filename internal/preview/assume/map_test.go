@@ -122,6 +122,20 @@ func TestMap(t *testing.T) {
 		"another label says nothing": {
 			files: join(overlays, test, byStage("{key: tier, operator: In, values: [prod]}")), others: "fleet@prod fleet@test",
 		},
+		"each branch of a condition on a label": {
+			files: join(overlays, files{"set.yaml": strings.NewReplacer("spec:\n  gen", "spec:\n  goTemplate: true\n  gen", "{{name}}", "{{.name}}").Replace(
+				setOf(edge, `path: 'envs/{{if eq .metadata.labels.stage "prod"}}prod{{else}}test{{end}}'`)["set.yaml"])}),
+			others: "fleet@others fleet@others-2", readers: map[string]string{"envs/prod/kustomization.yaml": "fleet@others-2"},
+		},
+		"a template that cannot be expanded": {
+			files:  join(overlays, files{"set.yaml": strings.Replace(setOf("{pullRequest: {}}", "path: envs/prod")["set.yaml"], "spec:\n  gen", "spec:\n  goTemplate: true\n  gen", 1)}),
+			others: "envs/test fleet", readers: map[string]string{"envs/prod/kustomization.yaml": "fleet"},
+		},
+		"each folder that a merge can give a cluster": {
+			files: join(overlays, setOf("{merge: {mergeKeys: [name], generators: [{clusters: {selector: {matchLabels: {tier: edge}}, values: {stage: test}}}, "+
+				"{list: {elements: [{name: a, values.stage: prod}, {name: b, values.stage: prod}]}}]}}", "path: 'envs/{{values.stage}}'")),
+			others: "fleet@others fleet@others-2", readers: map[string]string{"envs/prod/kustomization.yaml": "fleet@others-2"},
+		},
 		"an overlay that cannot be parsed": {
 			files:  join(overlays, test, files{"envs/prod/kustomization.yaml": "resources:\n\t- ../test # ../../other\n", "other/kustomization.yaml": "resources: []"}),
 			others: "envs/prod other", readers: map[string]string{"envs/test/kustomization.yaml": "envs/prod test", "other/kustomization.yaml": "other"},

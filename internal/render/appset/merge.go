@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"sync"
 
 	"github.com/Masterminds/sprig/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
@@ -30,10 +32,14 @@ func (g *generation) merge(gen *mergeGenerator, depth int) ([]object, error) {
 	if err != nil {
 		return nil, err
 	}
+	var possible []object
 	for i := 1; i < len(gen.Generators); i++ {
 		overrides, others, err := g.keyed(gen, i, depth)
 		if err != nil {
 			return nil, err
+		}
+		if g.assumesUnknown {
+			possible = append(possible, g.possibleMerges(merged, overrides, gen.MergeKeys)...)
 		}
 		for key, other := range others {
 			at, found := positions[key]
@@ -47,7 +53,33 @@ func (g *generation) merge(gen *mergeGenerator, depth int) ([]object, error) {
 			}
 		}
 	}
-	return merged, nil
+	return append(merged, possible...), nil
+}
+
+// possibleMerges returns each result whose merge keys are unknown with each override, since any of those may be meant for it. The
+// keys stay unknown. It stops at the limit of the set's size.
+func (g *generation) possibleMerges(results, overrides []object, keys []string) (possible []object) {
+	for _, params := range results {
+		kept := object{mayBeMerged: UnknownValue}
+		for _, name := range keys {
+			kept[name] = params[name]
+		}
+		isUnknown := func(name string) bool { return UnknownPart.MatchString(fmt.Sprint(params[name])) }
+		if !slices.ContainsFunc(keys, isUnknown) {
+			continue
+		}
+		for _, override := range overrides {
+			merged, err := g.override(deepcopy.Of(params), override, kept) // A merge writes to nested maps.
+			if err != nil {
+				continue
+			}
+			if g.spend(size(merged)) != nil {
+				return possible
+			}
+			possible = append(possible, merged)
+		}
+	}
+	return possible
 }
 
 // keyed runs one generator of a merge. It also returns the position of each result, by the values of its merge keys.

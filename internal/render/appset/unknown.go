@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"regexp"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -27,13 +28,37 @@ const (
 // UnknownPart matches those words.
 var UnknownPart = regexp.MustCompile(UnknownCluster + "|" + UnknownValue)
 
-// ranNoGenerator marks the parameters of a generator that could not run. No real parameter can have this name.
-const ranNoGenerator = "(unknown)"
+// These names mark parameters. No real parameter can have them.
+const (
+	// ranNoGenerator is for those of a generator that could not run.
+	ranNoGenerator = "(unknown)"
+	// mayBeMerged is for those of an unknown cluster with a result of a merge that may be meant for it.
+	mayBeMerged = "(merged)"
+)
 
 // GenerateUnknown returns the Applications that a set generates if each cluster generator finds one cluster that git does not
 // show, and each generator that cannot run here has one result. They are the trees of manifests, and need not be valid. Where
 // the template cannot be expanded, each of its actions becomes UnknownValue.
-func GenerateUnknown(ctx context.Context, version argoversion.Version, set map[string]any, files Files) (apps []map[string]any) {
+//
+// Another cluster can take the other branch of a condition, or get the values of a merge. Its Application is added if it has other paths.
+func GenerateUnknown(ctx context.Context, version argoversion.Version, set map[string]any, files Files) []map[string]any {
+	var apps []object
+	hasPaths := map[string]bool{}
+	for i, variant := range append([]object{set}, withEachBranch(set)...) {
+		first, merged := generateUnknown(ctx, version, variant, files)
+		for j, app := range slices.Concat(first, merged) {
+			paths := phrase.JSON(pathsOf(kubefields.NestedMap(app, "spec")))
+			if isOfFirstCluster := i == 0 && j < len(first); isOfFirstCluster || !hasPaths[paths] {
+				apps = append(apps, app)
+			}
+			hasPaths[paths] = true
+		}
+	}
+	return apps
+}
+
+// generateUnknown returns the Applications of one unknown cluster, and those that it has if the later generators of a merge name it.
+func generateUnknown(ctx context.Context, version argoversion.Version, set object, files Files) (apps, merged []object) {
 	g := newGeneration(ctx, version, set, files, nil)
 	defer g.timer.Stop()
 	g.assumesUnknown = true
@@ -41,14 +66,18 @@ func GenerateUnknown(ctx context.Context, version argoversion.Version, set map[s
 		template := g.templateFor(item)
 		list, _ := g.parameters(item, nil, 0) // A generator that fails has one unknown result.
 		for _, params := range list {
-			if a, err := g.application(template, g.withUnknown(params), kubefields.NestedString(set, "metadata", "namespace")); err == nil {
+			a, err := g.application(template, g.withUnknown(params), kubefields.NestedString(set, "metadata", "namespace"))
+			switch isMerged := params[mayBeMerged] != nil; {
+			case err == nil && isMerged:
+				merged = append(merged, a.Object())
+			case err == nil:
 				apps = append(apps, a.Object())
-			} else {
+			case !isMerged:
 				apps = append(apps, withoutActions(template))
 			}
 		}
 	}
-	return apps
+	return apps, merged
 }
 
 var (
@@ -92,7 +121,7 @@ func (g *generation) withUnknown(params object) object {
 func withoutActions(template object) object {
 	replaced := tree.Rewrite(template, func(_ values.Path, value any) (any, bool) {
 		if text, isText := value.(string); isText {
-			return placeholder.ReplaceAllString(text, UnknownValue), false
+			return placeholder.ReplaceAllString(text, UnknownValue), true
 		}
 		return value, true
 	})

@@ -1,21 +1,31 @@
 package appset
 
 import (
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// This file says which values the labels of a cluster can have, if git does not show that cluster.
+// This file says which paths the labels of a cluster can lead to, if git does not show that cluster.
+
+// UsesLabels reports whether a set uses a label or an annotation of its clusters.
+func UsesLabels(set map[string]any) bool {
+	return clusterMetadata.MatchString(phrase.JSON(set["spec"]))
+}
 
 // MaySelectLabel reports whether a set can select a cluster that has a value in a label which the paths of its template use. It
 // reports false only if matchExpressions rule that out, as "env In [prod]" does for the value staging.
 func MaySelectLabel(set map[string]any, value string) bool {
-	uses := clusterMetadata.FindAllStringSubmatch(phrase.JSON(templatePaths(set)), -1)
+	uses := clusterMetadata.FindAllStringSubmatch(phrase.JSON(pathsOf(kubefields.NestedMap(set, "spec", "template", "spec"))), -1)
 	selectors := clusterSelectors(kubefields.Nested[[]any](set, "spec", "generators"))
 	allows := func(selector object) bool {
 		hasUnknownLabel := false
@@ -34,9 +44,41 @@ func MaySelectLabel(set map[string]any, value string) bool {
 	return len(selectors) == 0 || slices.ContainsFunc(selectors, allows)
 }
 
-// templatePaths returns the folders and the value files of the sources in a set's template.
-func templatePaths(set object) (paths []string) {
-	spec := kubefields.NestedMap(set, "spec", "template", "spec")
+// labelCondition matches the start of an if or an else if whose condition uses the metadata of a cluster. It captures that condition.
+var labelCondition = regexp.MustCompile(`\{\{-?\s*(?:else\s+)?(if\s[^}]*\.metadata\.[^}]*?)\s*-?\}\}`)
+
+// maxConditions limits the conditions that withEachBranch decides, since each takes a run of the generators.
+const maxConditions = 8
+
+// withEachBranch returns a copy of a set for each labelCondition in the paths of its template, in which only that one holds. In a
+// further copy, none does. It returns nil if the paths have no such condition.
+func withEachBranch(set object) (copies []object) {
+	var conditions []string
+	for _, path := range pathsOf(kubefields.NestedMap(set, "spec", "template", "spec")) {
+		for _, match := range labelCondition.FindAllStringSubmatch(path, -1) {
+			conditions = append(conditions, match[1])
+		}
+	}
+	if conditions == nil {
+		return nil
+	}
+	for _, holding := range append(group.Once(conditions[:min(len(conditions), maxConditions)]), "") {
+		decide := func(action string) string {
+			condition := labelCondition.FindStringSubmatch(action)[1]
+			return strings.Replace(action, condition, "if "+strconv.FormatBool(condition == holding), 1)
+		}
+		copies = append(copies, tree.Rewrite(set, func(_ values.Path, value any) (any, bool) {
+			if text, isText := value.(string); isText {
+				return labelCondition.ReplaceAllStringFunc(text, decide), true
+			}
+			return value, true
+		}))
+	}
+	return copies
+}
+
+// pathsOf returns the folders and the value files of the sources in the spec of an Application.
+func pathsOf(spec object) (paths []string) {
 	for _, source := range append([]any{spec["source"]}, kubefields.Nested[[]any](spec, "sources")...) {
 		paths = append(paths, kubefields.NestedString(source, "path"))
 		paths = append(paths, kubefields.NestedStrings(source, "helm", "valueFiles")...)
