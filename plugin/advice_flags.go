@@ -51,7 +51,7 @@ func (c *command) advisor() advisor {
 // credentials or a line break, or if a flag cannot be appended to it.
 func (c *command) typedCommand() (line string, canShow bool) {
 	typed := c.advisor().typed
-	subcommands := strings.Fields(c.cmd.CommandPath())[2:] // after "kubectl apl"
+	subcommands := strings.Fields(strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()))
 	words := []string{"kubectl", "apl"}
 	for i, argument := range typed {
 		word := phrase.ShellQuote(argument)

@@ -228,6 +228,13 @@ func TestSetWithoutAChart(t *testing.T) {
 			files{"prod/kustomization.yaml": "{resources: [../base], replicas: [{name: web, count: 3}], secretGenerator: [{name: db, literals: [word=kettle]}]}\n"},
 			"set replicas prod 5", `kustomization.yaml - 1 \| \*\*\* \+ 1 \| \*\*\* `, "prod/kustomization.yaml",
 		},
+		"a removal of what two lower files set": {
+			files{
+				"base/kustomization.yaml": "resources: [web.yaml]\npatches: [path: size.yaml]\n", "base/size.yaml": strings.Replace(plainWeb, "2Gi", "4Gi", 1),
+				"apps/test.yaml": "", "test/kustomization.yaml": "resources: []\n",
+			},
+			"set resources prod --limits=memory=0", `overrides base/\w+.yaml:19, base/\w+.yaml:19\..*status$`, newPatch,
+		},
 		"a generated file": {files{"base/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, memory, "^OK", newPatch},
 		"without an overlay": {
 			files{"apps/prod.yaml": teamApplication("prod", folderSource("plain")), "plain/web.yaml": "# Generated. Do not edit.\n" + plainWeb}, image, "^Refused.*it is generated", "",

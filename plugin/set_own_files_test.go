@@ -116,3 +116,30 @@ func TestEditThatCanAffectAnotherAppIsRefused(t *testing.T) {
 	r.expect(t, "values test --set size=3 --write --no-commit --offline", 1, "^Refused.*can also change prod.*--repo-map.*--file web/values-test.yaml")
 	fixture.Same(t, "the file", r.read(t, "web/values-test.yaml"), "size: 2\n")
 }
+
+// The preview says of both sets that an edit can affect them, but only one has a path that fits the edited file.
+func TestEditBesideASetThatCannotBeGenerated(t *testing.T) {
+	for path, tc := range map[string]struct {
+		code int
+		want string
+	}{
+		"envs/{{branch}}": {1, "^Refused.*can also change fleet.*--file envs/test/web.yaml"},
+		"{{branch}}":      {0, "^Warning: the effect of this change is not fully known"},
+	} {
+		set := strings.Replace(fleetOf(folderSource("'"+path+"'")), "{clusters: {selector: {matchLabels: {tier: edge}}}}", "{pullRequest: {}}", 1)
+		r := newRemoteRepo(t, map[string]string{
+			"apps/fleet.yaml": set, "apps/test.yaml": teamApplication("test", folderSource("envs/test")),
+			"envs/test/kustomization.yaml": "resources: [web.yaml]\n", "envs/test/web.yaml": plainWeb,
+		})
+		r.expect(t, "set replicas test 5 --offline", tc.code, tc.want)
+	}
+}
+
+// The advice for a lower file does not repeat a command that has a secret.
+func TestAdviceForALowerFileHasNoSecret(t *testing.T) {
+	const secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: web}\nstringData: {word: {{ .Values.word }} }\n"
+	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "word: a\n", secret), previewtest.Files{
+		"all.yaml": "word: b\n", "envs/test.yaml": "", "apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/all.yaml, /envs/test.yaml]}")),
+	}))
+	r.expect(t, "values test --set word=Xk3pQ9wLz7Rb2Nf8 --offline", 0, "run the same command with --file all.yaml$")
+}

@@ -44,14 +44,14 @@ func (o *valuesOptions) refusal(edits *appedit.Edits) outcome {
 
 // stepToLowerFile returns the advice to make an edit in a lower file that it overrides. It spells out the command, unless that
 // would show a secret.
-func (o *valuesOptions) stepToLowerFile(file string, hidden appedit.Hider) string {
+func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) string {
 	step := "to change " + file + " instead, for all apps that read it, "
 	if o.apply {
 		step += "take this edit back and "
 	}
 	flag := "--file " + phrase.ShellQuote(file)
 	command, canShow := o.typedCommand()
-	if !canShow || hidden.Text(command) != command {
+	if !canShow || slices.ContainsFunc(o.advisor().typed, edits.HasSecretIn) {
 		return step + "run the same command with " + flag
 	}
 	return step + "run: " + command + " " + flag

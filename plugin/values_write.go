@@ -66,7 +66,7 @@ func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 	r := o.view().Edits(edits)
 	r.Summary = phrase.Join(" ", o.caution, o.preface)
 	if file := edits.LowerFile(); file != "" {
-		r.Next = append(r.Next, o.stepToLowerFile(file, edits.Apps[0].Hidden))
+		r.Next = append(r.Next, o.stepToLowerFile(file, edits))
 	}
 	return r
 }

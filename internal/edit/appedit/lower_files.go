@@ -1,6 +1,9 @@
 package appedit
 
 import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -42,4 +45,13 @@ func (e *Edits) LowerFile() (file string) {
 		file = edited.lowerFile
 	}
 	return file
+}
+
+// HasSecretIn reports whether a text, such as an argument of the command, has a secret of an edited app.
+func (e *Edits) HasSecretIn(text string) bool {
+	return slices.ContainsFunc(e.Apps, func(edited *EditResult) bool {
+		detector := edited.After.Detector
+		hidden := edited.Hidden.with(detector.Texts(edited.After.Supplied()))
+		return hidden.Text(text) != text || move.HasSecret(detector, text)
+	})
 }

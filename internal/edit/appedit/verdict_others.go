@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 )
 
-// refuseOthers refuses an edit without --file if its preview changes an app that was not named, or can affect one. The map keeps an edit out of the
-// files that others read, so this is for what the map cannot know, such as a generator that reads a value file.
+// refuseOthers refuses an edit without --file if its preview changes an app that was not named, or can affect one. The map keeps
+// an edit out of the files that others read, so this is for what the map cannot know, such as a generator that reads a value file.
 func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest, hasEarlierCommits bool) error {
 	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool { return edited.Changes })
 	if _, isPlatform := repo.PlatformFiles(); isPlatform || repo.File != "" || first < 0 {
@@ -38,14 +38,13 @@ func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest
 	return nil
 }
 
-// unnamedApps returns the apps whose objects change, and those that were not compared although they read an edited file. It leaves out
-// the named apps, those that these own, and the owners that only pass on an edited Application.
+// unnamedApps returns the apps whose objects change, and those that the edit can affect although they were not compared. It leaves
+// out the named apps, those that these own, and the owners that only pass on an edited Application.
 func (e *Edits) unnamedApps(repo Repo, effect *result.Report) []result.App {
-	var named, owners []string
+	var named []string
 	for _, edited := range e.Apps {
 		named = append(named, edited.App)
 		named = append(named, edited.owned...)
-		owners = append(owners, edited.before.Argo.OwnerNames()...)
 	}
 	if repo.IsNarrowed {
 		for _, ref := range repo.Deployed() {
@@ -54,11 +53,28 @@ func (e *Edits) unnamedApps(repo Repo, effect *result.Report) []result.App {
 	}
 	isChanged := func(o result.Object) bool { return o.Change != "" && !e.isEditedApplication(o) }
 	return group.Where(effect.Apps, func(entry result.App) bool {
-		isNotCompared := entry.Reason != "" && entry.Result != result.Failed
-		mayBeAffected := isNotCompared && !entry.IsBystander && !entry.IsFile() && !slices.Contains(owners, entry.Name)
-		isAffected := mayBeAffected || slices.ContainsFunc(entry.Objects, isChanged)
+		isAffected := slices.ContainsFunc(entry.Objects, isChanged) || e.mayAffect(entry)
 		return isAffected && !slices.Contains(named, entry.Name)
 	})
+}
+
+// mayAffect reports whether an entry of the preview was not compared, and may read an edited file. A set whose generator cannot run
+// here counts only if its template fits that file. Otherwise a set with the path "." would stop every edit of the repository.
+func (e *Edits) mayAffect(entry result.App) bool {
+	isNotCompared := entry.Reason != "" && entry.Result != result.Failed
+	if !isNotCompared || entry.IsBystander || entry.IsFile() {
+		return false
+	}
+	var fitting []string
+	for _, edited := range e.Apps {
+		if slices.Contains(edited.before.Argo.OwnerNames(), entry.Name) {
+			return false
+		}
+		for _, file := range pathsOf(edited.files.owned) {
+			fitting = append(fitting, edited.before.Argo.SetsThatFit(file)...)
+		}
+	}
+	return entry.Cause != result.CauseGenerator || slices.Contains(fitting, entry.Name)
 }
 
 func namesOfEntries(entries []result.App) (names []string) {

@@ -34,6 +34,9 @@ func (x *Index) ReadersOf(file string) (apps []*App) {
 	return apps
 }
 
+// SetsThatFit returns the names of the sets whose template has a path with an unknown part that fits one of the app's files.
+func (a *App) SetsThatFit(file string) []string { return a.index.found.Map.SetsThatFit(file) }
+
 // readersOfValues returns the readers of one of the app's value files. Git does not show the other value files of an assumed app, so
 // one that reads the app's last file counts for the lower ones too.
 func (a *App) readersOfValues(file string) []*App {

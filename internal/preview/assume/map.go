@@ -34,6 +34,8 @@ type Map struct {
 	// guesses holds the apps that are not known, once hasGuesses is set, and with the folders once hasFolders is.
 	guesses                []*guess
 	hasGuesses, hasFolders bool
+	// fitting holds the folders and value files that fit the template of each set, also those that are left to other apps.
+	fitting map[*graph.Pair]changeset.Paths
 	// links holds the symbolic links of the work tree that addLinksTo has not come to yet.
 	links []link
 	// The fields below describe the apps that are loaded.
@@ -58,7 +60,7 @@ type Reader struct {
 func NewMap(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) *Map {
 	pairing := apps.PairOwners(ctx, base, work)
 	m := &Map{
-		guesser: guesser{apps}, Known: pairing.Current(), pairing: pairing, ctx: ctx,
+		guesser: guesser{apps}, Known: pairing.Current(), pairing: pairing, ctx: ctx, fitting: map[*graph.Pair]changeset.Paths{},
 		readers: map[string][]Reader{}, madeFrom: map[string][]*graph.Pair{}, naming: map[string][]*graph.Pair{},
 		read: changeset.Paths{}, listed: changeset.Paths{}, opaque: changeset.Paths{}, elsewhere: changeset.Paths{},
 	}
@@ -123,6 +125,20 @@ func (m *Map) Readers(file string) []Reader {
 	m.loadReadersOf(file)
 	m.addLinksTo(file)
 	return slices.Clip(m.readers[file])
+}
+
+// SetsThatFit returns the names of the sets whose template has a path with an unknown part that fits a file, or a folder above it.
+func (m *Map) SetsThatFit(file string) (names []string) {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	m.findGuesses()
+	for set, paths := range m.fitting {
+		if paths.Covers(file) {
+			names = append(names, set.Name())
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // IsReadAsData reports whether the generator of a set or a plugin reads a file, and so can use any of its keys.

@@ -53,6 +53,7 @@ func ownsItself(set *graph.Pair) bool {
 // guessesOfSet returns a guess for each Application that a set may generate, and for each folder or value file that fits it.
 func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 	set.Shown = changeset.Paths{}
+	m.fitting[set] = changeset.Paths{}
 	isSeen := map[string]bool{}
 	for _, side := range m.sides() {
 		n := set.After
@@ -85,6 +86,7 @@ func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 func (m *Map) guessesOfApp(set *graph.Pair, side *graph.Side, app object) (guesses []*guess) {
 	f := fitter{side: side, app: app}
 	for _, fitting := range f.fits() {
+		m.fitting[set].Add(fitting.path)
 		if !m.mayBeOfUnknownApp(set, fitting) {
 			continue
 		}

@@ -88,7 +88,7 @@ type Result struct {
 	// Others holds the further objects that change.
 	Others []manifest.ID
 	Copied []CopiedList
-	// Sources has an entry for each changed field.
+	// Sources has at least one entry for each changed field.
 	Sources []Source
 }
 
@@ -129,7 +129,7 @@ type state struct {
 	// wants holds all that the search is for, and copied the lists that its patches have copied so far.
 	wants  []keysearch.Want
 	copied []CopiedList
-	// sources has an entry for each field that has been changed so far.
+	// sources holds the Sources of the fields that have been changed so far.
 	sources []Source
 	// writesLower is true while the search tries the files whose access is Lower.
 	writesLower bool

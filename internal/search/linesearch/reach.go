@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -104,14 +105,18 @@ func (s state) reachInWritable(ctx context.Context, want keysearch.Want, c treed
 	return s, a.miss
 }
 
-// withSource returns the state with the Source of one more field. The candidate would change the field in place, and can be empty.
+// withSource returns the state with the sources of one more field. The candidate would change the field in place, and can be empty.
+// A removal can have a source in several files.
 func (s state) withSource(inPlace candidate, wentToOverlay bool) state {
-	var source Source
-	if inPlace.places != nil {
-		p := inPlace.places[0].describe()
-		source = Source{File: p.File, Line: p.Line, IsOverridden: wentToOverlay && !treediff.IsAbsent(p.Value)}
+	s.sources = slices.Clip(s.sources)
+	if inPlace.places == nil {
+		s.sources = append(s.sources, Source{})
 	}
-	s.sources = append(slices.Clip(s.sources), source)
+	for _, inFile := range group.By(inPlace.places, func(p place) string { return p.file }) {
+		p := inFile[0].describe()
+		isLeftAlone := wentToOverlay && s.access(p.File) >= Shared
+		s.sources = append(s.sources, Source{File: p.File, Line: p.Line, IsOverridden: isLeftAlone && !treediff.IsAbsent(p.Value)})
+	}
 	return s
 }
 
