@@ -57,7 +57,11 @@ func (c *command) typedCommand() (line string, canShow bool) {
 		word := phrase.ShellQuote(argument)
 		isSubcommand := i < len(subcommands) && argument == subcommands[i]
 		isFlagValue := i > 0 && takesValue(c.cmd, typed[i-1])
-		if !isSubcommand && !isFlagValue && !plainArgument.MatchString(word) { // It would be read as prose.
+		switch {
+		case isSubcommand, isFlagValue:
+		case word == "-f": // withTarget knows a flag only by its long name, and would add it again.
+			word = "--filename"
+		case !plainArgument.MatchString(word): // It would be read as prose.
 			word = "'" + word + "'"
 		}
 		words = append(words, word)

@@ -36,6 +36,7 @@ func repeatedEdits() []repeatedEdit {
 		{"replicas", "70", "71"},
 		{"resources", "--limits=memory=70Gi", "--limits=memory=71Gi"},
 		{"env", "LEVEL=70", "LEVEL=71"},
+		{"env", "WORKERS=70", "WORKERS=71"},
 		{"node-selector", "pool=p70", "pool=p71"},
 		{"toleration", "pool=p70:NoSchedule", "pool:NoSchedule-"},
 		{"pod-annotation", "build=b70", "build=b71"},
@@ -48,7 +49,7 @@ func repeatedEdits() []repeatedEdit {
 // After set, each environment that was not named has the same objects, whatever git shows of it. An overlay is hardly ever refused.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
-	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "40")))
+	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "44")))
 	if part.IsQuick() {
 		seeds = layoutKinds
 	}

@@ -65,6 +65,13 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 		"unless that is ignored": {
 			files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n", ".apl.yaml": "preview: {ignore: [/kustomization.yaml]}"}), want: "^OK", changed: overlay,
 		},
+		"an overlay whose Application an assumed one includes too": {
+			files: with(overlays, files{
+				"staging.yaml": teamApplication("site", folderSource("here")), "apps/staging.yaml": teamApplication("staging", folderSource("staging")),
+				"apps/kustomization.yaml": "resources: [staging.yaml]\n", "here/kustomization.yaml": "resources: [../apps]\n", "there/kustomization.yaml": "resources: [../apps]\n",
+			}),
+			want: notWritten + overlay + "; if nothing deploys there, add it",
+		},
 		"an overlay that a link leads to": {files: overlays, links: files{"prod": "staging"}, want: notWritten + overlay + "; if nothing deploys prod, add it"},
 		"unless the link is ignored": {
 			files: with(overlays, files{".apl.yaml": "preview: {ignore: [/prod/]}"}), links: files{"prod": "staging"}, want: "^OK", changed: overlay,

@@ -37,7 +37,7 @@ func (a *App) PlaceOf(file string) Place {
 	if a.isApplicationFile(file) {
 		return a.placeOfField(render.ToolKustomize, inlineValues)
 	}
-	place := a.placeWith(file, valueFile, a.index.ReadersOf(file))
+	place := a.placeWith(file, valueFile, a.readersOfFile(file))
 	slices.Sort(place.Apps)
 	place.Obstacle = obstacleOf(n, a.Input, file, true)
 	if slices.ContainsFunc(a.Input.Overrides, func(f render.File) bool { return f.Name == file }) {

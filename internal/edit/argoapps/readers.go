@@ -37,10 +37,26 @@ func (x *Index) ReadersOf(file string) (apps []*App) {
 // SetsThatFit returns the names of the sets whose template has a path with an unknown part that fits one of the app's files.
 func (a *App) SetsThatFit(file string) []string { return a.index.found.Map.SetsThatFit(file) }
 
+// readersOfFile returns the readers of one of the app's files. An assumed overlay that makes an equal Application from the app's
+// manifest has no app of its own on the map, so that overlay counts as a reader.
+func (a *App) readersOfFile(file string) []*App {
+	readers := a.index.ReadersOf(file)
+	if written, _ := a.Pair.After.Written(); written == nil {
+		return readers
+	}
+	for _, other := range a.index.found.Map.AlsoMadeFrom(a.Pair) {
+		isAssumedOverlay := other.After.IsOnDemand && other.StandsFor == nil
+		if isAssumedOverlay && len(other.After.Children) > 0 {
+			readers = append(readers, a.index.appsOf(other)...)
+		}
+	}
+	return readers
+}
+
 // readersOfValues returns the readers of one of the app's value files. Git does not show the other value files of an assumed app, so
 // one that reads the app's last file counts for the lower ones too.
 func (a *App) readersOfValues(file string) []*App {
-	readers := a.index.ReadersOf(file)
+	readers := a.readersOfFile(file)
 	if a.Input.Tool != render.ToolHelm || a.positionOf(file) != lower {
 		return readers
 	}

@@ -41,7 +41,11 @@ func TestStepsAfterAnEdit(t *testing.T) {
 	}
 	reports := map[string]string{}
 	for name, verdict := range map[string]string{"manual": "OK", "skipped": "Warning", "unwatched": "Warning", "paused": "Warning", "vault": "Warning"} {
-		reports[name] = f.run("cd deploy; kubectl-apl set image " + name + " web=web:2 -f root.txt --write")
+		command := "cd deploy; kubectl-apl set image " + name + " web=web:2 -f root.txt --write"
+		if name == "unwatched" { // Its manifest-generate-paths has the overlay, which would take the edit.
+			command += " --file base/web.yaml"
+		}
+		reports[name] = f.run(command)
 		f.check(contains(reports[name][:len(verdict)], verdict))
 	}
 	reports["hook"] = f.run("cd deploy; KUBE_EDITOR='sed -i s/web:1/web:2/' kubectl-apl edit configmap/hook -f root.txt --push")
