@@ -195,12 +195,12 @@ func TestGateOnAssumedApps(t *testing.T) {
 		files, change files
 		fails         bool
 	}{
-		"a base below a local overlay":   {change: newBase},
-		"the defaults below an example":  {change: files{"web/values.yaml": "size: 3\n"}},
-		"the local overlay itself":       {change: files{"local/kustomization.yaml": "resources: [../base]\nnamePrefix: my-\n"}, fails: true},
-		"the example itself":             {change: files{"web/values-example.yaml": "size: 3\n"}, fails: true},
-		"a base below a set's overlay":   {files: files{"apps/edge.yaml": fleetOf(folderSource("local"))}, change: newBase, fails: true},
-		"an overlay that is not at hand": {files: files{"local/kustomization.yaml": "resources: [../base, 'https://git.example.test/a.git//b']\n"}, change: newBase, fails: true},
+		"a base below a local overlay":  {change: newBase},
+		"the defaults below an example": {change: files{"web/values.yaml": "size: 3\n"}},
+		"the local overlay itself":      {change: files{"local/kustomization.yaml": "resources: [../base]\nnamePrefix: my-\n"}, fails: true},
+		"the example itself":            {change: files{"web/values-example.yaml": "size: 3\n"}, fails: true},
+		"a base below a set's overlay":  {files: files{"apps/edge.yaml": fleetOf(folderSource("local"))}, change: newBase, fails: true},
+		"an overlay with a remote base": {files: files{"local/kustomization.yaml": "resources: [../base, 'https://git.example.test/a.git//b']\n"}, change: newBase, fails: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all := previewtest.Join(overlayFiles("test", "local"), previewtest.Chart("web", "size: 1\n", previewtest.ConfigMap("web", "{{ .Values.size }}")),

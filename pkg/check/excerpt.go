@@ -143,7 +143,7 @@ func makesSecret(file map[string]any, leaf itempath.Leaf) bool {
 	}
 	entry, _ := values.Lookup(file, leaf.At[:len(leaf.At)-1])
 	targetsSecret := hasKey("patch") && kubefields.NestedString(entry, "target", "kind") == "Secret"
-	isInline := hasKey("patch") || hasKey("patchesStrategicMerge") || hasKey("generators") || hasKey("transformers")
+	isInline := slices.ContainsFunc([]string{"patch", "patchesStrategicMerge", "generators", "transformers"}, hasKey)
 	return targetsSecret || (isInline && secretKind.MatchString(text))
 }
 

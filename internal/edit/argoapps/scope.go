@@ -67,7 +67,9 @@ func lacksKnownReader(p Place) bool { return p.Obstacle == "" && !p.hasOtherKnow
 // wouldNotDeploy reports whether an edit must not go to the app's Application in place of a file. That is so if no known app applies
 // the Application, and only a doubt has ruled the file out. A job would otherwise exit 0 for a push that deploys nothing.
 func (a *App) wouldNotDeploy(passedOver Place, scope Scope) bool {
-	return scope.File == "" && passedOver.Field == "" && lacksKnownReader(passedOver) && a.Pair.IsUnapplied()
+	isFile := passedOver.Field == ""
+	isOnlyInDoubt := isFile && lacksKnownReader(passedOver)
+	return scope.File == "" && isOnlyInDoubt && a.Pair.IsUnapplied()
 }
 
 // Overrides says which values of lower files an edit overrides.

@@ -42,7 +42,7 @@ func ReadReferences(text []byte) References {
 	}
 	for _, generator := range slices.Concat(kubefields.Nested[[]any](k, "configMapGenerator"), kubefields.Nested[[]any](k, "secretGenerator")) {
 		for _, entry := range entriesOf(generator, "files", "envs", "env") {
-			r.Others = append(r.Others, entry[strings.Index(entry, "=")+1:])
+			r.Others = append(r.Others, pathOfFileSource(entry))
 		}
 	}
 	home := cmp.Or(kubefields.NestedString(k, "helmGlobals", "chartHome"), types.HelmDefaultHome)
@@ -87,7 +87,7 @@ func PluginReferences(text []byte) (paths []string) {
 		chart, _ := plugin.Chart()
 		paths = slices.Concat(paths, inputs.Parsed, inputs.Data.EnvSources, chart.AdditionalValuesFiles, []string{chart.ValuesFile})
 		for _, entry := range inputs.Data.FileSources {
-			paths = append(paths, entry[strings.Index(entry, "=")+1:])
+			paths = append(paths, pathOfFileSource(entry))
 		}
 	}
 	return slices.DeleteFunc(paths, func(name string) bool { return name == "" })
@@ -110,3 +110,6 @@ func entriesOf(fields any, names ...string) (entries []string) {
 	}
 	return entries
 }
+
+// pathOfFileSource returns the path in an entry of a generator's files, which is written as PATH or KEY=PATH.
+func pathOfFileSource(entry string) string { return entry[strings.Index(entry, "=")+1:] }

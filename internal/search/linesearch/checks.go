@@ -133,7 +133,7 @@ func isSameValue(a, b any) bool {
 	if treediff.IsScalar(a) && treediff.IsScalar(b) {
 		return fmt.Sprint(a) == fmt.Sprint(b)
 	}
-	return (isHollow(a) && isHollow(b)) || values.Equal(tree.AsInFile(a), tree.AsInFile(b))
+	return (isHollow(a) && isHollow(b)) || isSame(a, b)
 }
 
 // isHollow reports whether a value has no scalar, as {limits: {}} has none.
