@@ -84,12 +84,17 @@ func (d *decision) planManaged(ctx context.Context, computed *values.Document, i
 		return err
 	}
 	text := []byte(doc.Text())
-	file, above := valuefile.Managed(text, inputs)
+	_, above := valuefile.Managed(text, inputs)
 	omitsTheSame := omitted.Text(omitted.In(string(body))) == omitted.Text(omitted.In(doc.Text()))
 	if intact && (charset.SameText(body, text) || omitsTheSame && valuesinput.SameMeaning(body, text)) {
 		d.scanManaged(doc, existing, above)
 		return d.planUncommittedValues(path, existing)
 	}
+	if intact {
+		doc = inLayoutOf(body, doc)
+		d.managed = doc
+	}
+	file, _ := valuefile.Managed([]byte(doc.Text()), inputs)
 	file, err = d.guardManaged(ctx, doc, file, above)
 	if err != nil {
 		return err

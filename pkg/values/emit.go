@@ -171,7 +171,7 @@ func (e *emitter) inline(v any, n *yamlv3.Node, column int) {
 			e.out.WriteString(header + "\n")
 			for _, line := range lines {
 				if line != "" {
-					e.indent(column + 2)
+					e.indent(column + e.style.ofText())
 				}
 				e.out.WriteString(line + "\n")
 			}

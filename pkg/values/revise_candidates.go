@@ -196,6 +196,7 @@ func (r *reviser) rewrite(parent, own region) {
 	if own.key != nil {
 		from = own.key.Line - 1
 	}
+	r.style.text = r.textIndentation(own.value, margin)
 	first, others, _ := strings.Cut(r.block(margin), "\n")
 	if key, value, isEntry := strings.Cut(first, ":"); own.value.Anchor != "" && own.key != nil && isEntry {
 		first = key + ": &" + own.value.Anchor + value

@@ -10,11 +10,27 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// indentation is how far the items of a list and the keys of a map stand to the right of their key. The zero value is the style
-// of kubectl and Helm.
-type indentation struct{ list, mapping int }
+// indentation is how far the items of a list, the keys of a map and the lines of a block scalar stand to the right of their key.
+// The zero value is the style of kubectl and Helm.
+type indentation struct{ list, mapping, text int }
 
 func (i indentation) ofMap() int { return cmp.Or(i.mapping, 2) }
+
+func (i indentation) ofText() int { return cmp.Or(i.text, 2) }
+
+// textIndentation returns how far the lines of a block scalar stand to the right of a margin. It returns 0 for any other node.
+func (r *reviser) textIndentation(n *yamlv3.Node, margin int) int {
+	isBlock := n.Style&(yamlv3.LiteralStyle|yamlv3.FoldedStyle) != 0
+	if !isBlock || strings.TrimSpace(n.Value) == "" {
+		return 0
+	}
+	for _, line := range r.doc.lines[n.Line:] {
+		if strings.TrimSpace(line) != "" {
+			return max(leadingSpaces(line)-margin, 0)
+		}
+	}
+	return 0
+}
 
 // indentation returns what most lists and maps of the text have.
 func (r *reviser) indentation() indentation {

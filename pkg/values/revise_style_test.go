@@ -25,6 +25,7 @@ func TestReviseWritesLikeTheFile(t *testing.T) {
 		"a:\n  - x\nenv: []\n":        "a:\n  - x\nenv:\n  - name: A\n",
 		"a:\n  - x\n":                 "a:\n  - x\nb:\n  c:\n    - z\n",
 		"a:\n    b: 1\nc: {}\n":       "a:\n    b: 1\nc:\n    d:\n        e: 1\n",
+		"a: |\n    x\nb: 1\n":         "a: |\n    x\n    z\nb: 1\n",
 		"a: [x]\n":                    "a: [x, z]\n",
 		"limits:\n  # cpu: 1\n":       "limits:\n  memory: 1Gi\n  # cpu: 1\n",
 		"a: &list\n  - x\nb: *list\n": "a: &list\n  - x\n  - z\nb: *list\n",
