@@ -28,7 +28,7 @@ func (c *checker) stallRemedy() string {
 	}
 	options := compareoptions.WithStatus(current)
 	if owner != nil {
-		return "after the move: kubectl apl values argocd/argocd --fetch --write --set-string " + setOptions(options)
+		return "after the move: kubectl apl values argocd/argocd --fetch --push --set-string " + setOptions(options)
 	}
 	patch := "data: {" + key + ": " + strconv.Quote(compareoptions.Text(options)) + "}"
 	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + phrase.ShellQuote(patch)
