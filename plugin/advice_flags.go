@@ -29,6 +29,8 @@ type advisor struct {
 	repo  repoFlags
 
 	environments, charts, cluster []string
+	// identity holds the flags that say who the user is. Advice for another person does not get them.
+	identity []string
 	// roots holds the flags that find the apps outside a values repo.
 	roots []string
 }
@@ -43,7 +45,8 @@ func (c *command) advisor() advisor {
 	a.environments = typedFlags(c.cmd.Flags(), "apps", "tenants", "defaults")
 	a.charts = typedChartFlags(c.cmd)
 	a.roots = c.rootFlags()
-	a.cluster = typedFlags(a.root.PersistentFlags(), "kubeconfig", "context", "cluster", "user", "server", "as")
+	a.cluster = typedFlags(a.root.PersistentFlags(), "context", "cluster", "server")
+	a.identity = typedFlags(a.root.PersistentFlags(), "kubeconfig", "user", "as", "as-group", "as-uid", "as-user-extra")
 	return a
 }
 
@@ -138,11 +141,19 @@ func (a advisor) missingFlags(s suggestion) []string {
 	case s.isGit, s.isMention, s.sets("--help"):
 		return nil
 	case s.cmd == nil: // a command of kubectl itself
-		wanted = slices.Clone(a.cluster)
+		wanted = a.connectionFlags(s)
 	default:
 		wanted = a.pluginFlags(s)
 	}
 	return slices.DeleteFunc(wanted, s.sets)
+}
+
+// connectionFlags returns the flags of this run with which a suggested command reaches the same cluster.
+func (a advisor) connectionFlags(s suggestion) []string {
+	if s.isForOthers {
+		return slices.Clone(a.cluster)
+	}
+	return slices.Concat(a.cluster, a.identity)
 }
 
 // pluginFlags returns the flags to pass on from this run to a suggested "kubectl apl" command.
@@ -159,7 +170,7 @@ func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 	isUnknown := func(word string) bool { return s.cmd.Flags().Lookup(flagName(word)) == nil }
 	wanted = slices.DeleteFunc(wanted, isUnknown)
 	if s.cmd.Annotations[usesCluster] != "" {
-		wanted = append(wanted, a.cluster...)
+		wanted = append(wanted, a.connectionFlags(s)...)
 	}
 	return wanted
 }

@@ -23,6 +23,8 @@ var (
 	commandStart = regexp.MustCompile(quotation + `|(` + pluginStart + `|` + kubectlStart + `|` + gitStart + `)`)
 	// adviceStart matches a quotation, or else has the words that end the cause of an error as its group.
 	adviceStart = regexp.MustCompile(quotation + `|(; |, then check with: |\(see )`)
+	// otherPerson matches a quotation, or else has the words that leave a step to another person as its group.
+	otherPerson = regexp.MustCompile(quotation + `|(\bask (?:an?|its|the) |\bsomeone with |\bhave it redone )`)
 	// nextWord matches a word of a shell command. It stops at the punctuation of the sentence around the command.
 	nextWord = regexp.MustCompile(`^ ?(?:([a-z]+): |((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\$\([^)]*\)|,\S|[^\s;,()|&'"])+))`)
 	// plainArgument matches a flag, an app, a path, a value or a placeholder. None of these is a word of a sentence.
@@ -41,6 +43,8 @@ type suggestion struct {
 	isGit bool
 	// isMention is true if the sentence only names a flag, as in "split it with kubectl apl artifacts -f".
 	isMention bool
+	// isForOthers is true if another person is to run the command, as in "ask an admin to run kubectl apl collect".
+	isForOthers bool
 }
 
 // findSuggestions returns the commands in a piece of advice, from left to right.
@@ -51,12 +55,21 @@ func findSuggestions(root *cobra.Command, advice string) (all []suggestion) {
 			return all
 		}
 		found := readSuggestion(root, advice, at+start, at+end)
+		found.isForOthers = namesOtherPerson(advice[:at+start])
 		onlyNamesPlugin := found.cmd == root // as in "a newer kubectl apl may have written the file"
 		if !onlyNamesPlugin {
 			all = append(all, found)
 		}
 		at = found.end
 	}
+}
+
+// namesOtherPerson reports whether the last step of some advice is left to another person. A semicolon or a line break
+// ends a step.
+func namesOtherPerson(advice string) bool {
+	step := advice[strings.LastIndexAny(advice, ";\n")+1:]
+	start, _ := findUnquoted(otherPerson, step)
+	return start >= 0
 }
 
 // findUnquoted returns the position of the first match outside quotes, or -1, -1. The pattern must have the form

@@ -186,3 +186,25 @@ func TestACommandEndsItsLine(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviceForOthersLacksTheIdentity(t *testing.T) {
+	a := advisorOf(t, "submit", "--context=prod", "--kubeconfig=mine", "--user=ada", "--as=dev", "--as-group=a", "--as-group=b", "--token=t0")
+	// In each text, <C> stands where the cluster's flags are added, and <I> where those of the identity are.
+	flags := strings.NewReplacer("<C>", " --context=prod", "<I>", " --kubeconfig=mine --user=ada --as=dev --as-group=a --as-group=b")
+	for name, text := range map[string]string{
+		"Own":        "run kubectl apl collect<C><I>",
+		"Someone":    "apl-controller commits it, or someone with access to git runs: kubectl apl collect<C>",
+		"Maintainer": "ask a maintainer of the values repo to run kubectl apl migrate a/b<C>, then kubectl apl collect<C>",
+		"Admin":      "ask an admin to check, and pause it before you push: kubectl scale deployment a --replicas=0<C>",
+		"Submitter":  "have it redone on the current file, which kubectl apl submit a/b --current<C> prints; or withdraw it: kubectl delete configmap a<C><I>",
+		"OwnFirst":   "run kubectl apl status<C><I>, or ask an admin",
+		"Quotation":  `the value "ask an admin" is wrong, so run kubectl apl status<C><I>`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := a.withTarget(strings.NewReplacer("<C>", "", "<I>", "").Replace(text))
+			if want := flags.Replace(text); got != want {
+				t.Errorf("got  %s\nwant %s", got, want)
+			}
+		})
+	}
+}
