@@ -71,8 +71,8 @@ type Submission struct {
 	// File is the path of the app's custom file.
 	File     string            `json:"file,omitempty"`
 	Findings []finding.Finding `json:"findings"`
-	// Diff shows a conflict as a diff from the custom file in HEAD ("-") to the submitted text ("+"). Possible secrets are
-	// masked.
+	// Diff leads from the custom file in HEAD ("-") to the submitted text ("+"). It has the changed keys of a submission
+	// that is taken, and the changed lines of a conflict. Possible secrets are masked.
 	Diff []string `json:"diff,omitempty"`
 	// Marked is true once Plan.Mark has recorded the commit in the ConfigMap.
 	Marked bool `json:"marked"`

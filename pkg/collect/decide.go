@@ -67,8 +67,13 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 	if s.Action == Refused {
 		return nil
 	}
-	if s.compare(string(now), slices.Contains(in.Accept, s.id)); s.Action == Conflict {
+	s.compare(string(now), slices.Contains(in.Accept, s.id))
+	if s.Action == Conflict {
 		s.Diff = maskedDiff(string(now), s.text, in.Judge.Detector)
+	}
+	if s.Action == Take {
+		managed, _, _ := in.Repo.HeadFile(layout.ManagedFile(s.id)) // It only adds secrets to mask.
+		s.Diff = maskedChanges(string(now), s.text, string(managed), in.Judge.Detector)
 	}
 	return nil
 }

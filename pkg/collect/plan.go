@@ -81,7 +81,10 @@ func newSubmission(read *submission.Submission, live *corev1.ConfigMap) *Submiss
 	return s
 }
 
-func (s *Submission) refuse(faults ...finding.Finding) { s.reject(Refused, faults...) }
+func (s *Submission) refuse(faults ...finding.Finding) {
+	s.Diff = nil
+	s.reject(Refused, faults...)
+}
 
 // reject adds the findings that keep a submission from being collected. The first one becomes its Reason.
 func (s *Submission) reject(action Action, faults ...finding.Finding) {
@@ -115,7 +118,6 @@ func (p *Plan) checkDuplicates() {
 			continue
 		}
 		for _, s := range list {
-			s.Diff = nil
 			s.refuse(fault(RuleTwice, "conflicting submissions for the app", "keep one, and withdraw the others: "+s.withdrawCommand()))
 		}
 	}

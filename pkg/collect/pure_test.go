@@ -116,3 +116,29 @@ func TestVerdict(t *testing.T) {
 		t.Errorf("a refusal without a word is one: %v", got)
 	}
 }
+
+func TestChangedKeysAreShown(t *testing.T) {
+	const password, other = "warm-kettle-19", "cold-teapot-23"
+	for name, tc := range map[string]struct {
+		before, after, managed string
+		want                   []string
+	}{
+		"Changed": {before: "a: {b: 1Gi, c: 1}\n", after: "a:\n  c: 1\n  b: 2Gi\n", want: []string{"- a.b: 1Gi", "+ a.b: 2Gi"}},
+		"Added":   {before: "# Custom\n", after: "a: {b: {c: '1'}, d: null}\n", want: []string{`+ a.b.c: "1"`, "+ a.d: null"}},
+		"Removed": {before: "a: 1\nb: 2\n", after: "b: 2\n", want: []string{"- a: 1"}},
+		"Item": {before: "env: [{name: A, value: a}, {name: B}]\n", after: "env: [{name: A, value: b}, {name: B}]\n",
+			want: []string{"- env[name=A].value: a", "+ env[name=A].value: b"}},
+		"Text":    {before: "a: |\n  one\n  two\n", after: "a: |\n  one\n  three\n", want: []string{"  a:", "-   two", "+   three"}},
+		"Comment": {before: "a: 1\n", after: "a: 1\n# Why\n", want: []string{" a: 1", "+# Why"}},
+		"Secret": {before: "auth: {password: " + password + "}\n", after: "auth: {password: " + other + "}\n",
+			want: []string{`- auth.password: "*** (before)"`, `+ auth.password: "*** (after)"`}},
+		"CopiedSecret": {managed: "auth: {password: " + password + "}\n", after: "note: " + password + "\n",
+			want: []string{`+ note: "*** (after)"`}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if diff := cmp.Diff(tc.want, maskedChanges(tc.before, tc.after, tc.managed, secret.New())); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
