@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -81,6 +82,9 @@ func (c *command) withPushAndWait(out outcome, w move.Written, err error) outcom
 		c.warn("the change is not confirmed for %s", w.Unconfirmed)
 	}
 	out.err = err
+	if errors.As(err, &gitcmd.UnconfirmedPushError{}) {
+		out.undo = "" // The advice to revert the commit holds only before the push.
+	}
 	if errors.Is(err, gitrepo.ErrNotPushed) && c.retry != "" {
 		out.err = withRetry(err, c.retry)
 	}

@@ -3,7 +3,6 @@ package plugin_test
 import (
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -45,15 +44,18 @@ func TestInterruptedPush(t *testing.T) {
 		"PATH": os.Getenv("PATH"), "HOME": dir, "GIT_CONFIG_GLOBAL": os.DevNull, "GIT_CONFIG_NOSYSTEM": "1",
 		"GIT_AUTHOR_NAME": "Ada", "GIT_AUTHOR_EMAIL": "ada@example.test", "GIT_COMMITTER_NAME": "Ada", "GIT_COMMITTER_EMAIL": "ada@example.test",
 	}
-	var errOut strings.Builder
+	var out, errOut strings.Builder
 	code := runInProcess(ctx, []string{
 		"migrate", "docs/wiki", "-f", filepath.Join(platform, "live"), "--releases", filepath.Join(platform, "releases.json"),
 		"--managed", filepath.Join(platform, "managed"), "--charts", platform, "--repo", repo, "--backup=none", "--push",
-	}, plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &errOut}, plugin.Env{
+	}, plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}, plugin.Env{
 		Now: time.Now, Lookup: func(name string) (string, bool) { value, set := environment[name]; return value, set },
 	})
 	isUncertain := strings.Contains(errOut.String(), "is kept locally, and origin/main") && strings.Contains(errOut.String(), "may have it")
 	if code != plugin.ExitFailed || !isUncertain || strings.Contains(errOut.String(), "not pushed") {
 		t.Errorf("it ended with %d, and said:\n%s", code, errOut.String())
+	}
+	if strings.Contains(out.String(), "undo the commit") {
+		t.Errorf("it advises a revert of a commit that the remote may have:\n%s", out.String())
 	}
 }

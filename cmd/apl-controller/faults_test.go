@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -126,7 +127,9 @@ func testGitIsDown(p platform, want outcome) {
 	p.awaitError("connection refused")
 	p.git.Up(p.t)
 
-	await.Until(p.t, "an outage during a push", func() bool { return isClosed(down) && strings.Contains(controller.log(), "not pushed") })
+	// The server may go down before or after the controller has looked for its commit.
+	failedPush := regexp.MustCompile("not pushed|the remote may have commit")
+	await.Until(p.t, "an outage during a push", func() bool { return isClosed(down) && failedPush.MatchString(controller.log()) })
 	if p.submission().Collected != "" || controller.lastSuccess() != 0 {
 		p.t.Error("a submission or a round counts as done without its push")
 	}

@@ -13,10 +13,19 @@ func (r *Repo) Contains(ctx context.Context, tip, ancestor string) (bool, error)
 		return tip == ancestor, nil
 	}
 	if !r.hasCommit(ctx, tip) {
-		if err := r.withLock(ctx, func() error { return r.fetchUpstream(ctx) }); err != nil || !r.hasCommit(ctx, tip) {
+		err := r.withLock(ctx, func() error {
+			_, err := r.fetchUpstream(ctx)
+			return err
+		})
+		if err != nil || !r.hasCommit(ctx, tip) {
 			return false, err
 		}
 	}
+	return r.descends(ctx, tip, ancestor)
+}
+
+// descends is like Contains, for a tip that the clone has.
+func (r *Repo) descends(ctx context.Context, tip, ancestor string) (bool, error) {
 	if !r.git.Found() {
 		_, base, err := r.mergeBaseWithGoGit(tip, ancestor)
 		return base == ancestor, err
@@ -25,10 +34,11 @@ func (r *Repo) Contains(ctx context.Context, tip, ancestor string) (bool, error)
 	return base == ancestor, err
 }
 
-func (r *Repo) fetchUpstream(ctx context.Context) error {
+// fetchUpstream fetches the upstream branch, and returns its commit.
+func (r *Repo) fetchUpstream(ctx context.Context) (tip string, err error) {
 	from, err := r.Upstream()
 	if err != nil {
-		return err
+		return "", err
 	}
 	ctx, stop := context.WithTimeout(ctx, pushTime)
 	defer stop()
@@ -37,8 +47,9 @@ func (r *Repo) fetchUpstream(ctx context.Context) error {
 		remote = r.pushURLs(remote)[0]
 	}
 	if err := r.fetch(ctx, remote, 0, "+"+branchPrefix+from.Branch+":"+fetchedRef); err != nil {
-		return fmt.Errorf("fetch %s: %w", from, r.masked(err))
+		return "", fmt.Errorf("fetch %s: %w", from, r.masked(err))
 	}
+	tip, err = r.readRef(fetchedRef)
 	_ = r.objects[0].RemoveReference(fetchedRef) // on failure, the next fetch overwrites the ref
-	return nil
+	return tip, err
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	gogit "github.com/go-git/go-git/v5"
@@ -23,6 +24,8 @@ const (
 	pushTime = 10 * time.Minute
 	// hookTime is the time for which a push with a pre-push hook may be silent. A busy hook looks like a stalled server.
 	hookTime = 2 * time.Minute
+	// confirmTime limits the look at the remote after a push without an answer.
+	confirmTime = 20 * time.Second
 )
 
 // Pushed is the result of Push.
@@ -43,8 +46,8 @@ type Pushed struct {
 // the index and the work tree. Rebasing requires the git binary. If commit is "" and the remote is ahead, Push fails if
 // the remote has changed an input.
 //
-// It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. After a push that was cut off, the
-// error says that the remote may have the commit. Errors contain no credentials.
+// It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. If the server's answer is lost, Push
+// succeeds if the remote has the commit. If that is not known, the error says so. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
 	return r.PushChecked(ctx, commit, inputs, nil)
 }
@@ -78,7 +81,7 @@ func (r *Repo) PushChecked(ctx context.Context, commit string, inputs []string, 
 		}
 		if err != nil && p.mayHaveArrived {
 			const format = "%w (commit %.10s is kept locally, and %s may have it already); keep the commit and retry"
-			return uncertainPushError{fmt.Errorf(format, cutOffCause(err), p.Commit, p.Upstream)}
+			return gitcmd.UnconfirmedPushError{Err: fmt.Errorf(format, cutOffCause(err), p.Commit, p.Upstream), Matches: ErrNotPushed}
 		}
 		if err != nil && p.Onto == "" {
 			const format = "%w to %s: %w (commit %.10s is kept locally); %s"
@@ -95,7 +98,7 @@ type push struct {
 	head Head
 	idle bool   // whether the caller has made no commit
 	next string // the next step to suggest if the current stage fails
-	// mayHaveArrived is true if the last try was cut off before the server had answered.
+	// mayHaveArrived is true if it is not known whether the remote has the commit of the last try.
 	mayHaveArrived bool
 
 	check func(parent, commit string) error // It can be nil.
@@ -112,10 +115,12 @@ var (
 	rejectedByGit = regexp.MustCompile(`(?m)^!\t.*\t\[rejected\]`)
 	// remoteRejected matches git's report of a push that the server refused.
 	remoteRejected = regexp.MustCompile(`(?m)^!\t.*\t\[remote rejected\] \((.*)\)$`)
+	// answerLost matches git's words for a connection that fails after the push has begun, as with HTTP 504.
+	answerLost = regexp.MustCompile(`RPC failed|hung up unexpectedly|unexpected disconnect|\[remote failure\]`)
 )
 
 func (p *push) withGit(ctx context.Context, commit string) error {
-	ctx, stop := context.WithTimeout(ctx, pushTime)
+	pushing, stop := context.WithTimeout(ctx, pushTime)
 	defer stop()
 	if err := p.repo.step("push"); err != nil {
 		return err
@@ -126,7 +131,7 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 	if hooked {
 		limit = hookTime
 	}
-	report, err := stall.Run(ctx, limit, func(ctx context.Context, progress io.Writer) (string, error) {
+	report, err := stall.Run(pushing, limit, func(ctx context.Context, progress io.Writer) (string, error) {
 		return p.repo.git.WithProgress(progress).Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
 	})
 	if err == nil {
@@ -134,22 +139,44 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 		return nil
 	}
 	rejected := remoteRejected.FindStringSubmatch(report)
-	p.mayHaveArrived = rejected == nil && isCutOff(ctx, err)
+	wasCutOff := isCutOff(pushing, err)
+	lacksAnswer := wasCutOff || answerLost.MatchString(report+err.Error())
+	if rejected == nil && lacksAnswer && p.confirm(ctx, commit, wasCutOff) {
+		return nil
+	}
 	if rejected != nil {
 		err = p.refusal(rejected[1], err)
 	} else if !hooked { // a hook's lines stay as they are
 		err = p.repo.masked(err)
 	}
-	if rejectedByGit.MatchString(report) || (rejected != nil && p.hasBranchMoved(ctx, commit)) {
+	if rejectedByGit.MatchString(report) || (rejected != nil && p.hasBranchMoved(pushing, commit)) {
 		return fmt.Errorf("%w: %w", errRemoteMoved, err)
 	}
 	if len(p.repo.pushURLs(p.remote)) > 1 {
-		p.next = "one of the URLs may have it, so do not undo it; " + p.next
+		p.mayHaveArrived = true
 	}
 	if hook, _, _ := strings.Cut("\n"+report, "\nTo "); strings.TrimSpace(hook) != "" { // pre-push hook output
 		return fmt.Errorf("%s\n%w", p.repo.git.Sanitize(hook), err)
 	}
 	return err
+}
+
+// confirm reports whether the remote has a commit whose push got no answer. It sets mayHaveArrived if it cannot read the
+// remote, or if the push was cut off, since the server may then still be working on it.
+func (p *push) confirm(ctx context.Context, commit string, wasCutOff bool) bool {
+	p.mayHaveArrived = true
+	if len(p.repo.pushURLs(p.remote)) > 1 {
+		return false
+	}
+	ctx, stop := context.WithTimeout(ctx, confirmTime)
+	defer stop()
+	tip, err := p.repo.fetchUpstream(ctx)
+	if err != nil {
+		return false
+	}
+	hasArrived, err := p.repo.descends(ctx, tip, commit)
+	p.mayHaveArrived = !hasArrived && (wasCutOff || err != nil)
+	return hasArrived
 }
 
 // hasBranchMoved reports whether the remote's branch has a commit that a rejected commit lacks. Each server has its own
@@ -173,11 +200,6 @@ func cutOffCause(err error) error {
 	return err
 }
 
-// uncertainPushError is the error of a push that was cut off. It matches ErrNotPushed without saying those words.
-type uncertainPushError struct{ error }
-
-func (e uncertainPushError) Unwrap() []error { return []error{e.error, ErrNotPushed} }
-
 // refusal returns the reason for which the server refused a push, and what its hooks printed, on one line.
 func (p *push) refusal(reason string, err error) error {
 	refused := errors.New("the server refused the push: " + reason)
@@ -196,27 +218,41 @@ func (p *push) withGoGit(ctx context.Context) error {
 	if p.Commit != p.head.Commit {
 		return errors.New("the local branch has new commits")
 	}
-	ctx, stop := context.WithTimeout(ctx, pushTime)
+	pushing, stop := context.WithTimeout(ctx, pushTime)
 	defer stop()
 	specs := []config.RefSpec{config.RefSpec(branchPrefix + p.head.Branch + ":" + branchPrefix + p.Branch)}
 	for _, address := range p.repo.pushURLs(p.remote) {
-		_, err := stall.Run(ctx, p.repo.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
-			return "", p.repo.pushWithGoGit(ctx, progress, address, specs)
+		var packing writeFlag
+		_, err := stall.Run(pushing, p.repo.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
+			return "", p.repo.pushWithGoGit(ctx, progress, &packing, address, specs)
 		})
 		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
-		if err != nil && !p.Already {
-			p.mayHaveArrived = isCutOff(ctx, err)
-			if status, _, _ := strings.Cut(err.Error(), "; remote: "); strings.Contains(status, "non-fast-forward") {
-				p.next = p.pullFirst()
-				err = errRemoteMoved
-			}
+		if err == nil || p.Already {
+			continue
+		}
+		if status, _, _ := strings.Cut(err.Error(), "; remote: "); strings.Contains(status, "non-fast-forward") {
+			p.next = p.pullFirst()
+			return errRemoteMoved
+		}
+		wasCutOff := isCutOff(pushing, err)
+		mayBeSent := packing.Load() || wasCutOff
+		if !mayBeSent || !p.confirm(ctx, p.Commit, wasCutOff) {
 			return p.repo.masked(err)
 		}
 	}
 	return nil
 }
 
-func (r *Repo) pushWithGoGit(ctx context.Context, progress io.Writer, address string, specs []config.RefSpec) error {
+// writeFlag becomes true at its first write.
+type writeFlag struct{ atomic.Bool }
+
+func (f *writeFlag) Write(data []byte) (int, error) {
+	f.Store(true)
+	return len(data), nil
+}
+
+// pushWithGoGit writes to packing when it reads objects, which go-git does only after the server has admitted it.
+func (r *Repo) pushWithGoGit(ctx context.Context, progress, packing io.Writer, address string, specs []config.RefSpec) error {
 	endpoint, err := transport.NewEndpoint(address)
 	if err != nil {
 		return err
@@ -226,5 +262,5 @@ func (r *Repo) pushWithGoGit(ctx context.Context, progress io.Writer, address st
 	if strings.HasPrefix(endpoint.Protocol, "http") {
 		options.Auth = &stall.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: progress}
 	}
-	return said.Explain(r.goGitRemote(progress, address).PushContext(ctx, options))
+	return said.Explain(r.goGitRemote(io.MultiWriter(progress, packing), address).PushContext(ctx, options))
 }

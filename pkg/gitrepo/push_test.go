@@ -260,7 +260,7 @@ func TestPushByGoGitIsFastForward(t *testing.T) {
 func TestPushNamesTheCause(t *testing.T) {
 	for want, setup := range map[string]func(*testing.T, remote){
 		"lint failed": func(t *testing.T, r remote) { hook("pre-push", "echo lint failed; exit 1")(t, r.Repo) },
-		"one of the URLs may have it": func(t *testing.T, r remote) {
+		"may have it already": func(t *testing.T, r remote) {
 			r.Git(t, "remote", "set-url", "--add", "origin", "file://"+r.bare+".absent")
 		},
 	} {

@@ -3,6 +3,7 @@
 package clone
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -174,8 +176,8 @@ func (c *Clone) open() (*gitrepo.Repo, error) {
 }
 
 // Push pushes a commit, or HEAD if commit is "". It ignores the list of input files, and fails whenever the remote's
-// head has moved since the last Sync or Push. All errors wrap gitrepo.ErrNotPushed, even if the push succeeded and only
-// the reply was lost.
+// head has moved since the last Sync or Push. If the reply is lost, it succeeds if the remote has the commit. All errors
+// wrap gitrepo.ErrNotPushed, even if the outcome is not known.
 func (c *Clone) Push(ctx context.Context, commit string, _ []string) (pushed gitrepo.Pushed, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -189,10 +191,10 @@ func (c *Clone) Push(ctx context.Context, commit string, _ []string) (pushed git
 			err = c.push(ctx, id)
 		}
 	}
-	if err != nil {
+	if err != nil && !errors.Is(err, gitrepo.ErrNotPushed) {
 		return pushed, fmt.Errorf("%w: %w", gitrepo.ErrNotPushed, err)
 	}
-	return pushed, nil
+	return pushed, err
 }
 
 func (c *Clone) push(ctx context.Context, id plumbing.Hash) error {
@@ -209,8 +211,35 @@ func (c *Clone) push(ctx context.Context, id plumbing.Hash) error {
 	if s.head != c.base {
 		return fmt.Errorf("%s has new commits", c.remote.url)
 	}
-	if err := s.push(ctx, c.store, c.remote.branch, id, objects); err != nil {
+	isAnswered, err := s.push(ctx, c.store, c.remote.branch, id, objects)
+	if err != nil && !isAnswered {
+		return c.confirm(ctx, id, c.remote.explain(err))
+	}
+	if err != nil {
 		return c.remote.explain(err)
+	}
+	c.base = id
+	return nil
+}
+
+// confirm looks at the remote after a push without an answer. It returns nil if the remote has the commit.
+func (c *Clone) confirm(ctx context.Context, id plumbing.Hash, failure error) error {
+	ctx, stop := context.WithTimeout(ctx, cmp.Or(c.stallLimit, connectTime))
+	defer stop()
+	unconfirmed := gitcmd.UnconfirmedPushError{
+		Err: fmt.Errorf("%w (the remote may have commit %.10s already)", failure, id), Matches: gitrepo.ErrNotPushed,
+	}
+	s, err := c.remote.connect(ctx, false)
+	if err != nil {
+		return unconfirmed
+	}
+	s.close()
+	hasArrived, err := c.contains(ctx, s.head.String(), id.String())
+	switch {
+	case err != nil:
+		return unconfirmed
+	case !hasArrived:
+		return failure
 	}
 	c.base = id
 	return nil

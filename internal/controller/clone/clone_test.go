@@ -229,17 +229,16 @@ func TestSyncFollowsTheRemote(t *testing.T) {
 func TestPushFails(t *testing.T) {
 	f := start(t, gitserver.Options{})
 	other := func() { f.server.Commit(t, "Other", files{"other": f.server.Head(t)}) }
-	fails := func(text string, fault, undo func()) (commit string) {
+	fails := func(text string, fault, undo func()) {
 		t.Helper()
 		f.mustSync()
-		commit = f.commit("mine", text)
+		commit := f.commit("mine", text)
 		fault()
 		_, err := f.Push(t.Context(), commit, nil)
 		if f.wantError(err, text); !errors.Is(err, gitrepo.ErrNotPushed) {
 			t.Errorf("%v is not ErrNotPushed", err)
 		}
 		undo()
-		return commit
 	}
 	fails("has new commits", other, func() {})
 	fails("refs/heads/main", func() { f.server.BeforePush(other) }, func() { f.server.BeforePush(nil) })
@@ -248,10 +247,17 @@ func TestPushFails(t *testing.T) {
 		t.Errorf("log: %v", log)
 	}
 	hangUp := func() { panic(http.ErrAbortHandler) }
-	unconfirmed := fails("EOF", func() { f.server.AfterPush(hangUp) }, func() { f.server.AfterPush(nil) })
-	if f.mustSync(); f.server.Head(t) != unconfirmed {
-		t.Error("the server lacks the commit whose answer was lost")
+	fails("not pushed", func() { f.server.BeforePush(hangUp) }, func() { f.server.BeforePush(nil) })
+	for name, afterPush := range map[string]func(){"the head": hangUp, "below the head": func() { other(); hangUp() }} {
+		f.mustSync()
+		f.server.AfterPush(afterPush)
+		if _, err := f.Push(t.Context(), f.commit("mine", name), nil); err != nil {
+			t.Errorf("the answer is lost, and the commit is %s: %v", name, err)
+		}
 	}
+	lockOut := func() { f.server.SetPassword("another"); hangUp() }
+	fails("the remote may have commit", func() { f.server.AfterPush(lockOut) }, func() { f.server.AfterPush(nil) })
+	f.server.SetPassword("")
 	f.roundTrip("mine", "at last")
 }
 

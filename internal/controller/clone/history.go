@@ -20,6 +20,11 @@ func (c *Clone) Contains(ctx context.Context, tip, ancestor string) (bool, error
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	return c.contains(ctx, tip, ancestor)
+}
+
+// contains is like Contains, for a caller that holds the lock.
+func (c *Clone) contains(ctx context.Context, tip, ancestor string) (bool, error) {
 	if c.base.IsZero() {
 		return false, errNotSynced
 	}

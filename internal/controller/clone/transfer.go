@@ -165,18 +165,18 @@ func (d download) Read(buffer []byte) (int, error) {
 	return n, err
 }
 
-// push sends objects, and moves the branch from the session's head to commit.
-func (s *session) push(ctx context.Context, store *filesystem.Storage, branch plumbing.ReferenceName, commit plumbing.Hash, objects []plumbing.Hash) error {
+// push sends objects, and moves the branch from the session's head to commit. It reports whether the server has answered.
+func (s *session) push(ctx context.Context, store *filesystem.Storage, branch plumbing.ReferenceName, commit plumbing.Hash, objects []plumbing.Hash) (isAnswered bool, err error) {
 	var pack bytes.Buffer
 	if _, err := packfile.NewEncoder(&pack, store, false).Encode(objects, 0); err != nil {
-		return err
+		return false, err
 	}
 	request := packp.NewReferenceUpdateRequestFromCapabilities(s.offers)
 	request.Commands = []*packp.Command{{Name: branch, Old: s.head, New: commit}}
 	// A server's hooks give their reasons only on a side band.
 	if s.offers.Supports(capability.Sideband64k) {
 		if err := request.Capabilities.Set(capability.Sideband64k); err != nil {
-			return err
+			return false, err
 		}
 	}
 	report, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session, progress io.Writer) (*packp.ReportStatus, error) {
@@ -188,7 +188,7 @@ func (s *session) push(ctx context.Context, store *filesystem.Storage, branch pl
 		return report, said.Explain(err)
 	})
 	if err == nil && report == nil {
-		return errors.New("the server did not confirm the push")
+		return false, errors.New("the server did not confirm the push")
 	}
-	return err
+	return report != nil, err
 }
