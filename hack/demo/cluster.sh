@@ -35,7 +35,7 @@ title "Change a workload, without knowing its chart."
 run 0 kubectl apl set resources deployment/telemetry --limits=memory=3Gi --write
 
 title "On a platform, Argo CD now applies the files, and apl-controller gives the webhook the charts' schemas."
-run 0 kubectl apply --server-side -f env/manifests/namespaces/argocd/applications
+run 0 kubectl apply --server-side --field-manager=argocd-controller -f env/manifests/namespaces/argocd/applications
 run 0 kubectl apl schema publish --repo .
 
 # The webhook learns of the schemas through a watch. After a minute, the next step shows what is wrong.
@@ -51,7 +51,8 @@ run 1 kubectl apply -f ../invalid-value.yaml
 
 title "It denies an Application with swapped value files."
 run 0 grep -A2 valueFiles ../swapped-files.yaml
-run 1 kubectl apply --server-side -f ../swapped-files.yaml
+# Argo CD owns spec.sources. Without --force-conflicts, the API server refuses the file before it asks the webhook.
+run 1 kubectl apply --server-side --force-conflicts --dry-run=server -f ../swapped-files.yaml
 
 title "A valid value is admitted, and collected into git."
 run 0 kubectl apply -f ../valid-value.yaml
