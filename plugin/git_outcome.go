@@ -97,6 +97,9 @@ func (c *command) withPushAndWait(out outcome, w move.Written, err error) outcom
 			next = "see what to do with " + statusCommand
 		}
 		out.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
+		if move.NamesKeptFields(err) { // It ends with its own step.
+			out.err = fmt.Errorf("commit %.10s is pushed, but %w", w.Pushed.Commit, err)
+		}
 		out.partial = true // The commit exists, so scripts get the result despite the error.
 	}
 	return out

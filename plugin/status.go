@@ -10,10 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -22,6 +24,7 @@ import (
 type statusOptions struct {
 	command
 	in                  appstatus.Input
+	charts              chartFlags
 	filenames, contexts []string
 	watch, allContexts  bool
 }
@@ -47,6 +50,8 @@ sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
 	f.BoolVar(&o.allContexts, "all-contexts", false, "show one row for each context of the kubeconfig")
 	f.liveFiles(&o.filenames)
 	f.rootApp(&o.in.RootApp)
+	o.charts.add(f, false)
+	f.mark(rare, "charts", "fetch") // Only an app with a removed key needs its chart, and its warning names them.
 	f.readsRepo()
 	f.output(printer.Formats()...)
 	return o.cmd
@@ -90,7 +95,22 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	if err := o.addKeptFields(ctx, result); err != nil {
+		return err
+	}
 	return o.finish(o.view().Status(result), result, result.Waiting > 0, outcome{})
+}
+
+// addKeptFields looks for removed fields in the objects of the apps. It needs a clone and a cluster.
+func (o *statusOptions) addKeptFields(ctx context.Context, result *appstatus.Report) error {
+	clone, hasClone := o.in.Clone.(*gitrepo.Repo)
+	if !hasClone || len(o.filenames) > 0 {
+		return nil
+	}
+	deps := o.deps()
+	deps.Repo = func() (*gitrepo.Repo, error) { return clone, nil }
+	deps.Charts = o.charts.store
+	return move.AddKeptFields(ctx, deps, move.StatusRequest{Report: result, Applications: o.in.Applications, Helm: o.helm})
 }
 
 // readRepo fills o.in with the files and the configuration of the values repo, and with its git history if there is

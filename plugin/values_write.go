@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
@@ -150,6 +151,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	edits.Override.RootApp = o.rootApp
+	removesFields := o.push && edits.FindRemovals(ctx)
 	written, err := appedit.Override(ctx, o.deps(), edits.Override)
 	if errors.Is(err, move.ErrRebased) && !o.isRebased {
 		return o.pushRebased(ctx, edits)
@@ -166,6 +168,9 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 	if written.Pushed != nil && !errors.Is(err, gitrepo.ErrNotPushed) {
 		edits.Pushed = written.Branch.Upstream.String()
 		ending.undo = ""
+		if removesFields && !o.has("wait") {
+			ending.next = "unless apl-controller runs, make sure that the removed fields leave the cluster: " + takeover.Command
+		}
 		if written.Files > 0 && edits.ChangesValues() {
 			ending.undo = o.undoCommand(written.Pushed.Commit, edits)
 		}

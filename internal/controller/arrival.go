@@ -21,6 +21,9 @@ type targets struct {
 	head   string          // the commit that has the operator's values
 	branch liveapps.Branch // where the git Secret says that the values repo is
 	apps   map[app.ID]target
+	// takeovers holds those that have not ended, by the names of their Applications.
+	takeovers   map[string]*plannedTakeover
+	isSuspended bool
 }
 
 // target is the part of targets for one app.

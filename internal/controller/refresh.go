@@ -7,10 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -28,11 +26,7 @@ type refresher struct {
 	head    string   // the commit up to which changed apps have been added to names
 	names   []string // the Applications that still need a refresh
 	stop    func()   // nil unless a refresh has been started
-	done    chan error
 }
-
-// running reports whether a refresh has been started, and has not ended.
-func (f *refresher) running() bool { return f.stop != nil && len(f.done) == 0 }
 
 // halt stops the refresh, and keeps its unfinished Applications for the next one. It must be called before a push: an
 // app that is refreshed for an older commit would read the new values before the root app has given it the new chart.
@@ -66,7 +60,6 @@ func (r *round) refresh(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan error, 1)
 	f.names = nil
-	f.done = done
 	f.stop = func() {
 		cancel()
 		if errors.Is(<-done, context.Canceled) {
@@ -86,8 +79,8 @@ func (r *round) refresh(ctx context.Context) error {
 	return nil
 }
 
-// toRefresh returns the Applications whose files anyone has changed since the last call, those that were resumed, and those
-// that still wait for a confirmation, as after a refresh that timed out. An app that the API server has refused is not asked again.
+// toRefresh returns the Applications whose files anyone has changed since the last call, and those that were resumed. An app
+// that the API server has refused is not asked again.
 func (r *round) toRefresh() (names []string) {
 	f := &r.refresher
 	if !f.current {
@@ -99,16 +92,6 @@ func (r *round) toRefresh() (names []string) {
 	}
 	for id := range r.plannedApps {
 		if changed(valuesFolder(id)) || changed(layout.ApplicationFile(id)) {
-			names = append(names, id.Name())
-		}
-	}
-	if f.running() {
-		return names
-	}
-	r.progress.mu.Lock()
-	defer r.progress.mu.Unlock()
-	for _, lag := range r.progress.lags {
-		if id, err := app.Parse(lag.App); err == nil && lag.Reason == controllerstatus.Unconfirmed {
 			names = append(names, id.Name())
 		}
 	}

@@ -42,6 +42,10 @@ type round struct {
 	inGit       []string                        // the names of the Applications that have a file
 	inline      []app.ID                        // the apps that reconcile advises to migrate, which leaves out the git host
 
+	// takeovers holds the apps whose objects lose fields, by name, as of the commit removalsAt.
+	takeovers  map[string]*plannedTakeover
+	removalsAt string
+
 	// mayRelease is set if the round has collected a submission for a held app. Its own commits start no round.
 	mayRelease bool
 }
@@ -77,9 +81,11 @@ func (r *round) run(ctx context.Context) (failed error) {
 	}{
 		{func(ctx context.Context) error { return r.reconcile(ctx, r.write()) }, controllerstatus.ReconcileFailed},
 		{r.moveNew, controllerstatus.MoveFailed},
+		{r.findRemovals, controllerstatus.ReconcileFailed},
 		{r.refresh, controllerstatus.ReconcileFailed},
 		{r.publish, controllerstatus.PublishFailed},
 		{r.collect, controllerstatus.CollectFailed},
+		{r.findRemovals, controllerstatus.ReconcileFailed},
 		{r.refresh, controllerstatus.ReconcileFailed},
 	} {
 		err := step.run(ctx)

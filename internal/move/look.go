@@ -29,8 +29,7 @@ const lookTime = 30 * time.Second
 // confirm ends a wait, whose error so far is waited, with a look at the objects. It sets written.Unconfirmed.
 func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, written *Written, waited error, timeLeft time.Duration) error {
 	if waited != nil {
-		hasEnded := errors.Is(waited, rootapp.ErrTimeout) || errors.Is(waited, rootapp.ErrStuck)
-		if !hasEnded {
+		if !hasEnded(waited) {
 			return waited
 		}
 		if seen, _ := look(ctx, client, r.repo, r.branch); seen.Missing != "" { // The wait has failed anyway.
@@ -57,4 +56,9 @@ func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, wr
 	}
 	written.Unconfirmed = seen.Unconfirmed
 	return nil
+}
+
+// hasEnded reports whether a wait has failed because of Argo CD's state, and not because of a request.
+func hasEnded(waited error) bool {
+	return errors.Is(waited, rootapp.ErrTimeout) || errors.Is(waited, rootapp.ErrStuck)
 }

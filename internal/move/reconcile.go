@@ -3,6 +3,7 @@ package move
 import (
 	"context"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 
@@ -151,8 +152,25 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if err != nil {
 		return result, err
 	}
-	err = r.await(ctx, &result.Written, request.RootApp, changedApplications(plan))
+	awaited := Awaited{RootApp: request.RootApp, Names: changedApplications(plan), WarnsOfKeptFields: true}
+	if request.Wait && result.Pushed != nil && deps.Charts != nil {
+		awaited.Removals = review.findRemovals(ctx, unblockedApps(plan), result.Pushed.Commit)
+		awaited.Names = slices.AppendSeq(awaited.Names, maps.Keys(awaited.Removals)) // A takeover needs a confirmed app.
+		awaited.Names = slices.Compact(slices.Sorted(slices.Values(awaited.Names)))
+	}
+	err = r.awaitChange(ctx, &result.Written, awaited)
 	return result, err
+}
+
+// unblockedApps returns the apps of a plan that are not held back.
+func unblockedApps(plan *reconcile.Plan) (ids []app.ID) {
+	for _, a := range plan.Apps {
+		if a.Action != reconcile.Blocked {
+			id, _ := app.Parse(a.App) // A plan has only valid IDs.
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // comparedFiles returns the managed file and the Application file of each app of a plan.

@@ -106,7 +106,7 @@ func (r *reviewer) Review(ctx context.Context, id app.ID, changes []gitrepo.Chan
 	case err != nil:
 		return append(found, r.notReviewed(c, err)), nil
 	}
-	r.Verdicts.put(key, found, r.Now())
+	r.Verdicts.put(key, &verdict{findings: found}, r.Now())
 	return found, nil
 }
 

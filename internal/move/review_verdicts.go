@@ -6,6 +6,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -21,7 +22,11 @@ type Verdicts struct{ known map[verdictKey]*verdict }
 type verdictKey [sha256.Size]byte
 
 type verdict struct {
-	findings   []finding.Finding
+	findings []finding.Finding
+	// These two are the result of a search for removals, which has keys of its own.
+	removals takeover.Removals
+	failure  error
+
 	made, used time.Time
 }
 
@@ -48,7 +53,7 @@ func (v *Verdicts) get(key verdictKey, now time.Time) (_ *verdict, recent bool) 
 }
 
 // put stores a verdict, and forgets those that no run has asked for lately.
-func (v *Verdicts) put(key verdictKey, findings []finding.Finding, now time.Time) {
+func (v *Verdicts) put(key verdictKey, result *verdict, now time.Time) {
 	if v == nil {
 		return
 	}
@@ -56,5 +61,7 @@ func (v *Verdicts) put(key verdictKey, findings []finding.Finding, now time.Time
 		v.known = map[verdictKey]*verdict{}
 	}
 	maps.DeleteFunc(v.known, func(_ verdictKey, old *verdict) bool { return now.Sub(old.used) > verdictAge })
-	v.known[key] = &verdict{findings: findings, made: now, used: now}
+	result.made = now
+	result.used = now
+	v.known[key] = result
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -122,6 +123,10 @@ type Awaited struct {
 	Names []string
 	// Look then tells whether the cluster has the change. It can be nil.
 	Look Look
+	// Removals holds what the overrides remove from the objects, by the names of Applications. The wait has Argo CD take over
+	// the fields that Helm keeps. One that remains is an error, unless WarnsOfKeptFields is set.
+	Removals          map[string]takeover.Removals
+	WarnsOfKeptFields bool
 }
 
 // CommitAndWait opens the values repo, and writes the plan that a function makes for it. With Write.Wait, it then waits.
@@ -138,6 +143,9 @@ func (d Deps) CommitAndWait(ctx context.Context, write Write, awaited Awaited, p
 	plan, err := planFor(r.repo)
 	if err != nil {
 		return Written{Status: Failed}, err
+	}
+	if plan.Refusal == nil {
+		r.takeOverBeforePush(ctx, awaited.Removals)
 	}
 	written, err := r.commit(ctx, plan)
 	if err != nil {
@@ -195,7 +203,8 @@ func (r *run) awaitChange(ctx context.Context, written *Written, awaited Awaited
 	deadline := r.Now().Add(r.write.Timeout)
 	push := rootapp.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: awaited.RootApp, Commit: written.Pushed.Commit}
 	err = rootapp.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
-	if awaited.Look != nil {
+	err = r.awaitTakeover(ctx, client, awaited, err, deadline.Sub(r.Now()))
+	if awaited.Look != nil && !NamesKeptFields(err) {
 		err = r.confirm(ctx, client, awaited.Look, written, err, deadline.Sub(r.Now()))
 	}
 	if err != nil {

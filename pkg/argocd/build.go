@@ -171,7 +171,7 @@ func isTransient(annotation string) bool {
 		"argocd.argoproj.io/hydrate-timestamp",
 		"argocd.argoproj.io/deletion-approved",
 		"notified.notifications.argoproj.io",
-		BackupAnnotation, AllowInlineAnnotation, appspec.Refreshed,
+		BackupAnnotation, AllowInlineAnnotation, appspec.Refreshed, appspec.TakenOver,
 	}, annotation)
 }
 

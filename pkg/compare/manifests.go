@@ -82,6 +82,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 			return out, nil
 		}
 		o.ignored = append(o.ignored, rule)
+		o.trusted = append(o.trusted, i.Managers...)
 	}
 	silent := &appReader{Comparer: c.Comparer, id: repo.ID}
 	liveValues := rendering.Values
@@ -120,6 +121,7 @@ func (o *objectComparer) app(ctx context.Context, out *App, r *appReader, render
 		if outcome.differs != nil {
 			out.Objects = append(out.Objects, *outcome.differs)
 			o.reportAnswer(r, outcome.differs)
+			o.reportKept(r, outcome.differs)
 			if outcome.differs.answer.Unchecked != "" {
 				out.Unchecked++
 			}

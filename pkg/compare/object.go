@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
@@ -22,6 +23,7 @@ type Object struct {
 
 	live, repo map[string]any // masked copies; nil if the cluster or the repo lacks the object
 	answer     dryrun.Answer
+	kept       livefields.Kept
 }
 
 // object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is

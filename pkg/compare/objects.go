@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
@@ -38,6 +39,8 @@ type objectComparer struct {
 	// random holds the fields and names that change on every render.
 	random  []manifest.Difference
 	ignored []*manifest.Ignore
+	// trusted holds the field managers whose fields Argo CD ignores.
+	trusted []string
 	// texts are the secrets in the values. Templates can copy them into any field.
 	texts secret.Texts
 	// masker also knows what reaches a Secret. Finding that takes renders, so it waits for the first object that differs.
@@ -154,8 +157,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	if err != nil {
 		return nil, err
 	}
-	before, after := left.Served(applied, found)
-	return o.object(r.ID, before, after, o.masker), nil
+	return o.served(ctx, livefields.DryRun{Left: left, Trusted: o.trusted, Desired: desired, Live: found, Applied: applied})
 }
 
 // withInstanceLabel returns a copy of the rendered object with the live object's tracking label, which Argo CD adds

@@ -2,17 +2,13 @@ package livefields
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // comparison compares the versions of an object with the live one, as diff --manifests does.
@@ -51,7 +47,8 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 		isRemoved := treediff.IsAbsent(treediff.At(after, field))
 		// If the live value differs from the earlier manifest too, it is not a leftover of that manifest.
 		hasNewValue := slices.ContainsFunc(driftFromBefore, func(d treediff.Change) bool { return overlap(d.Path, field) })
-		if !isRemoved || tree.IsEmpty(treediff.At(now, field)) || hasNewValue {
+		isGone := tree.IsEmpty(treediff.At(now, field)) || hasNewValue
+		if !isRemoved || isGone || IsReplicas(field) {
 			continue
 		}
 		// A sync does not remove a field that another manager has put back. Such a field looks like a default,
@@ -118,53 +115,5 @@ func beforeIndex(path treediff.Path) treediff.Path {
 	return path
 }
 
-// manager is an entry of metadata.managedFields.
-type manager struct{ name, subresource string }
-
-func namesOf(managers []manager) (names []string) {
-	for _, m := range managers {
-		names = append(names, m.name)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
-}
-
-// ownersOf returns the managers of a field of a live object, or of the whole list around the field if the list is atomic.
-func ownersOf(live map[string]any, field treediff.Path) (owners []manager) {
-	for _, item := range kubefields.Nested[[]any](live, "metadata", "managedFields") {
-		entry, _ := item.(map[string]any)
-		if covers(kubefields.NestedMap(entry, "fieldsV1"), live, field) {
-			owners = append(owners, manager{name: kubefields.NestedString(entry, "manager"), subresource: kubefields.NestedString(entry, "subresource")})
-		}
-	}
-	return owners
-}
-
-// covers reports whether a manager owns the given field of value. set is the manager's FieldsV1 tree from managedFields.
-// In that tree, "f:name" is a key of a map, and "k:{...}" selects a list item. An entry without children owns all below it.
-func covers(set map[string]any, value any, field treediff.Path) bool {
-	part := treediff.At(value, field[:1])
-	for element := range set {
-		kind, name, _ := strings.Cut(element, ":")
-		isKey := kind == "f" && name == field[0].Key
-		isItem := kind == "k" && selects(name, part)
-		if !isKey && !isItem {
-			continue
-		}
-		children := kubefields.NestedMap(set, element)
-		return len(children) == 0 || len(field) == 1 || covers(children, part, field[1:])
-	}
-	return false
-}
-
-// selects reports whether a list item has all the fields and values of key, which is JSON such as {"name":"web"}.
-func selects(key string, item any) bool {
-	var wanted map[string]any
-	fields, isMap := item.(map[string]any)
-	if !isMap || jsonnum.Decode([]byte(key), &wanted) != nil {
-		return false
-	}
-	// The item has the wanted fields if merging them in changes nothing.
-	merged := values.Merge(fields, wanted)
-	return values.Equal(merged, fields)
-}
+// IsReplicas reports whether a path is spec.replicas. A chart leaves that field out for an autoscaler, so its number may stay.
+func IsReplicas(path treediff.Path) bool { return itempath.String(path) == "spec.replicas" }

@@ -1,5 +1,6 @@
 // Package livefields reads the objects that a commit changes, and tells whether the cluster has their changed fields. Argo CD
-// can show Synced for a commit that it has never applied. The package never reads a Secret.
+// can show Synced for a commit that it has never applied, and for a removed field that another field manager keeps. The package
+// never reads a Secret.
 package livefields
 
 import (
@@ -57,6 +58,8 @@ type Unread struct {
 	Reason string
 }
 
+const mayNotGet = "you may not get it"
+
 // Checker compares changes with one cluster.
 type Checker struct {
 	cluster Cluster
@@ -83,15 +86,11 @@ func NewChecker(ctx context.Context, from Cluster, namespace string) (c *Checker
 
 // Check reads each object of a change, apart from hooks. The Application is the live one.
 func (c *Checker) Check(ctx context.Context, a *argocd.Application, change Change) (result Result, err error) {
-	app := appCheck{Checker: c, application: a, random: change.Random}
-	for _, rule := range slices.Concat(c.ignored, a.Ignored()) {
-		compiled, err := manifest.NewIgnore(rule.Group, rule.Kind, rule.Namespace, rule.Name, rule.Pointers, rule.Expressions, rule.Managers...)
-		if err != nil {
-			return result, fmt.Errorf("the ignoreDifferences of %s: %w", a.Name(), err)
-		}
-		app.rules = append(app.rules, compiled)
-		app.trusted = append(app.trusted, rule.Managers...)
+	app, err := c.forApp(a)
+	if err != nil {
+		return result, err
 	}
+	app.random = change.Random
 	changed := map[manifest.ID]manifest.Object{}
 	maps.Copy(changed, change.Before)
 	maps.Copy(changed, change.After)
@@ -117,6 +116,19 @@ type appCheck struct {
 	trusted []string
 }
 
+func (c *Checker) forApp(a *argocd.Application) (appCheck, error) {
+	app := appCheck{Checker: c, application: a}
+	for _, rule := range slices.Concat(c.ignored, a.Ignored()) {
+		compiled, err := manifest.NewIgnore(rule.Group, rule.Kind, rule.Namespace, rule.Name, rule.Pointers, rule.Expressions, rule.Managers...)
+		if err != nil {
+			return app, fmt.Errorf("the ignoreDifferences of %s: %w", a.Name(), err)
+		}
+		app.rules = append(app.rules, compiled)
+		app.trusted = append(app.trusted, rule.Managers...)
+	}
+	return app, nil
+}
+
 // check adds to a result what the cluster shows of one object. One of its two versions can be nil.
 func (c appCheck) check(ctx context.Context, rendered manifest.Object, before, after map[string]any, result *Result) error {
 	o := c.inNamespace(rendered)
@@ -128,7 +140,7 @@ func (c appCheck) check(ctx context.Context, rendered manifest.Object, before, a
 	isMissing := errors.Is(err, cluster.ErrNotFound) || errors.Is(err, cluster.ErrUnserved)
 	switch {
 	case errors.Is(err, cluster.ErrForbidden):
-		result.Unread = append(result.Unread, Unread{Object: o.ID, Reason: "you may not get it"})
+		result.Unread = append(result.Unread, Unread{Object: o.ID, Reason: mayNotGet})
 	case isMissing && after != nil:
 		result.Missing = append(result.Missing, Missing{Object: o.ID})
 	case isMissing:

@@ -23,8 +23,7 @@ const maxNamed = 5
 // maxReadSingly is the most Applications that a check reads one by one. A list costs as much as the cluster has apps.
 const maxReadSingly = 5
 
-// checkApps describes the Applications that are not ready, grouped by state. The error wraps ErrStuck if all of their
-// states are final.
+// checkApps is checkAppsAt for the commit that the root app has read.
 func (w *waiter) checkApps(ctx context.Context, names []string) (pending, error) {
 	if w.root == nil {
 		return awaiting("the root app " + w.RootApp + " does not exist"), nil
@@ -34,6 +33,12 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (pending, error)
 	if err != nil {
 		return pending{}, err
 	}
+	return w.checkAppsAt(ctx, tip, names)
+}
+
+// checkAppsAt describes the Applications that are not ready, grouped by state. It reads their files at a commit. The error
+// wraps ErrStuck if all of their states are final.
+func (w *waiter) checkAppsAt(ctx context.Context, tip string, names []string) (pending, error) {
 	live, err := w.read(ctx, names)
 	if err != nil {
 		return pending{}, err
@@ -106,7 +111,7 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	}
 	want := sources(file, "spec")
 	if a == nil || !values.Equal(sources(a.Object(), "spec"), want) {
-		return syncState(w.root).after("its file is not applied yet by the root app " + w.RootApp + ", which "), nil
+		return w.notApplied(), nil
 	}
 
 	if _, suspended := pause.SuspensionOf(a); suspended {
@@ -141,6 +146,14 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 		return awaiting("is not compared with its new sources yet").because(causeOf(a)), nil
 	}
 	return w.confirm(ctx, a, before)
+}
+
+// notApplied returns the state of an app that does not have the sources of its file.
+func (w *waiter) notApplied() pending {
+	if w.root == nil { // Confirm does not read the root app.
+		return awaiting("its file is not applied yet")
+	}
+	return syncState(w.root).after("its file is not applied yet by the root app " + w.RootApp + ", which ")
 }
 
 // lasting returns a final state.

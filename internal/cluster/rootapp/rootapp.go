@@ -82,6 +82,13 @@ func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Dura
 	})
 }
 
+// Confirm is like AwaitApps, but does not look at the root app, so push.RootApp is not used. It is for apps that show Synced
+// with the sources of their files.
+func Confirm(ctx context.Context, push Push, names []string, timeout time.Duration) error {
+	w := newWaiter(push, nil)
+	return w.wait(ctx, timeout, func(ctx context.Context) (pending, error) { return w.checkAppsAt(ctx, w.Commit, names) })
+}
+
 const (
 	// refreshRounds is the number of checks between refresh requests. One request is not always enough: a refresh that
 	// began before the push also removes the annotation.

@@ -30,18 +30,23 @@ func recordOf(a *argocd.Application) (record, bool) {
 
 // Record returns the value of appspec.Refreshed for an Application that shows the result of a refresh.
 func Record(a *argocd.Application) string {
-	saved := record{Chart: pause.ChartOf(a), Sync: lastSyncID(a)}
-	sync := kubefields.NestedMap(a.Object(), "status", "sync")
-	revisions := kubefields.Nested[[]any](sync, "revisions")
-	for i, source := range kubefields.Nested[[]any](sync, "comparedTo", "sources") {
-		if kubefields.NestedString(source, "ref") == layout.ValuesRef && i < len(revisions) {
-			saved.Commit, _ = revisions[i].(string)
-		}
-	}
+	saved := record{Commit: ComparedCommit(a), Chart: pause.ChartOf(a), Sync: lastSyncID(a)}
 	if refusal, failing := Failing(a); failing {
 		saved.Refusal = &refusal
 	}
 	return phrase.JSON(saved)
+}
+
+// ComparedCommit returns the commit of the values repo that an Application was last compared with, or "".
+func ComparedCommit(a *argocd.Application) (commit string) {
+	sync := kubefields.NestedMap(a.Object(), "status", "sync")
+	revisions := kubefields.Nested[[]any](sync, "revisions")
+	for i, source := range kubefields.Nested[[]any](sync, "comparedTo", "sources") {
+		if kubefields.NestedString(source, "ref") == layout.ValuesRef && i < len(revisions) {
+			commit, _ = revisions[i].(string)
+		}
+	}
+	return commit
 }
 
 // ShowsRefresh reports whether an Application that was read after a refresh still shows its result, or one as good. The

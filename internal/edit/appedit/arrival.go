@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
@@ -106,7 +107,11 @@ func otherManagers(m livefields.Missing) []string {
 
 // nextFor returns the advice for a field that the cluster lacks.
 func nextFor(m livefields.Missing, app string) string {
-	if len(otherManagers(m)) > 0 {
+	others := otherManagers(m)
+	switch {
+	case slices.Contains(others, appspec.HelmManager): // Helm has run only once.
+		return "get the command that removes it with kubectl apl diff " + app + " --manifests --server-side"
+	case len(others) > 0:
 		return "make that manager leave the field alone"
 	}
 	return "see what a sync would do with kubectl apl diff " + app + " --manifests"

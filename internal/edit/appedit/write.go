@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -22,6 +23,8 @@ type OverrideRequest struct {
 
 	// edits holds the checked edit of each app. If none changes a file, an earlier commit is still pushed.
 	edits []*EditResult
+	// removals holds what the edited objects lose, by the names of Applications. See Edits.FindRemovals.
+	removals map[string]takeover.Removals
 	// shown is nil unless the edit is to be pushed, and has been previewed.
 	shown *shownEffect
 	// repeatsPush is true if an earlier run of the command has committed the edit, and has failed to push it.
@@ -34,7 +37,7 @@ type OverrideRequest struct {
 // On the remote, each commit counts that gives the edit another effect, or that changes one of its inputs.
 func Override(ctx context.Context, deps move.Deps, request OverrideRequest) (move.Written, error) {
 	changes := &arrival{apps: request.edits, namespace: deps.Namespace}
-	awaited := move.Awaited{RootApp: request.RootApp, Look: changes.look}
+	awaited := move.Awaited{RootApp: request.RootApp, Look: changes.look, Removals: request.removals}
 	for _, edited := range request.edits {
 		awaited.Names = append(awaited.Names, edited.before.applicationName())
 	}

@@ -17,6 +17,10 @@ const (
 	// AwaitsOperator is the annotation that marks a SkipReconcile in an Application file as ours. It stands there from the
 	// moment that an app is enabled again until git has the operator's values.
 	AwaitsOperator = "apl.io/awaits-operator"
+	// MigrationManager is the annotation that names a field manager whose fields Argo CD takes over when it syncs an object.
+	MigrationManager = "argocd.argoproj.io/client-side-apply-migration-manager"
+	// TakenOver is the annotation that lists the objects which were synced for that purpose. Package takeover defines its value.
+	TakenOver = "apl.io/taken-over"
 )
 
 // SkipMarker makes Argo CD skip any file of a folder that contains it (Argo CD 3.2, reposerver/repository).
@@ -24,6 +28,9 @@ const SkipMarker = "+argocd:skip-file-rendering"
 
 // FieldManager is the field manager with which Argo CD applies the objects of an Application (ArgoCDSSAManager).
 const FieldManager = "argocd-controller"
+
+// HelmManager is the field manager of the objects that helm install has created.
+const HelmManager = "helm"
 
 // Skips reports whether a value of the annotation SkipReconcile is true.
 func Skips(value string) bool {

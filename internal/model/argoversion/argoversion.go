@@ -51,6 +51,9 @@ const (
 	// SyncLeavesStatus means that a sync with RespectIgnoreDifferences does not write an object's status back, which stalls a
 	// root app (argo-cd pull request 28201).
 	SyncLeavesStatus
+	// TakesOverFields means that a sync moves the fields of the manager in appspec.MigrationManager to Argo CD. From 3.1 on,
+	// older versions know that annotation too, but run a client-side apply under the manager's name, which removes nothing.
+	TakesOverFields
 )
 
 // since returns the first version with a feature, and the first patch of an older minor version that has got it too, or "".
@@ -62,6 +65,8 @@ func (f Feature) since() (first, backport string) {
 		return "3.4.5", "3.3.13"
 	case SyncLeavesStatus:
 		return "3.4.4", "3.3.12"
+	case TakesOverFields:
+		return "3.3.2", ""
 	case HelmVersion4:
 		return "3.5", ""
 	}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -99,17 +100,41 @@ func (p *platform) deploy(chartsURL string) {
 	for name := range namespaces {
 		p.Namespace(t, name)
 	}
-	since := time.Now()
-	var running sync.WaitGroup
-	t.Cleanup(running.Wait)
-	running.Go(func() { p.operator.run(t.Context(), func(err error) { t.Errorf("apl-operator: %v", err) }) })
-	p.waitForRound(since)
+	for _, name := range []string{"edge-router-edge-router", "observe-telemetry"} { // They stand for the platform's core apps.
+		p.helmInstall(p.operator.release(name))
+	}
+	p.startOperator()
 	for name, annotations := range byHand {
 		if len(annotations) > 0 && !slices.Contains(p.operator.optional, name) {
 			p.patch(name, `{"metadata":{"annotations":`+phrase.JSON(annotations)+`}}`)
 		}
 	}
 	p.waitUntilSynced()
+}
+
+// helmInstall installs the release of an Application as the platform's installer does, before Argo CD knows it. Hooks are
+// left out, since no pod runs.
+func (p *platform) helmInstall(app *unstructured.Unstructured) {
+	p.t.Helper()
+	source := kubefields.NestedMap(app.Object, "spec", "source")
+	p.check(os.WriteFile(filepath.Join(p.dir, "installed.yaml"), []byte(kubefields.NestedString(source, "helm", "values")), 0o600))
+	p.run(fmt.Sprintf("helm install %s platform/%s -n %s -f installed.yaml --disable-openapi-validation --no-hooks >/dev/null",
+		kubefields.NestedString(source, "helm", "releaseName"), source["path"], field(app, "spec", "destination", "namespace")))
+}
+
+// operatorDeployment is what shows that apl-operator runs, on a platform without its chart.
+const operatorDeployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: apl-operator, namespace: apl-operator},
+  spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: operator, image: operator}]}}}}`
+
+// startOperator runs the operator until the test ends, and waits for its first round.
+func (p *platform) startOperator() {
+	t := p.t
+	t.Helper()
+	since := time.Now()
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { p.operator.run(t.Context(), func(err error) { t.Errorf("apl-operator: %v", err) }) })
+	p.waitForRound(since)
 }
 
 // stage runs a subtest on the platform, and ends the test if it fails: the next stage starts where this one ends.

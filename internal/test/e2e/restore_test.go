@@ -192,8 +192,7 @@ func (u *unattended) installInRecoveryMode() {
 	}
 	u.createSecret("apl-secrets", "apl-git-config", nil, u.git.Secret())
 	u.registerRepo("values-repo")
-	u.Install(t, []byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: apl-operator, namespace: apl-operator}, spec: {selector: {matchLabels: {a: b}},
-  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: operator, image: operator}]}}}}`))
+	u.Install(t, []byte(operatorDeployment))
 	u.operator.repo = u.git.Dir
 	u.operator.url = u.git.URL
 	u.operator.roundEvery = 5 * time.Minute

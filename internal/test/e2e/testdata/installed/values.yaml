@@ -1,0 +1,5 @@
+resources: {}
+config: {}
+logins: {}
+worker:
+  env: []
