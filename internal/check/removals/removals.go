@@ -57,7 +57,7 @@ func between(earlier, later []manifest.Text) (found takeover.Removals) {
 		losesField := false
 		for _, change := range changes(old.Tree, after[id].Tree) {
 			switch {
-			case !isRemoval(change):
+			case !isRemoval(change, after[id].Tree):
 			case !livefields.IsReplicas(change.Path):
 				losesField = true
 			case fmt.Sprint(change.Before) != "1":
@@ -76,11 +76,14 @@ func changes(before, after map[string]any) []treediff.Change {
 }
 
 // isRemoval reports whether a change takes a field or an item away. An apply replaces a list of scalars, such as args, as a
-// whole, whoever owns it. So one of its items does not count.
-func isRemoval(change treediff.Change) bool {
+// whole, whoever owns it. So one of its items counts only if the later manifest lacks the list.
+func isRemoval(change treediff.Change, later map[string]any) bool {
+	if !treediff.IsAbsent(change.After) || tree.IsEmpty(change.Before) {
+		return false
+	}
 	_, wasMap := change.Before.(map[string]any)
-	isScalarItem := !wasMap && change.Path[len(change.Path)-1].IsIndex
-	return treediff.IsAbsent(change.After) && !tree.IsEmpty(change.Before) && !isScalarItem
+	_, isInList := treediff.At(later, change.Path[:len(change.Path)-1]).([]any)
+	return wasMap || !isInList
 }
 
 // InValues reports whether overrides take away a key or an item of the managed values. It needs no chart. Other overrides can

@@ -144,11 +144,13 @@ type versions struct{ live, before, after any }
 // removedFrom returns the fields of a set that only the later manifest lacks, in the order of the live object. A removed
 // map or list is one field, unless another manager has added to it. The last argument is where the set begins.
 func removedFrom(set fieldSet, v versions, at field) (removed []field) {
+	inMetadata := slices.Equal(at.pointer, []string{"metadata"}) // Its labels and annotations also hold the marks of tools.
 	for _, p := range partsOf(set, v, at) {
 		children := kubefields.NestedMap(set, p.elements[len(p.elements)-1])
+		isWhole := p.index >= 0 || (!inMetadata && ownsAll(children, p.live))
 		switch {
 		case p.live == nil, p.before == nil:
-		case p.after == nil && (p.index >= 0 || ownsAll(children, p.live)):
+		case p.after == nil && isWhole:
 			removed = append(removed, p.field)
 		default:
 			removed = append(removed, removedFrom(children, p.versions, p.field)...)

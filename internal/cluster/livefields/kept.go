@@ -120,7 +120,6 @@ func withoutHelmMarks(live map[string]any) map[string]any {
 	metadata := kubefields.NestedMap(out, "metadata")
 	maps.DeleteFunc(kubefields.NestedMap(metadata, "annotations"), func(key string, _ any) bool { return strings.HasPrefix(key, "meta.helm.sh/") })
 	delete(kubefields.NestedMap(metadata, "labels"), "app.kubernetes.io/managed-by")
-	maps.DeleteFunc(metadata, func(_ string, value any) bool { return tree.IsEmpty(value) })
 	return out
 }
 
