@@ -99,6 +99,18 @@ rules:
   example: |-
     kubectl auth can-i get deployments -n shop
 
+- id: field-kept
+  severity: warning
+  meaning: a field that git lacks stays in the cluster
+  cause: >-
+    With `--manifests --server-side`: Helm or Argo CD has set the field, and the chart no longer renders it. A sync leaves it,
+    because another field manager owns it. That is usually `helm`, since the platform's installer creates the core apps with Helm.
+  fix: >-
+    Run the printed `kubectl patch`. A change of a pod template restarts its pods. If an override has removed the field, the
+    controller or `reconcile --push --wait` removes it too.
+  example: |-
+    kubectl apl diff cert-manager --manifests --server-side
+
 - id: object-immutable
   severity: error, warning
   meaning: an immutable field would change
