@@ -82,7 +82,7 @@ func TestAdviceGetsTheFlagsThatItTakes(t *testing.T) {
 	for name, c := range map[string]struct{ run, advice, added string }{
 		"Charts":         {"get --charts core --charts-cache c --fetch", "kubectl apl values a/b", " --charts=core --charts-cache=c --fetch"},
 		"Helmfile":       {"reconcile --helmfile core --offline", "kubectl apl values a/b", " --charts=core --offline"},
-		"NoCharts":       {"get --charts core --offline", "kubectl apl status", ""},
+		"NoCharts":       {"get --charts core --offline", "kubectl apl suspend a/b", ""},
 		"FetchesItself":  {"validate --charts core --offline", "kubectl apl validate --fetch", ""},
 		"Handover":       {"migrate --charts core --offline", "kubectl apl migrate --artifacts --hold", ""},
 		"OtherFolder":    {"schema diff --charts old", "kubectl apl validate", ""},

@@ -37,7 +37,7 @@ func (r *round) findRemovals(ctx context.Context) error {
 		}
 	}
 	found, err := move.FindRemovals(r.interruptible, r.deps(), request)
-	if r.interruptible.Err() != nil { // The newer work starts another round.
+	if errors.Is(err, context.Canceled) { // The newer work starts another round.
 		return nil
 	}
 	if err != nil {

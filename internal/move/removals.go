@@ -106,7 +106,7 @@ func (r *reviewer) renderRemovals(ctx context.Context, id app.ID, read readFile)
 	if err != nil {
 		return takeover.Removals{}, err
 	}
-	ctx, stop := r.within(ctx, judgeBudget, &r.judging)
+	ctx, stop := r.within(ctx, &r.judging)
 	defer stop()
 	files := r.readApp(id, read, nil) // Helm 4 reads more of a file, and prepare has resolved the version.
 	found, err := removals.Of(ctx, r.state(change{id: id}, files, loaded).Input, files.managed)

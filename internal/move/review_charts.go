@@ -18,15 +18,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// The times that one run of the controller has for all apps together.
-const (
-	fetchBudget = 20 * time.Second
-	judgeBudget = 20 * time.Second
-)
+// budget is the time that one run of the controller has to fetch the charts of all apps, and again to render them.
+const budget = 20 * time.Second
 
 // within returns a context that times out when the rest of budget (budget minus *spent) is used up. Calling stop adds
 // the elapsed time to *spent. Only the controller has a time limit: other runs get ctx unchanged.
-func (r *reviewer) within(ctx context.Context, budget time.Duration, spent *time.Duration) (_ context.Context, stop func()) {
+func (r *reviewer) within(ctx context.Context, spent *time.Duration) (_ context.Context, stop func()) {
 	if !r.controller {
 		return ctx, func() {}
 	}
@@ -40,7 +37,7 @@ func (r *reviewer) within(ctx context.Context, budget time.Duration, spent *time
 
 // Chart implements cause.Charts, but not for concurrent use.
 func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
-	ctx, stop := r.within(ctx, fetchBudget, &r.fetching)
+	ctx, stop := r.within(ctx, &r.fetching)
 	defer stop()
 	return r.cache.Chart(ctx, source)
 }
@@ -86,7 +83,7 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 		}
 	}
 	// Look for the chart first: without one, there is no reason to query the cluster.
-	fetchCtx, stop := r.within(ctx, fetchBudget, &r.fetching)
+	fetchCtx, stop := r.within(ctx, &r.fetching)
 	_, err = r.store.Locate(fetchCtx, source)
 	stop()
 	if err != nil {

@@ -44,7 +44,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	case len(c.after.source.Inline()) > 0 || len(valueFiles) > 2:
 		return nil, errors.New("the Application has values besides its two files")
 	}
-	ctx, stop := r.within(ctx, judgeBudget, &r.judging)
+	ctx, stop := r.within(ctx, &r.judging)
 	defer stop()
 	var before *cause.App
 	var result cause.Result
@@ -74,7 +74,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	}
 	r.blameRemovals(ctx, c, loaded, found)
 	if ctx.Err() != nil { // A search that was cut short cannot tell who causes a problem.
-		return nil, errors.New("the charts take more than " + judgeBudget.String() + " to render")
+		return nil, errors.New("the charts take more than " + budget.String() + " to render")
 	}
 	return r.configured(c, found), nil
 }

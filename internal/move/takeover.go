@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
@@ -31,6 +32,8 @@ type keptFields struct {
 	checker *livefields.Checker
 	argoCD  argoversion.Version
 	judge   synced.Judge
+	// controller is nil unless takeovers are started.
+	controller *controllerstatus.Summary
 }
 
 func (r *run) newKeptFields(ctx context.Context, client *cluster.Client) (*keptFields, error) {
@@ -67,6 +70,7 @@ func (r *run) takeOver(ctx context.Context, client *cluster.Client, removals map
 	if err != nil {
 		return "", err
 	}
+	k.controller = controllerstatus.Summarize(ctx, client, r.Now())
 	deadline := r.Now().Add(timeout)
 	var remaining []string
 	for _, name := range slices.Sorted(maps.Keys(removals)) {
@@ -101,7 +105,9 @@ func (a *appTakeover) step(ctx context.Context) (bool, error) {
 	if err != nil || application == nil {
 		return true, err
 	}
-	a.current = takeover.Takeover{Removals: a.removals, Application: application, ArgoCD: a.argoCD}
+	id, _ := application.ID() // A moved app has one.
+	_, isHeld := a.controller.Holds(id.String())
+	a.current = takeover.Takeover{Removals: a.removals, Application: application, ArgoCD: a.argoCD, IsHeld: isHeld}
 	kept, unread, err := a.checker.KeptByHelm(ctx, application, a.removals.Objects)
 	if err != nil {
 		return true, err

@@ -53,6 +53,8 @@ type Takeover struct {
 	// Application is the live one, in full.
 	Application *argocd.Application
 	ArgoCD      argoversion.Version
+	// IsHeld is true if the controller holds the app back.
+	IsHeld bool
 }
 
 // Obstacle returns why none of the objects may be taken over, as a clause, or "".
@@ -64,6 +66,8 @@ func (t Takeover) Obstacle() string {
 		return "the Application is being deleted"
 	case pause.Skipped(a):
 		return "the app is paused or suspended"
+	case t.IsHeld:
+		return "apl-controller holds the app back"
 	case !a.Automated():
 		return "the app has no automated sync"
 	case !t.ArgoCD.Has(argoversion.TakesOverFields):

@@ -45,14 +45,15 @@ func takeoverOf(t *testing.T, replacements ...string) takeover.Takeover {
 
 func TestObstacle(t *testing.T) {
 	for name, tc := range map[string]struct {
-		old, now, version string
-		losesReplicas     bool
-		want              string
+		old, now, version     string
+		losesReplicas, isHeld bool
+		want                  string
 	}{
 		"the platform's app":        {version: "v3.4.3"},
 		"the user's own annotation": {old: "a: b", now: migrationManager + "helm"},
 		"paused":                    {old: "a: b", now: `argocd.argoproj.io/skip-reconcile: "true"`, want: "paused or suspended"},
 		"no automated sync":         {old: "automated: {}", now: "automated: {enabled: false}", want: "no automated sync"},
+		"held":                      {isHeld: true, want: "holds the app back"},
 		"being deleted":             {old: "uid: first", now: `deletionTimestamp: "2027-01-01T00:00:00Z"`, want: "being deleted"},
 		"an old Argo CD":            {version: "v3.3.1", want: "3.3.1 cannot"},
 		"another manager":           {old: "a: b", now: migrationManager + "flux", want: "names another manager"},
@@ -63,6 +64,7 @@ func TestObstacle(t *testing.T) {
 	} {
 		current := takeoverOf(t, tc.old, tc.now)
 		current.ArgoCD, _ = argoversion.Parse(tc.version) // An empty version is unknown.
+		current.IsHeld = tc.isHeld
 		if tc.losesReplicas {
 			current.WithoutReplicas = []manifest.ID{current.Objects[0].After.ID}
 		}

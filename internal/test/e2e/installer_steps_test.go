@@ -38,10 +38,14 @@ func TestInstalledSteps(t *testing.T) {
 		u.check(readsSecret("blog"))
 	})
 	u.stage("an app without automated sync gets no sync, but a command", func(*platform) {
-		u.operator.change(func() { delete(kubefields.NestedMap(u.operator.release("news-web").Object, "spec", "syncPolicy"), "automated") })
+		u.operator.change(func() {
+			delete(kubefields.NestedMap(u.operator.release("news-web").Object, "spec", "syncPolicy"), "automated")
+		})
 		u.run("cd values; git pull -q; sed -i '/automated:/,/selfHeal/d' " + applicationFile("news-web") + "; git commit -qam 'Sync by hand'")
 		u.push()
-		u.eventually(func() error { return contains("<"+field(u.app("news-web"), "spec", "syncPolicy", "automated")+">", "<>") })
+		u.eventually(func() error {
+			return contains("<"+field(u.app("news-web"), "spec", "syncPolicy", "automated")+">", "<>")
+		})
 		before := u.lastSyncs()["news-web"]
 		report := u.inClone("values news/web --remove resources.limits.cpu --push --wait || echo exit $?")
 		u.check(errors.Join(contains(report, "limits.cpu of Deployment.apps news/web, and the app has no automated sync"), contains(report, "exit 2")))
