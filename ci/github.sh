@@ -148,7 +148,9 @@ preview() {
 	show "$tmp/log"
 	if has_report "$code" "$tmp/report"; then
 		problem=''
-		[ "$code" -ne 2 ] || annotate warning "the change can affect apps that were not compared; $report_place lists them"
+		level=warning
+		! grep -q '^### ℹ' "$tmp/report" || level=notice # That gap is the same for each change of its app.
+		[ "$code" -ne 2 ] || annotate $level "the change can affect apps that were not compared; $report_place lists them"
 	fi
 	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
 	comment_text "$tmp/report" "$problem" >"$file"

@@ -116,7 +116,7 @@ has_report() {
 # is_clean CODE FILE succeeds if diff found no difference and left nothing out, and nothing warns. The code does not tell
 # of a warning, which the heading of the Markdown marks, nor of anything with --fail-on.
 is_clean() {
-	[ "$1" -eq 0 ] && [ ! -s "$tmp/findings" ] && ! grep -q -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2"
+	[ "$1" -eq 0 ] && ! grep -qs -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2" "$tmp/findings"
 }
 
 # is_values_repo succeeds if the input path is a values repo of App Platform, by the same signs as kubectl-apl has.
@@ -166,42 +166,35 @@ validate_change() (
 	apl validate "$APL_VALIDATE_ARGS" "--changed-since=$branch" --only-new "--fail-on=$threshold" -o "$2"
 )
 
-# keep_findings BRANCH CODE writes $tmp/findings for the comment, unless the change has no error and no warning. CODE is
-# the exit code of validate_change. The findings get a quarter of the comment at most, and the preview the rest.
+# keep_findings BRANCH CODE writes $tmp/findings for the comment. CODE is the exit code of validate_change. The findings get a
+# quarter of the comment at most, and the preview the rest.
 keep_findings() {
 	limit=${KUBECTL_APL_COMMENT_LIMIT:-65536} least=4000
 	case $limit in *[!0-9]*) return 0 ;; esac # diff reports that.
 	if [ "$2" -le 1 ]; then
 		export KUBECTL_APL_COMMENT_LIMIT=$((limit / 4 > least ? limit / 4 : least))
 		validate_change "$1" markdown >"$tmp/findings" 2>/dev/null || true
-		[ "$2" -eq 1 ] || grep -q '^### ⚠' "$tmp/findings" || : >"$tmp/findings"
 		if [ "$2" -eq 1 ] && ! findings_block && ! validates_all; then
-			printf '\n%s\n' 'These findings do not fail the job. To block a merge, set the input validate-fail-on.' >>"$tmp/findings"
+			findings_hint='These findings do not fail the job. To block a merge, set the input validate-fail-on.'
 		fi
 	else
 		mark=⚠️
 		! findings_block || mark=❌
-		printf '### %s not run.\n\nvalidate could not check the change; the log has the cause.\n' "$mark" >"$tmp/findings"
+		printf '### %s validate could not check the change; the log has the cause.\n' "$mark" >"$tmp/findings"
 	fi
 	limit=$((limit - $(wc -c <"$tmp/findings")))
 	export KUBECTL_APL_COMMENT_LIMIT=$((limit > least ? limit : least))
 }
 
-# with_findings copies a preview from its input, and puts the findings of the change before it. Both share one heading,
-# which has the worse mark.
+# with_findings copies a preview from its input, and merges the findings of the change into it; see comment.awk.
 with_findings() {
 	[ -s "$tmp/findings" ] || {
 		cat
 		return
 	}
-	IFS= read -r previewed
-	validated=$(head -n 1 "$tmp/findings" | sed 's/ PASSED  / /; s/ FAILED  / /')
-	mark=⚠️
-	case "$validated$previewed" in *'### ❌'*) mark=❌ ;; esac
-	printf '### %s Validation: %s Preview: %s\n' "$mark" "${validated#'### '* }" "${previewed#'### '* }"
-	tail -n +2 "$tmp/findings"
-	printf '\n---\n'
-	cat
+	cat >"$tmp/previewed"
+	# shellcheck disable=SC2154 # the caller sets root
+	HINT=${findings_hint:-} awk -f "$root/ci/comment.awk" "$tmp/findings" "$tmp/previewed"
 }
 
 # blocks CODE succeeds if diff's exit code fails the job. Without --fail-on, a difference is only shown.

@@ -17,6 +17,8 @@ const (
 	GitHubLimit = 65536
 	// reserve is the room for the closing lines, and for the lines that the scripts of ci/ add.
 	reserve = 400
+	// findingsMarker is the line of a preview at which ci/lib.sh inserts the findings of validate. No host shows it.
+	findingsMarker = "<!-- findings -->"
 	// Limits on the length of a text, a code span and a line of a diff, and on the number of places listed for a cause.
 	maxProse    = 1500
 	maxCode     = 300
@@ -57,12 +59,7 @@ func MarkdownWithin(r *Report, limit int) (text string) {
 
 // report returns r as Markdown of about room UTF-16 units. The closing steps are always included.
 func (m *markdown) report(r *Report, room int) string {
-	mark, steps := "✅", ""
-	if r.Failed {
-		mark = "❌"
-	} else if r.Doubtful {
-		mark = "⚠️"
-	}
+	steps := ""
 	for _, step := range r.Steps() {
 		steps += "\n**" + step.Label + ":** " + prose(step.Text) + "\n"
 	}
@@ -70,12 +67,31 @@ func (m *markdown) report(r *Report, room int) string {
 	if r.Preface.Title != "" {
 		m.writePreface(r, room/4)
 	}
-	m.write(phrase.Join("\n\n", "### "+mark+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
-	m.groups(r, r.Groups)
+	m.write(phrase.Join("\n\n", "### "+markOf(r)+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
+	groups := r.Groups
+	if at := r.OtherFindingsAt; at != nil {
+		m.groups(r, groups[:*at])
+		m.out.WriteString("\n" + findingsMarker + "\n") // The reserve has room for it.
+		groups = groups[*at:]
+	}
+	m.groups(r, groups)
 	if more := m.shortened + m.omitted; more > 0 {
 		fmt.Fprintf(&m.out, "\n… and %d more lines: `-o wide` shows everything.\n", more)
 	}
 	return m.out.String() + steps
+}
+
+// markOf returns the sign of a heading. ci/lib.sh knows these.
+func markOf(r *Report) string {
+	switch {
+	case r.Failed:
+		return "❌"
+	case r.Doubtful:
+		return "⚠️"
+	case r.Neutral:
+		return "ℹ️"
+	}
+	return "✅"
 }
 
 // writePreface writes the report's preface, and the heading of the main part. It leaves the reserved room for that part.

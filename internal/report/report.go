@@ -20,6 +20,7 @@ type Report struct {
 	Verdict  string
 	Failed   bool   // marks the verdict as a failure
 	Doubtful bool   // marks a verdict that is no failure as incomplete, or as one with warnings
+	Neutral  bool   // in Markdown, keeps the green mark from a verdict that is neither of these
 	Summary  string // a line that follows the verdict; only text shows it
 	Outcome  string // what was written, and where
 	// OutcomeLast makes text show the outcome after the groups, so that the cause of a verdict follows it directly.
@@ -30,8 +31,10 @@ type Report struct {
 	Subject       string
 	Alerts, Index []Link
 	Groups        []Group
-	Next          []string
-	Undo          []string
+	// OtherFindingsAt is the index of the group before which Markdown has findingsMarker. It can be nil.
+	OtherFindingsAt *int
+	Next            []string
+	Undo            []string
 	// Excerpt returns the source line of a finding. RuleURL returns the link to a rule's page. Both functions may be nil.
 	Excerpt func(finding.Finding) (line string, ok bool)
 	RuleURL func(id string) string

@@ -15,9 +15,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Preview reports what a change does: the verdict, failures and risks first, then the changes.
+// Preview reports what a change does: its worst effect, the risks, the findings, and then the changes. A page puts the
+// restarts, the images and what was not compared below the changes, so that a small diff is on its first screen.
 func (v View) Preview(p *result.Report) *report.Report {
 	p = withLongNames(p)
+	verdict := previewVerdict(p)
 	if v.Page && !v.Wide {
 		p = withoutUntouched(p)
 	}
@@ -27,17 +29,23 @@ func (v View) Preview(p *result.Report) *report.Report {
 	}
 	errs, rest := splitErrors(slices.DeleteFunc(findings, isManualSync))
 	risks := v.risks(p.Apps)
-	r := &report.Report{Verdict: previewVerdict(p), Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: finding.RuleURL}
-	r.Doubtful = p.Incomplete() || slices.ContainsFunc(rest, mayFail)
+	r := &report.Report{Verdict: verdict, Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: finding.RuleURL}
+	r.Doubtful = slices.ContainsFunc(p.Apps, needsLook) || slices.ContainsFunc(rest, mayFail)
+	r.Neutral = p.Incomplete()
 	behindWarning := Behind(p) // set if the preview shows more than a merge would do
 	r.Outcome = phrase.Join(" ", behindWarning, r.Outcome)
-	r.Add(report.Group{Findings: errs})
-	r.Add(risks.tables...)
 	const touched, untouched = false, true // whether the change leaves the files of an app alone
-	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), report.Group{Lines: p.Notes})
+	unknown := []report.Group{v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), {Lines: p.Notes}}
 	changes, anchors := v.changes(p.Apps)
-	r.Add(changes...)
-	r.Add(risks.laterTables...)
+	if v.Page {
+		r.Add(risks.tables...)
+		r.Add(report.Group{Findings: errs})
+		r.OtherFindingsAt = new(len(r.Groups))
+		r.Add(slices.Concat([]report.Group{{Findings: rest}}, changes, unknown, risks.laterTables)...)
+	} else {
+		r.Add(report.Group{Findings: errs})
+		r.Add(slices.Concat(risks.tables, []report.Group{{Findings: rest}}, unknown, changes)...)
+	}
 	r.Add(v.assumed(p.Apps))
 	counted := v.counted(p)
 	counted.Lines = append(counted.Lines, renderedWith(p)...)
@@ -56,8 +64,8 @@ func mayFail(f finding.Finding) bool {
 	return f.Severity == finding.Warning || slices.Contains([]string{relations.RuleUnknownNamespace, relations.RuleUnknownProject, syncrisk.RuleNoSync}, f.Rule)
 }
 
-// previewVerdict returns the first line of a preview, such as "5 apps: 2 changed, 3 unchanged.". Further sentences
-// count what is unknown or assumed, and the warnings.
+// previewVerdict returns the first line of a preview, such as "Deletes the Service shop/web (5 apps: 2 changed, 3 unchanged).".
+// Further sentences count what is unknown or assumed, and the warnings.
 func previewVerdict(p *result.Report) string {
 	apps := group.Where(p.Apps, func(a result.App) bool { return !a.IsFile() && !a.IsUncounted })
 	wordFor := map[result.Result]string{
@@ -67,9 +75,12 @@ func previewVerdict(p *result.Report) string {
 	}
 	var parts []string
 	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared, result.Same} {
-		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome })); n > 0 {
+		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) })); n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(wordFor[outcome], string(outcome))))
 		}
+	}
+	if n := len(appNames(apps, isPassedBy)); n > 0 {
+		parts = append(parts, fmt.Sprintf("%d untouched and not compared", n))
 	}
 	if p.Unchanged > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
@@ -78,8 +89,12 @@ func previewVerdict(p *result.Report) string {
 	if len(parts) == 0 {
 		return "No Application was found." + cmp.Or(caveats, " No changed file looks like part of an app.")
 	}
-	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
+	counts := finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ")
+	return worstEffect(p.Apps) + " (" + counts + ")." + caveats
 }
+
+// isPassedBy reports whether an app was not compared, and the change touches none of its files.
+func isPassedBy(a result.App) bool { return a.Result == result.NotCompared && a.Untouched }
 
 // verdictCaveats returns sentences that count what a preview does not know or assumes, and its warnings. Each sentence
 // starts with a space. The given apps are those entries of p that are not mere files.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -74,18 +75,10 @@ func stateOf(a result.App) string {
 	return string(a.Result)
 }
 
-// withoutUntouched returns a report that counts as unchanged what the change cannot touch. A comment is about its change.
+// withoutUntouched returns a report without the apps that the change cannot touch. A comment is about its change.
 func withoutUntouched(p *result.Report) *result.Report {
 	touched := *p
-	touched.Apps = nil
-	for _, a := range p.Apps {
-		switch {
-		case !a.Untouched || a.Findings != nil:
-			touched.Apps = append(touched.Apps, a)
-		case !a.IsFile() && !a.IsUncounted:
-			touched.Unchanged++
-		}
-	}
+	touched.Apps = group.Where(p.Apps, func(a result.App) bool { return !a.Untouched || a.Findings != nil })
 	return &touched
 }
 

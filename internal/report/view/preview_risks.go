@@ -50,15 +50,13 @@ type riskSection struct {
 	// summary is a sentence that counts them, or "".
 	summary  string
 	isSevere bool
-	// tables has one for each kind. On a page, a long table of routine risks is among the laterTables instead. Those follow
-	// the changes, so that the first screen has room for these.
+	// tables has one for each kind. On a page, those of routine risks are among the laterTables instead.
 	tables, laterTables []report.Group
 }
 
 func (s riskSection) allTables() []report.Group { return slices.Concat(s.tables, s.laterTables) }
 
 func (v View) risks(apps []result.App) (section riskSection) {
-	const fewRows = 3
 	found := v.risksByKind(apps)
 	var parts []string
 	for _, kind := range riskKinds() {
@@ -68,7 +66,7 @@ func (v View) risks(apps []result.App) (section riskSection) {
 		}
 		parts = append(parts, kind.counts(list)...)
 		section.isSevere = section.isSevere || kind.isSevere
-		if table := v.riskTable(kind, list); v.Page && isRoutine(kind.RiskKind) && len(table.Rows) > fewRows {
+		if table := v.riskTable(kind, list); v.Page && isRoutine(kind.RiskKind) {
 			section.laterTables = append(section.laterTables, table)
 		} else {
 			section.tables = append(section.tables, table)

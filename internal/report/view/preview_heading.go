@@ -1,0 +1,209 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// maxInHeading limits a message or a reason in the first line of a preview.
+const maxInHeading = 120
+
+// worstEffect returns the words with which a preview begins, such as "Deletes the Service shop/web". What breaks or is lost
+// comes first, then what is doubtful or unknown, and then what the change simply does.
+func worstEffect(apps []result.App) string {
+	apps = group.Where(apps, func(a result.App) bool { return !a.Untouched || a.Findings != nil })
+	isNewFailure := func(a result.App) bool { return a.Result == result.Failed && !a.FailsInBase }
+	isFailure := func(a result.App) bool { return a.Result == result.Failed }
+	return cmp.Or(
+		riskWords(apps, syncrisk.DataLoss),
+		appWords(apps, isNewFailure, "Breaks the rendering of "),
+		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
+		riskWords(apps, syncrisk.PodSecurity, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
+		appWords(apps, isFailure, "Does not repair the rendering of "),
+		findingWords(apps, "Error", func(f finding.Finding) bool { return f.Severity == finding.Error }),
+		findingWords(apps, "Warning", mayFail),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "Removes the app "),
+		riskWords(apps, syncrisk.Prune),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "Adds the app "),
+		unknownWords(apps),
+		riskWords(apps, syncrisk.Image, syncrisk.Restart),
+		objectWords(apps),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Changed }, "Changes the app "),
+		"Changes no object",
+	)
+}
+
+// andMore returns the words for the first of some effects, and counts the others.
+func andMore(first string, count int, noun string) string {
+	if count <= 1 {
+		return first
+	}
+	return first + ", and " + finding.Count(count-1, "more "+noun)
+}
+
+// appWords names the first of the selected apps after a verb, or returns "".
+func appWords(apps []result.App, isSelected func(result.App) bool, verb string) string {
+	names := appNames(apps, isSelected)
+	if names == nil {
+		return ""
+	}
+	return andMore(verb+names[0], len(names), "app")
+}
+
+// findingWords quotes the first of the selected findings, or returns "".
+func findingWords(apps []result.App, label string, isSelected func(finding.Finding) bool) string {
+	for _, a := range apps {
+		if i := slices.IndexFunc(a.Findings, isSelected); i >= 0 {
+			message := phrase.Join(": ", a.Findings[i].Path, a.Findings[i].Message)
+			return label + " for " + a.Name + ": " + phrase.Cut(finding.OneLine(message), maxInHeading)
+		}
+	}
+	return ""
+}
+
+// unknownWords names the first app or path that the change touches, and that was not compared. It returns "" if there is none.
+func unknownWords(apps []result.App) string {
+	isUnknown := func(a result.App) bool { return a.Reason != "" && !a.Untouched }
+	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
+	if words := appWords(apps, isUnknownApp, "Has an unknown effect on "); words != "" {
+		return words
+	}
+	paths := appNames(apps, isUnknown)
+	if paths == nil {
+		return ""
+	}
+	return andMore("Has an unknown effect through "+paths[0], len(paths), "path")
+}
+
+// objectWords names the first object that is added or changed, or returns "".
+func objectWords(apps []result.App) string {
+	var objects []result.Object
+	for _, a := range apps {
+		objects = append(objects, a.Objects...)
+	}
+	if objects == nil {
+		return ""
+	}
+	first := objects[max(0, slices.IndexFunc(objects, func(o result.Object) bool { return !relabelledOnly(o) }))]
+	verb := "Changes the "
+	switch first.Change {
+	case manifest.Added:
+		verb = "Adds the "
+	case manifest.Removed:
+		verb = "Stops managing the " // It has no risk of pruning, so it stays.
+	}
+	return andMore(verb+objectName(first), len(objects), "object")
+}
+
+// effect is a risk with its app, and with its object unless it concerns the app as a whole.
+type effect struct {
+	syncrisk.Risk
+	app    result.App
+	object *result.Object
+}
+
+// riskWords describes the first risk of the first kind that the apps have, or returns "".
+func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
+	for _, kind := range kinds {
+		effects := effectsOf(apps, kind)
+		if effects == nil {
+			continue
+		}
+		if kind == syncrisk.Image {
+			images := report.Distinct(effects, func(e effect) string { return e.Detail })
+			return andMore("Changes the image "+phrase.Cut(shortImages(effects[0].Detail), maxInHeading), len(images), "image")
+		}
+		objects := report.Distinct(effects, func(e effect) string { return e.app.Name + "\n" + e.subject() })
+		return andMore(effects[0].words(), len(objects), "object")
+	}
+	return ""
+}
+
+// effectsOf returns the risks of a kind. Those that are certain come first, and then those of a known object.
+func effectsOf(apps []result.App, kind syncrisk.RiskKind) (effects []effect) {
+	var ofApps []effect
+	for _, a := range apps {
+		for _, r := range a.Risks {
+			ofApps = append(ofApps, effect{Risk: r, app: a})
+		}
+		for i, o := range a.Objects {
+			for _, r := range o.Risks {
+				effects = append(effects, effect{Risk: r, app: a, object: &a.Objects[i]})
+			}
+		}
+	}
+	effects = group.Where(append(effects, ofApps...), func(e effect) bool { return e.Kind == kind })
+	return slices.Concat(group.Where(effects, effect.isCertain), slices.DeleteFunc(effects, effect.isCertain))
+}
+
+// isCertain reports whether a risk has no condition, apart from that of every assumed app.
+func (e effect) isCertain() bool { return strings.TrimPrefix(e.Condition, result.IfDeployed) == "" }
+
+func (e effect) subject() string {
+	if e.object == nil {
+		return "the " + declaredKind(e.app) + " " + cmp.Or(e.app.Application, e.app.Name)
+	}
+	return "the " + objectName(*e.object)
+}
+
+// words describes a risk other than a new image, as in "Deletes the Service shop/web" or "May delete the Service shop/web".
+func (e effect) words() string {
+	verb, rest := e.predicate()
+	if !e.isCertain() {
+		return "May " + verb + " " + rest
+	}
+	return strings.ToUpper(verb[:1]) + verb[1:] + "s " + rest
+}
+
+func (e effect) predicate() (verb, rest string) {
+	subject := e.subject()
+	reason := phrase.Cut(finding.OneLine(e.Reason), maxInHeading)
+	switch e.Kind {
+	case syncrisk.DataLoss:
+		return e.lossPredicate()
+	case syncrisk.Refused:
+		return "stop", phrase.Join(": ", "the sync of "+e.app.Name+", since "+subject+" is refused", reason)
+	case syncrisk.Immutable:
+		return "stop", "the sync of " + e.app.Name + ", since an immutable field of " + subject + " changes"
+	case syncrisk.BrokenReference:
+		return "break", phrase.Join(": ", "a reference of "+subject, reason)
+	case syncrisk.PodSecurity:
+		return "give", subject + " pods that Pod Security forbids"
+	case syncrisk.BreakingCRD:
+		return "make", "a breaking change to " + subject
+	case syncrisk.LeavesNodes:
+		return "take", subject + " off nodes"
+	case syncrisk.Restart:
+		return "restart", subject
+	}
+	return "delete", subject
+}
+
+func (e effect) lossPredicate() (verb, rest string) {
+	switch {
+	case e.object == nil:
+		return "delete", "the app " + e.app.Name + ", whose unknown objects may hold data"
+	case e.object.Change == manifest.Removed:
+		return "delete", e.subject() + ", with its data"
+	}
+	return "delete", "data of " + e.subject()
+}
+
+// needsLook reports whether a gap of a preview is one that the reviewer can close, or one on which the effect of this change
+// depends. Any other, such as a plugin or an Application outside git, is the same for each change of its app.
+func needsLook(a result.App) bool {
+	dependsOnIt := func(assumption result.Assumption) bool {
+		return slices.Contains([]result.AssumptionKind{result.AssumedAPI, result.AssumedArgoCD, result.AssumedBuildOption}, assumption.Kind)
+	}
+	canBeCompared := a.Cause == result.CauseUnavailable || a.Cause == result.CauseLimit
+	return !a.Untouched && (canBeCompared || slices.ContainsFunc(a.Assumptions, dependsOnIt))
+}
