@@ -14,21 +14,23 @@ function without_sign(heading) {
 	return heading
 }
 
-# summary returns the first words of a finding, without its severity and its rule.
+# summary returns the first words of a finding, without its rule.
 function summary(item,    words, count, i, text) {
-	sub(/^- \*\*[a-z]*\*\* /, "", item)
+	sub(/^- \*\*error\*\*/, "Error:", item)
+	sub(/^- \*\*[a-z]*\*\*/, "Warning:", item)
 	sub(/ \(\[?`[^`]*`.*$/, "", item)
 	count = split(item, words, " ")
-	for (i = 1; i <= count && length(text) < 140; i++) text = text (i > 1 ? " " : "") words[i]
-	return text (i <= count ? " …" : ".")
+	for (i = 1; i <= count && length(text) < 160; i++) text = text (i > 1 ? " " : "") words[i]
+	return text (i <= count ? " …" : "")
 }
 
-# heading returns that of the preview. If validate has a worse sign, that and its first finding come before.
-function heading(    sign, worst) {
+# heading returns that of the preview. If validate has a worse sign, its first finding replaces the words before the counts.
+function heading(    sign) {
 	if (rank(validated) <= rank(preview[1])) return preview[1]
 	split(validated, sign, " ")
-	worst = findings > 0 ? summary(first_line[1]) : without_sign(validated)
-	return "### " sign[2] " " worst " " without_sign(preview[1])
+	if (findings == 0) return validated " " without_sign(preview[1])
+	if (!match(preview[1], / \([0-9]+ apps?: /)) return "### " sign[2] " " summary(first_line[1]) ". " without_sign(preview[1])
+	return "### " sign[2] " " summary(first_line[1]) substr(preview[1], RSTART)
 }
 
 function print_findings(    i) {

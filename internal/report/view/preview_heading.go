@@ -25,11 +25,11 @@ func worstEffect(apps []result.App) string {
 	isFailure := func(a result.App) bool { return a.Result == result.Failed }
 	return cmp.Or(
 		riskWords(apps, syncrisk.DataLoss),
-		appWords(apps, isNewFailure, "Breaks the rendering of "),
+		appWordsWithCause(apps, isNewFailure, "Breaks the rendering of "),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
 		riskWords(apps, syncrisk.PodSecurity, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
-		appWords(apps, isFailure, "Does not repair the rendering of "),
-		findingWords(apps, "Error", func(f finding.Finding) bool { return f.Severity == finding.Error }),
+		appWordsWithCause(apps, isFailure, "Does not repair the rendering of "),
+		findingWords(apps, "Error", isError),
 		findingWords(apps, "Warning", mayFail),
 		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "Removes the app "),
 		riskWords(apps, syncrisk.Prune),
@@ -52,19 +52,37 @@ func andMore(first string, count int, noun string) string {
 
 // appWords names the first of the selected apps after a verb, or returns "".
 func appWords(apps []result.App, isSelected func(result.App) bool, verb string) string {
-	names := appNames(apps, isSelected)
-	if names == nil {
+	selected := group.Where(apps, isSelected)
+	if len(selected) == 0 {
 		return ""
 	}
-	return andMore(verb+names[0], len(names), "app")
+	return andMore(verb+selected[0].Name, len(selected), "app")
+}
+
+// appWordsWithCause is like appWords, and adds why the first app has failed or was not compared.
+func appWordsWithCause(apps []result.App, isSelected func(result.App) bool, verb string) string {
+	i := slices.IndexFunc(apps, isSelected)
+	if i < 0 {
+		return ""
+	}
+	cause, _, _ := strings.Cut(apps[i].Reason, "; ") // Advice follows there.
+	if n := slices.IndexFunc(apps[i].Findings, isError); n >= 0 {
+		cause = apps[i].Findings[n].Message
+	}
+	return withCause(appWords(apps, isSelected, verb), cause)
+}
+
+func isError(f finding.Finding) bool { return f.Severity == finding.Error }
+
+func withCause(words, cause string) string {
+	return phrase.Join(": ", words, phrase.Cut(finding.OneLine(cause), maxInHeading))
 }
 
 // findingWords quotes the first of the selected findings, or returns "".
 func findingWords(apps []result.App, label string, isSelected func(finding.Finding) bool) string {
 	for _, a := range apps {
 		if i := slices.IndexFunc(a.Findings, isSelected); i >= 0 {
-			message := phrase.Join(": ", a.Findings[i].Path, a.Findings[i].Message)
-			return label + " for " + a.Name + ": " + phrase.Cut(finding.OneLine(message), maxInHeading)
+			return withCause(label+" for "+a.Name, a.Findings[i].Message)
 		}
 	}
 	return ""
@@ -74,7 +92,7 @@ func findingWords(apps []result.App, label string, isSelected func(finding.Findi
 func unknownWords(apps []result.App) string {
 	isUnknown := func(a result.App) bool { return a.Reason != "" && !a.Untouched }
 	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
-	if words := appWords(apps, isUnknownApp, "Has an unknown effect on "); words != "" {
+	if words := appWordsWithCause(apps, isUnknownApp, "Has an unknown effect on "); words != "" {
 		return words
 	}
 	paths := appNames(apps, isUnknown)
@@ -115,7 +133,7 @@ type effect struct {
 func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
 	for _, kind := range kinds {
 		effects := effectsOf(apps, kind)
-		if effects == nil {
+		if len(effects) == 0 {
 			continue
 		}
 		if kind == syncrisk.Image {
@@ -123,7 +141,7 @@ func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
 			return andMore("Changes the image "+phrase.Cut(shortImages(effects[0].Detail), maxInHeading), len(images), "image")
 		}
 		objects := report.Distinct(effects, func(e effect) string { return e.app.Name + "\n" + e.subject() })
-		return andMore(effects[0].words(), len(objects), "object")
+		return withCause(andMore(effects[0].words(), len(objects), "object"), effects[0].cause())
 	}
 	return ""
 }
@@ -164,18 +182,26 @@ func (e effect) words() string {
 	return strings.ToUpper(verb[:1]) + verb[1:] + "s " + rest
 }
 
+// cause returns why a sync stops or a reference breaks, or "" for another risk.
+func (e effect) cause() string {
+	switch e.Kind {
+	case syncrisk.Immutable:
+		return "an immutable field changes"
+	case syncrisk.Refused, syncrisk.BrokenReference:
+		return e.Reason
+	}
+	return ""
+}
+
 func (e effect) predicate() (verb, rest string) {
 	subject := e.subject()
-	reason := phrase.Cut(finding.OneLine(e.Reason), maxInHeading)
 	switch e.Kind {
 	case syncrisk.DataLoss:
 		return e.lossPredicate()
-	case syncrisk.Refused:
-		return "stop", phrase.Join(": ", "the sync of "+e.app.Name+", since "+subject+" is refused", reason)
-	case syncrisk.Immutable:
-		return "stop", "the sync of " + e.app.Name + ", since an immutable field of " + subject + " changes"
+	case syncrisk.Refused, syncrisk.Immutable:
+		return "stop", "the sync of " + e.app.Name + " at " + subject
 	case syncrisk.BrokenReference:
-		return "break", phrase.Join(": ", "a reference of "+subject, reason)
+		return "break", "a reference of " + subject
 	case syncrisk.PodSecurity:
 		return "give", subject + " pods that Pod Security forbids"
 	case syncrisk.BreakingCRD:

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -33,7 +34,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
 		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
-		"4 apps: 2 changed, 1 not compared, 1 unchanged.",
+		"(4 apps: 2 changed, 1 not compared, 1 untouched and not compared).",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)
@@ -120,5 +121,54 @@ func TestCommentBeginsWithItsChange(t *testing.T) {
 	inOrder := regexp.MustCompile(`(?s)<details open>.*\+ zone: dev.*RESTARTED.*\| prod \| web \|.*<details>\n<summary><code>ASSUMED`)
 	if !inOrder.MatchString(got) || strings.Count(got, "something applies") != 1 {
 		t.Errorf("want the change, the restarts, and then one folded assumption:\n%s", got)
+	}
+}
+
+func TestPreviewHeading(t *testing.T) {
+	object := func(kind string, change manifest.Change, risks ...syncrisk.Risk) result.Object {
+		return result.Object{ID: manifest.ID{Kind: kind, Namespace: "shop", Name: "web"}, Change: change, Fields: []result.Field{{Path: "a"}}, Risks: risks}
+	}
+	changed := func(objects ...result.Object) result.App {
+		return result.App{Name: "shop", Result: result.Changed, Objects: objects}
+	}
+	assuming := func(kind result.AssumptionKind) result.App {
+		a := changed(object("Service", manifest.Changed))
+		a.Assumptions = []result.Assumption{{Kind: kind}}
+		return a
+	}
+	failed := func(name string, failsInBase bool) result.App {
+		return result.App{Name: name, Result: result.Failed, FailsInBase: failsInBase, Findings: []finding.Finding{{Severity: finding.Error, Message: "bad YAML"}}}
+	}
+	loss := object("PersistentVolumeClaim", manifest.Removed, syncrisk.Risk{Kind: syncrisk.DataLoss})
+	newImage := object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Restart}, syncrisk.Risk{Kind: syncrisk.Image, Detail: "web:1 → web:2"})
+	pruned := object("Service", manifest.Removed, syncrisk.Risk{Kind: syncrisk.Prune})
+	warned := changed(newImage)
+	warned.Findings = []finding.Finding{{Severity: finding.Warning, Message: "the chart does not read it"}}
+	for want, apps := range map[string][]result.App{
+		"❌ Deletes the PersistentVolumeClaim shop/web, with its data (2 apps: 1 failed to render, 1 changed).": {failed("blog", false), changed(newImage, loss)},
+		"❌ Breaks the rendering of new: bad YAML (":                                                            {failed("old", true), failed("new", false)},
+		"❌ Does not repair the rendering of old: bad YAML (":                                                   {failed("old", true)},
+		"❌ Breaks a reference of the Deployment shop/web: no ConfigMap a (": {failed("old", true),
+			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
+		"❌ May stop the sync of shop at the Job shop/web: an immutable field changes (": {
+			changed(object("Job", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Immutable, Condition: "if it exists"}))},
+		"⚠️ Warning for shop: the chart does not read it (":          {warned},
+		"⚠️ Has an unknown effect on shop: its chart is missing (":   {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch"}},
+		"ℹ️ Has an unknown effect on shop: plugins are not run (":    {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "plugins are not run"}},
+		"⚠️ Changes the Service shop/web (":                          {assuming(result.AssumedAPI)},
+		"ℹ️ Changes the Service shop/web (":                          {assuming(result.AssumedApplication)},
+		"✅ Deletes the Service shop/web (":                           {changed(newImage, pruned)},
+		"✅ Changes the image web:1 → 2 (":                            {changed(newImage)},
+		"✅ Adds the Service shop/web, and 1 more object (":           {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
+		"✅ Changes no object (1 app: 1 untouched and not compared).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Untouched: true}},
+	} {
+		previewed := &result.Report{Apps: apps}
+		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")
+		if !strings.HasPrefix(heading, "### "+want) {
+			t.Errorf("got %s, want %s", heading, want)
+		}
+		if _, words, _ := strings.Cut(want, " "); !strings.HasPrefix(View{}.Preview(previewed).Verdict, words) {
+			t.Errorf("a terminal does not begin with %s", words)
+		}
 	}
 }
