@@ -192,6 +192,9 @@ func (c *converter) tree(n *yaml.Node, depth int) any {
 	case yaml.MappingNode:
 		return c.mapping(n, depth)
 	}
+	if tagged := n.Tag + " " + n.Value; n.Style&yaml.TaggedStyle != 0 && isVariable(tagged) {
+		return tagged // The program that reads this document resolves a tag such as !secret.
+	}
 	switch n.ShortTag() {
 	case "!!bool", "!!null":
 		return nil

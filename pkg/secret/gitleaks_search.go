@@ -125,7 +125,7 @@ func acceptLeak(id, before, secret string) bool {
 	if tierOf(name) != plain {
 		return checkText(name, secret) == literal
 	}
-	return !isMetadataKey(name) && isRandom(secret, minGeneric) && !uuidForm().MatchString(secret)
+	return !isMetadataKey(name) && isRandom(secret, minGeneric) && !isGeneratedID(secret)
 }
 
 // mayBeGeneric reports whether text has a long word with a digit. If not, genericRule, the slowest rule, is skipped.

@@ -152,6 +152,16 @@ checksum/auth: 3f79bb7b435b05321651daefd374cd21b5e3c2c7f0b0a8d1b1e9f5b3c2d1e0a7
 authTenant: 8c7e1a52-77aa-4f0e-9d2e-5b1c0a9e7f11
 `,
 		},
+		"Queries": {
+			reason: "Grafana writes an id as the key of a query. A UUID with the prefix of a vendor is still a key.",
+			text: fmt.Sprintf(`
+a: {key: Q-%[1]s-0}
+b: {key: Q-1612345678901-0.8394027561938274-1}
+c: '{"targets": [{"key": "Q-%[1]s-12"}]'
+d: {key: sk-lf-%[1]s}
+`, "8c7e1a52-77aa-4f0e-9d2e-5b1c0a9e7f11"),
+			want: map[string][]string{"d.key": {"error " + leakPrefix + genericRule}},
+		},
 		"References": {
 			reason: "Paths, templates and placeholders are no secrets (case E9).",
 			text: `

@@ -46,6 +46,9 @@ func ofValue(check func(string) verdict) func(match) verdict {
 
 // checkText checks a value in free text, where a shell or a program may expand references.
 func checkText(name, value string) verdict {
+	if isVariable(value) { // The closing bracket of a variable is no punctuation.
+		return clean
+	}
 	value = unquote(strings.TrimRight(templateLiteral(value), `;)]},`))
 	isUsage := value == "string" || value == "stringArray" || // as in usage text: --password string
 		strings.EqualFold(value, strings.TrimLeft(name, "-")) && value != strings.ToLower(value)

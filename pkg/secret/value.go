@@ -2,13 +2,27 @@ package secret
 
 import "strings"
 
-const templateString = `("[^"]+"|'[^']+'|\x60[^\x60]+\x60)`
+const (
+	templateString = `("[^"]+"|'[^']+'|\x60[^\x60]+\x60)`
+	variableName   = `[A-Za-z_]\w*`
+	// environmentCall matches code that reads a variable and has no default, such as ENV["X"] and os.getenv('X').
+	environmentCall = `((os|sys|System)\.)?(ENV|ENV\.fetch|env|environ|environ\.get|[gG]etenv)[(\[]["']?` + variableName + `["']?[)\]]`
+)
 
 //nolint:gochecknoglobals // expressions, compiled on first use
 var (
 	// variableForm matches whole values that tools resolve: $VAR, Argo CD's $name:key, %(x)s, %ENV%, {env.X}.
 	variableForm = lazy(`^(\$[A-Za-z_]+|\$[A-Z][A-Z0-9_]*|\$[A-Za-z][A-Za-z-]*([.:][\w-]+)+|` +
 		`%\(\w+\)s|%[A-Z][A-Z0-9_]*%|%[sdvq]|\{[A-Za-z_][\w.:-]*\}|\$\{?[0-9@*#]\}?)$`)
+	// environmentForm matches whole values that name a variable in the notation of one program. The name must be all that they hold.
+	environmentForm = lazy(`^(<< *\$` + variableName + ` *>>|` + // the NATS chart
+		`\{\$` + variableName + `\}|` + // Caddy
+		`\$ENV\{` + variableName + `\}|\$ENV::` + variableName + `|` + // Perl and OpenSSL
+		`%env\((\w+:)*` + variableName + `\)%|` + // Symfony
+		`!(secret|env_var|env|ENV) +` + variableName + `|` + // the YAML tags of Home Assistant and others
+		`process\.env\.` + variableName + `|` + environmentCall + `|<%=? *` + environmentCall + ` *-?%>)$`)
+	// credentialForm matches the ((db.password)) of Concourse and BOSH.
+	credentialForm = lazy(`^\(\( *[A-Za-z/][\w./:-]* *\)\)$`)
 	// secretKeyForm matches Argo CD's $slack-token and $sso:oidc.secret, and leetForm the passwords that look like it.
 	secretKeyForm = lazy(`^\$[A-Za-z][A-Za-z0-9]*([-_.:][A-Za-z0-9]+)+$`)
 	leetForm      = lazy(`(?i)^\$(uper|ecret|ecure|trong)`)
@@ -44,6 +58,8 @@ var (
 	quantityForm = lazy(`^\s*((\d+(\.\d+)?(ns|us|ms|s|m|h|d|w|y))+|\d{1,7})\s*$`)
 	digestForm   = lazy(`^sha(1|224|256|384|512)[:-]([0-9a-f]{40,128}|[A-Za-z0-9+/]{27,86}={0,2})$`)
 	uuidForm     = lazy(`^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`)
+	// queryIDForm matches the key that Grafana gives to a query. It has a UUID, or in older versions a time and a random number.
+	queryIDForm = lazy(`^Q-([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\d{13}-0\.\d+)-\d+$`)
 	// termForm matches technical terms with digits that occur in prose about secrets: base64, SHA-256, oauth2, v1.2.
 	termForm = lazy(`(?i)^(base|sha|md|pbkdf|argon|scrypt|utf|oauth|pkcs|hs|rs|es|ps|aes|ed|x|s|k|v|tls|ipv|p|rfc|rsa|` +
 		`http|h|id|ec|hmac)?\d*(s|id|encoded|bits?|bytes?|chars?|th|nd|st)?$`)
@@ -106,8 +122,18 @@ func isReference(s string) bool {
 	const minRaw = (2+512+16)*4/3 + 1
 	isSealed := len(s) >= minRaw && strings.HasPrefix(s, "Ag") && s[2] <= 'D' && consistsOf(s, base64Bytes)
 	isKey := isDollarName(s) && hasNameStem(s)
-	return isSealed || isKey || variableForm().MatchString(s) || storeForm().MatchString(s) || encryptedForm().MatchString(s)
+	isNamed := isKey || isVariable(s) || storeForm().MatchString(s)
+	return isNamed || isSealed || encryptedForm().MatchString(s)
 }
+
+// isVariable reports whether all of s names a variable, as $PASSWORD, << $PASSWORD >> and ((db.password)) do.
+func isVariable(s string) bool {
+	isCredential := credentialForm().MatchString(s) && isWordLike(s)
+	return isCredential || variableForm().MatchString(s) || environmentForm().MatchString(s)
+}
+
+// isGeneratedID reports whether s is an id that a program writes. A UUID with another prefix, such as sk-, can be a key.
+func isGeneratedID(s string) bool { return uuidForm().MatchString(s) || queryIDForm().MatchString(s) }
 
 // isDollarName reports whether s is "$" and a name of several words.
 func isDollarName(s string) bool {

@@ -99,5 +99,5 @@ func looksSecret(s string) bool {
 
 // looksGenerated reports whether s looks like a generated secret, even without a secret-like name.
 func looksGenerated(s string) bool {
-	return isRandom(s, minText) && looksSecret(s) && !strings.ContainsAny(s, " \t\n") && !uuidForm().MatchString(s)
+	return isRandom(s, minText) && looksSecret(s) && !strings.ContainsAny(s, " \t\n") && !isGeneratedID(s)
 }
