@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/kustomize/api/konfig"
 	"sigs.k8s.io/kustomize/api/pkg/util"
 	"sigs.k8s.io/kustomize/api/types"
 
@@ -185,6 +186,8 @@ func (e entry) probed(snapshot kustomize.Snapshot) kustomize.Snapshot {
 	if e.list == listImages {
 		earlier := e.folder.Images[:e.index:e.index]
 		cut.Images = append(earlier, types.Image{Name: e.folder.Images[e.index].Name, NewTag: probeMark(0)})
+		last := patchList(&cut, listJSONPatches)
+		*last = append(slices.Clone(*last), patchToShowLocal())
 	} else {
 		list := patchList(&cut, e.list)
 		failing := types.Patch{Target: e.target(), Patch: `[{"op": "test", "path": "/kind", "value": "` + probeMark(0) + `"}]`}
@@ -196,6 +199,14 @@ func (e entry) probed(snapshot kustomize.Snapshot) kustomize.Snapshot {
 	snapshot.Kustomizations = maps.Clone(snapshot.Kustomizations)
 	snapshot.Kustomizations[e.folder.path()] = &cut
 	return snapshot
+}
+
+// patchToShowLocal returns a patch that keeps local objects in the output. A replacement can copy an image from such an object.
+func patchToShowLocal() types.Patch {
+	all := &types.Selector{AnnotationSelector: konfig.IgnoredByKustomizeAnnotation}
+	all.Name = ".*" // An item of patchesJson6902 needs a name.
+	field := "/metadata/annotations/" + strings.ReplaceAll(konfig.IgnoredByKustomizeAnnotation, "/", "~1")
+	return types.Patch{Target: all, Patch: `[{"op": "replace", "path": "` + field + `", "value": "false"}]`}
 }
 
 // describe takes the objects that the entry has not matched.

@@ -130,7 +130,11 @@ func TestValidateUnmatchedEntries(t *testing.T) {
 	)
 	patch := func(target, text string) string { return "- {target: " + target + ", patch: '" + text + "'}\n" }
 	const local = "{apiVersion: v1, kind: ConfigMap, metadata: {name: local, annotations: {config.kubernetes.io/local-config: 'true'}}}"
+	const localPod = "{apiVersion: v1, kind: Pod, metadata: {name: local, annotations: {config.kubernetes.io/local-config: 'true'}}, spec: {containers: [{image: job}]}}"
+	const allLocal = "commonAnnotations: {config.kubernetes.io/local-config: 'true'}\n"
 	runFileCases(t, map[string]fileCase{
+		"an image of a local object":         {committed: overlayWith("images:\n- {name: job, newTag: '2'}\n- {name: shop, newTag: '2'}\n", "base/b.yaml", localPod), want: unmatched + ":4"},
+		"one that its folder makes local":    {committed: overlayWith("", baseFile, "resources: [a.yaml]\nimages: [{name: web, newTag: '2'}]\n"+allLocal)},
 		"an image that the base has renamed": {committed: overlayWith("images: [{name: web, newTag: '2'}]\n", baseFile, renames), want: unmatched + ":2"},
 		"one that the overlay renames again": {committed: overlayWith("images: [{name: shop, newName: store}]\n", baseFile, renames)},
 		"one that an earlier entry renames":  {committed: overlayWith("images: [{name: web, newName: a}, {name: a, newName: b}, {name: b, newName: c}]\n")},
