@@ -34,7 +34,7 @@ func (a App) Idle(ctx context.Context, keys []values.Path) (idle []overridestate
 		return nil
 	}
 	a.Engine.Parsed = cmp.Or(a.Engine.Parsed, &helmengine.Parsed{})
-	keys = a.unmarked(ctx, a.removable(keys))
+	keys = a.MayBeUnused(ctx, keys)
 	unused := a.Unused(ctx, keys[:min(len(keys), maxIdle)])
 	if len(unused) == 0 {
 		return nil
@@ -64,9 +64,10 @@ func isEmpty(value any) bool {
 	return slices.Contains([]string{"<nil>", "", "false", "[]", "map[]"}, fmt.Sprint(value))
 }
 
-// unmarked returns the keys that may be unused, at the cost of one render. It appends a unique mark to the one-line
+// MayBeUnused returns the keys that may be unused, at the cost of one render. It appends a unique mark to the one-line
 // strings in each key's value, and renders the app. A key whose mark appears in the output is used, so it is left out.
-func (a App) unmarked(ctx context.Context, keys []values.Path) []values.Path {
+func (a App) MayBeUnused(ctx context.Context, keys []values.Path) []values.Path {
+	keys = a.removable(keys)
 	mark := func(i int) string { return fmt.Sprintf("zq%dqz", i) }
 	marked := map[string]any{}
 	for i, key := range keys {

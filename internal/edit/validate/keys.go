@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -84,29 +83,28 @@ func usesOf(c *chart.Chart, word, after string) (uses []string) {
 
 // deadKeys returns the suspect keys without which the app renders the same.
 func deadKeys(ctx context.Context, a appedit.App, suspect []finding.Finding) []finding.Finding {
-	suspect = withoutPassedOn(ctx, a, suspect)
 	isInDefaults := func(f finding.Finding) bool { return !treediff.IsAbsent(tree.At(a.Defaults.Values, appedit.KeyIn(f))) }
 	if a.Defaults.Document != nil && slices.ContainsFunc(suspect, isInDefaults) {
 		a = a.WithAllDefaultsAsLayer(ctx)
 	}
-	return appedit.UnreadKeys(ctx, a, suspect)
+	return appedit.UnreadKeys(ctx, a, withoutPassedOn(ctx, a, suspect))
 }
 
 // printsAllValues matches a line that turns all values into text, as a parent does for the Applications that it renders.
 var printsAllValues = regexp.MustCompile(`\bto(Yaml|Json) +(\(omit +)?\$?\.Values[^.\w]|\.Values *\| *to(Yaml|Json)\b`)
 
-// withoutPassedOn drops the suspect keys that the app's objects spell out, if its chart prints all values. Trying those keys
-// would take two renders for each.
+// withoutPassedOn drops the suspect keys whose values reach the app's objects, if its chart may print all values. One render
+// shows that for all keys, while trying them would take two renders for each.
 func withoutPassedOn(ctx context.Context, a appedit.App, suspect []finding.Finding) []finding.Finding {
 	if len(suspect) == 0 || !slices.ContainsFunc(usesOf(a.Chart, ".Values", `[^.\w].*`), printsAllValues.MatchString) {
 		return suspect
 	}
-	objects, _ := a.Argo.Objects(ctx) // An app that does not render spells out no key.
-	return group.Where(suspect, func(f finding.Finding) bool {
-		key := appedit.KeyIn(f)
-		spellsKey := func(text manifest.Text) bool { return strings.Contains(text.Content, " "+key[len(key)-1].Key+":") }
-		return !slices.ContainsFunc(objects, spellsKey)
-	})
+	var keys []values.Path
+	for _, f := range suspect {
+		keys = append(keys, appedit.KeyIn(f))
+	}
+	left := a.Release().MayBeUnused(ctx, keys)
+	return group.Where(suspect, func(f finding.Finding) bool { return slices.ContainsFunc(left, appedit.KeyIn(f).HasPrefix) })
 }
 
 // anchor matches the definition of a YAML anchor.

@@ -103,6 +103,12 @@ data:
 				files{"all.yaml": previewtest.App("all", "path: all, helm: {valueFiles: [/own.yaml]}"), "own.yaml": "passed: a\nleft: b\n"}),
 			want: []string{"warning custom-without-effect own.yaml:2"},
 		},
+		"a key that an object spells out, while the template that prints all is off": {
+			committed: previewtest.Join(
+				previewtest.Chart("all", "known: a\n", "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: all\n{{ if .Values.dump }}# {{ toJson .Values }}{{ end }}\n"),
+				files{"all.yaml": previewtest.App("all", "path: all, helm: {valueFiles: [/own.yaml]}"), "own.yaml": "name: a\n"}),
+			want: []string{"warning custom-without-effect own.yaml:1"},
+		},
 		"a key that holds an anchor":      {committed: files{ownFile: "common:\n  host: &host a\ndb: {host: *host}\n"}},
 		"a key that waits for its switch": {committed: files{ownFile: "cache: {size: 1}\n"}},
 		"unless .apl.yaml asks for those": {committed: files{ownFile: "cache: {size: 1}\n", ".apl.yaml": rule("override-idle", "error")}, want: []string{"error override-idle values/shop.yaml:1"}},
