@@ -68,20 +68,27 @@ func (x *index) getsNamespace(ctx context.Context, p *graph.Pair, namespace stri
 		if other.After.Destination() == nil {
 			continue
 		}
-		if syncrules.PolicyOf(other.After.App).CreatesNamespace && other.After.App.DestinationNamespace() == namespace {
+		if x.createsNamespace(ctx, other, namespace) {
 			return true
 		}
-		if x.synced[other] == nil && !x.mentions(other, namespace) {
-			continue
-		}
-		after := x.objectsOf(ctx, other, x.Apps.Work)
-		before := x.objectsOf(ctx, other, x.Apps.Base)
-		creates := slices.ContainsFunc(after, func(o manifest.Object) bool { return o.ID == manifest.ID{Kind: "Namespace", Name: namespace} })
-		if creates || slices.ContainsFunc(before, func(o manifest.Object) bool { return o.ID.Namespace == namespace }) {
+		isInNamespace := func(o manifest.Object) bool { return o.ID.Namespace == namespace }
+		if x.mayHave(other, "", namespace) && slices.ContainsFunc(x.objectsOf(ctx, other, x.Apps.Base), isInNamespace) {
 			return true
 		}
 	}
 	return false
+}
+
+// createsNamespace reports whether an app of the work tree has a Namespace among its objects, or the sync option that creates it.
+func (x *index) createsNamespace(ctx context.Context, p *graph.Pair, name string) bool {
+	if p.After.Destination() == nil {
+		return false
+	}
+	if syncrules.PolicyOf(p.After.App).CreatesNamespace && p.After.App.DestinationNamespace() == name {
+		return true
+	}
+	isNamespace := func(o manifest.Object) bool { return o.ID == manifest.ID{Kind: "Namespace", Name: name} }
+	return x.mayHave(p, "", name) && slices.ContainsFunc(x.objectsOf(ctx, p, x.Apps.Work), isNamespace)
 }
 
 // doubtOfNamespace returns the condition of a risk that needs a namespace to be missing.

@@ -200,12 +200,39 @@ func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rul
 	if !syncrules.PolicyOf(n.App).CreatesNamespace || namespace.Name == "" {
 		return problems
 	}
-	if refusal := x.Judge.RefusalBy(ctx, rules.Project, n.App, namespace); refusal != nil && !x.hadNamespace(p, namespace.Name) {
-		refusal.At = values.Path{}.Key("spec").Key("syncPolicy").Key("syncOptions")
-		refusal.Message += ", which " + syncrules.CreateNamespaceOption + " needs"
-		add(manifest.Object{}, *refusal, x.doubtOfNamespace(p, namespace.Name))
+	refusal := x.Judge.RefusalBy(ctx, rules.Project, n.App, namespace)
+	if refusal == nil || x.hadNamespace(p, namespace.Name) {
+		return problems
 	}
+	// Argo CD leaves a namespace that exists alone, unless the app manages its metadata.
+	if managedNamespace(n).Tree == nil && x.neighbourCreates(ctx, p, namespace) {
+		return problems
+	}
+	refusal.At = values.Path{}.Key("spec").Key("syncPolicy").Key("syncOptions")
+	refusal.Message += ", which " + syncrules.CreateNamespaceOption + " needs"
+	add(manifest.Object{}, *refusal, x.doubtOfNamespace(p, namespace.Name))
 	return problems
+}
+
+// neighbourCreates reports whether another app creates a Namespace, and its project may permit that.
+func (x *index) neighbourCreates(ctx context.Context, p *graph.Pair, namespace manifest.ID) bool {
+	for _, other := range x.neighbours(p) {
+		if x.createsNamespace(ctx, other, namespace.Name) && x.mayPermit(ctx, other, namespace) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayPermit reports whether the project of an app is unknown, or has a definition that permits an object.
+func (x *index) mayPermit(ctx context.Context, p *graph.Pair, id manifest.ID) bool {
+	definitions := x.projectsOf(ctx, p, x.Apps.Work, p.After.App.Project())
+	for _, definition := range definitions {
+		if x.Judge.RefusalBy(ctx, definition.Project, p.After.App, id) == nil {
+			return true
+		}
+	}
+	return definitions == nil
 }
 
 // awaitedStart returns the condition of a problem that only a sync meets, if the change starts none.
