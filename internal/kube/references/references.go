@@ -107,7 +107,7 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 		}
 	}
 	withPart("key", r.keys)
-	withPart("listener", r.listener)
+	withPart(sectionOf(whole.Kind), r.section)
 	withPart("template", r.template)
 	for _, path := range r.ports {
 		withPart("port", path)
@@ -116,6 +116,14 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 		return []Reference{whole}
 	}
 	return references
+}
+
+// sectionOf returns the part that a sectionName of the Gateway API names in an object of a kind.
+func sectionOf(kind string) string {
+	if kind == Service {
+		return "port"
+	}
+	return "listener"
 }
 
 // isName reports false for an empty text, and for one that a controller such as Argo Workflows still has to fill in.

@@ -45,6 +45,7 @@ func TestFrom(t *testing.T) {
 		{deployment, pod("containers: [{volumeMounts: [{name: v, subPath: b}]}], volumes: [{name: v, secret: {secretName: s, items: [{key: a, path: b}]}}]"), "shop/Secret s key a"},
 		{"networking.k8s.io/v1 Ingress", "spec: {defaultBackend: {service: {name: w, port: {name: use-annotation}}}}", ""},
 		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {parentRefs: [{name: g, namespace: b, sectionName: https}]}", "b/Gateway g listener https; b/Gateway g"},
+		{"gateway.networking.k8s.io/v1 HTTPRoute", "spec: {parentRefs: [{group: '', kind: Service, name: w, sectionName: http}]}", "shop/Service w port http"},
 		{"gateway.networking.k8s.io/v1 Gateway", "spec: {listeners: [{tls: {certificateRefs: [{name: s}]}}]}", "shop/Secret s"},
 		{"networking.istio.io/v1 VirtualService", "spec: {http: [{route: [{destination: {host: w, port: {number: 80}}}]}]}", "shop/Service w port 80"},
 		{"networking.istio.io/v1 VirtualService", "spec: {tcp: [{route: [{destination: {host: w.b.svc.cluster.local}}, {destination: {host: w.example}}]}]}", "b/Service w"},

@@ -71,9 +71,9 @@ type row struct {
 	name, namespace string
 	// parse reads a name that can have its namespace, as the host of a Service can. It may be nil.
 	parse func(name, namespace string) Target
-	// keys, listener, template and ports are the paths to the parts that the named object must have.
-	keys, listener, template string
-	ports                    []string
+	// keys, section, template and ports are the paths to the parts that the named object must have.
+	keys, section, template string
+	ports                   []string
 	// onlyIfEdited is true if the object still works once the named one is gone.
 	onlyIfEdited bool
 }

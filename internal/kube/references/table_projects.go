@@ -39,7 +39,7 @@ func gatewayRows(kind string) []row {
 	switch kind {
 	case "HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute":
 		return append(atEach("spec.rules.*.backendRefs.* spec.rules.*.filters.*.requestMirror.backendRef", backend),
-			row{at: "spec.parentRefs.*", kind: gateway, hasKind: true, name: "name", namespace: "namespace", listener: "sectionName", ports: []string{"port"}})
+			row{at: "spec.parentRefs.*", kind: gateway, hasKind: true, name: "name", namespace: "namespace", section: "sectionName", ports: []string{"port"}})
 	case gateway:
 		const certificates = `spec.listeners.*.tls.certificateRefs.* spec.tls.backend.clientCertificateRef
 			spec.tls.frontend.default.validation.caCertificateRefs.*`
