@@ -29,7 +29,8 @@ type Offer struct {
 
 // Has reports whether the offer is the object that a reference names, whatever its parts.
 func (o Offer) Has(r Reference) bool {
-	isInNamespace := o.Namespace == r.Namespace || (o.Kind == secret && o.Namespace == "")
+	isEverywhere := o.Kind == secret && o.Namespace == ""
+	isInNamespace := o.Namespace == r.Namespace || isEverywhere || r.InAnyNamespace()
 	hasName := o.Name == r.Name || o.hasAnyName
 	if o.Kind != r.Kind || !isInNamespace || !hasName {
 		return false

@@ -33,6 +33,9 @@ type Reference struct {
 	Slot string
 	// OnlyIfEdited is true if the object still works once the target is gone, as a binding does without its subject.
 	OnlyIfEdited bool
+	// IsAtProxy is true if the target is in the namespace of the proxy that an Istio Gateway selects. The Gateway does not tell
+	// that namespace, so From leaves it empty.
+	IsAtProxy bool
 
 	// use is what the target has to permit, or the zero value.
 	use use
@@ -43,6 +46,9 @@ func (r Reference) Same(other Reference) bool {
 	needsSame := r.Part == other.Part && r.use == other.use
 	return r.Target == other.Target && needsSame && maps.EqualFunc(r.Selector, other.Selector, values.Equal)
 }
+
+// InAnyNamespace reports whether the namespace of the target is unknown, so that an object in any namespace counts.
+func (r Reference) InAnyNamespace() bool { return r.IsAtProxy && r.Namespace == "" }
 
 func (t Target) String() string { return t.Kind + " " + t.Name }
 
@@ -89,6 +95,7 @@ func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Gr
 func (r row) read(from manifest.ID, found field) (references []Reference) {
 	fields := kubefields.NestedMap(found.value)
 	whole := Reference{Target: r.target(from, found.value), At: found.at, Slot: found.slot, OnlyIfEdited: r.onlyIfEdited}
+	whole.IsAtProxy = r.isAtProxy
 	if r.name != "" {
 		whole.At = found.at.Key(r.name)
 	}
@@ -181,6 +188,14 @@ func istioGatewayOf(text, namespace string) Target {
 		t.Name, t.Namespace = labels[0], labels[1]
 	}
 	return t
+}
+
+// istioSecretOf reads a credentialName. It has no name for one with a scheme or a namespace, such as builtin://default.
+func istioSecretOf(name, _ string) Target {
+	if strings.Contains(name, "/") {
+		return Target{}
+	}
+	return Target{Kind: secret, Name: name}
 }
 
 // isProvidedByGit reports false for what Kubernetes has by itself, and for a kind that Offers does not know.

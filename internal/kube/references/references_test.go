@@ -51,6 +51,7 @@ func TestFrom(t *testing.T) {
 		{"networking.istio.io/v1 VirtualService", "spec: {tcp: [{route: [{destination: {host: w.b.svc.cluster.local}}, {destination: {host: w.example}}]}]}", "b/Service w"},
 		{"networking.istio.io/v1 VirtualService", "spec: {gateways: [mesh, g, b/h, ./i, j.c.svc.cluster.local]}",
 			"shop/Istio Gateway g; b/Istio Gateway h; shop/Istio Gateway i; c/Istio Gateway j"},
+		{"networking.istio.io/v1 Gateway", "spec: {servers: [{tls: {credentialName: s}}, {tls: {credentialName: 'builtin://default'}}]}", "/Secret s"},
 		{"networking.istio.io/v1 VirtualService", "spec: {http: [{delegate: {name: v, namespace: b}}]}", "b/VirtualService v"},
 		{"gateway.networking.k8s.io/v1 Gateway", "spec: {gatewayClassName: c}", "/GatewayClass c"},
 		{"cert-manager.io/v1 Certificate", "spec: {issuerRef: {name: i}}", "shop/Issuer i"},

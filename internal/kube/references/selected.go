@@ -49,6 +49,11 @@ func selected(o manifest.Object) []Reference {
 	return references
 }
 
+// Proxy returns the pods that an Istio Gateway configures, in any namespace.
+func Proxy(gateway manifest.Object) Reference {
+	return Reference{Target: Target{Kind: Pod}, Selector: kubefields.NestedMap(gateway.Tree, "spec", "selector"), IsAtProxy: true}
+}
+
 // mountedKeys returns the keys of ConfigMaps and Secrets that containers mount by subPath. Without such a key, the kubelet
 // mounts an empty folder.
 func mountedKeys(pod object, namespace string) (references []Reference) {

@@ -21,6 +21,9 @@ const (
 	SelectedService = "selected Service"
 )
 
+// ProxySecretField is the field in which an Istio Gateway names a Secret.
+const ProxySecretField = "credentialName"
+
 const gatewayKind = gateway + "." + gatewayGroup
 
 // plainKind is a kind whose objects provide themselves, and nothing else that a reference names.
@@ -76,6 +79,8 @@ type row struct {
 	ports                   []string
 	// onlyIfEdited is true if the object still works once the named one is gone.
 	onlyIfEdited bool
+	// isAtProxy is true if the named object is in the namespace of the pods that an Istio Gateway selects.
+	isAtProxy bool
 }
 
 // rowsOf returns the places where a kind, written as in Ingress.networking.k8s.io, names other objects. podRows has

@@ -64,8 +64,8 @@ func istioRows(kind string) []row {
 			atEach(gateways, row{parse: istioGatewayOf}),
 			[]row{{at: "spec.http.*.delegate", kind: "VirtualService", name: "name", namespace: "namespace"}},
 		)
-	case gateway: // The Secret is in the namespace of the proxy, which is mostly that of the Gateway.
-		return []row{{at: "spec.servers.*.tls", kind: secret, name: "credentialName"}}
+	case gateway:
+		return []row{{at: "spec.servers.*.tls", name: ProxySecretField, parse: istioSecretOf, isAtProxy: true}}
 	case "DestinationRule":
 		return []row{{at: "spec", name: "host", parse: serviceOfHost, onlyIfEdited: true}}
 	}

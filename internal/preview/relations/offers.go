@@ -78,7 +78,7 @@ func (x *index) resolves(ctx context.Context, p *graph.Pair, s *graph.Side, r re
 			if offer.Serves(r) {
 				return true
 			}
-			if offer.Kind == r.Kind && offer.Namespace == r.Namespace {
+			if offer.Kind == r.Kind && (offer.Namespace == r.Namespace || r.InAnyNamespace()) {
 				alike = append(alike, offer)
 			}
 		}
@@ -141,9 +141,9 @@ func (x *index) hasUnknownProvider(ctx context.Context, p *graph.Pair, r referen
 }
 
 // doubtOfUnrendered returns the condition of a broken reference if a changed app of its namespace did not render, or "".
-func (x *index) doubtOfUnrendered(p *graph.Pair, namespace string) string {
+func (x *index) doubtOfUnrendered(p *graph.Pair, r references.Reference) string {
 	for _, c := range x.Compared {
-		isThere := kubefields.NestedString(c.Pair.After.Destination(), "namespace") == namespace
+		isThere := r.InAnyNamespace() || kubefields.NestedString(c.Pair.After.Destination(), "namespace") == r.Namespace
 		if c.Pair == p && c.LeavesOutSource {
 			return "unless a source that was not rendered provides it"
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -16,21 +17,20 @@ import (
 
 // brokenByLosses finds the references of an app that the change leaves as they are, but whose targets it takes away.
 func (x *index) brokenByLosses(ctx context.Context, p *graph.Pair) (problems []Problem) {
-	losses := slices.DeleteFunc(slices.Clone(x.losses()), func(l loss) bool {
-		isNear := l.of == p || (l.of.Before.Cluster() == p.After.Cluster() && x.groups.mayShareArgoCD(p, l.of))
-		mayHaveAddress := l.Kind == references.Service && isNear && x.mentions(p, l.Name+"."+l.Namespace)
-		return !mayHaveAddress && (!isNear || !x.mayHave(p, l.Namespace, l.Name))
-	})
+	losses := group.Where(x.losses(), func(l loss) bool { return x.mayNeed(p, l) })
 	if len(losses) == 0 {
 		return nil
 	}
 	objects := x.objectsOf(ctx, p, x.Apps.Work)
 	for _, o := range objects {
 		earlier, isEdited := x.earlierVersion(p, o)
-		for _, r := range slices.Concat(references.From(o), addresses(o, losses)) {
+		for _, r := range slices.Concat(x.referencesOf(ctx, p, x.Apps.Work, o), addresses(o, losses)) {
 			i := slices.IndexFunc(losses, func(l loss) bool { return l.Serves(r) })
-			isNew := isEdited && !slices.ContainsFunc(slices.Concat(references.From(earlier), addresses(earlier, losses)), r.Same)
-			if i < 0 || isNew || r.OnlyIfEdited {
+			if i < 0 || r.OnlyIfEdited {
+				continue
+			}
+			isNew := isEdited && !slices.ContainsFunc(slices.Concat(x.referencesOf(ctx, p, x.Apps.Base, earlier), addresses(earlier, losses)), r.Same)
+			if isNew {
 				continue
 			}
 			if alike, ok := x.resolves(ctx, p, x.Apps.Work, r); !ok && !x.mayBeMade(p, r) {
@@ -39,6 +39,20 @@ func (x *index) brokenByLosses(ctx context.Context, p *graph.Pair) (problems []P
 		}
 	}
 	return onePerReason(problems)
+}
+
+// mayNeed reports whether an app is worth rendering in search of references to something that the change takes away.
+func (x *index) mayNeed(p *graph.Pair, l loss) bool {
+	isNear := l.of == p || (l.of.Before.Cluster() == p.After.Cluster() && x.groups.mayShareArgoCD(p, l.of))
+	switch {
+	case !isNear:
+		return false
+	case l.Kind == references.Service && x.mentions(p, l.Name+"."+l.Namespace):
+		return true
+	case l.Kind == "Secret" && x.mentions(p, references.ProxySecretField):
+		return true
+	}
+	return x.mayHave(p, l.Namespace, l.Name)
 }
 
 // addresses returns a reference for each lost Service whose address an object has.
@@ -73,7 +87,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 			continue
 		}
 		o, earlier := manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}, manifest.Object{ID: e.ID, Tree: e.Before.Tree}
-		before, after := references.From(earlier), references.From(o)
+		before, after := x.referencesOf(ctx, p, x.Apps.Base, earlier), x.referencesOf(ctx, p, x.Apps.Work, o)
 		problems = append(problems, misspeltVariables(p, earlier, o)...)
 		for _, r := range after {
 			if slices.ContainsFunc(before, r.Same) {
@@ -137,7 +151,7 @@ func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference,
 	if p.Root().Doubt != "" {
 		condition = "" // The condition of a loss is about the assumed Application too, and all risks of its app get one later.
 	}
-	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r.Namespace))
+	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r))
 	return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
 }
 
@@ -165,6 +179,8 @@ func lack(r references.Reference, alike []references.Offer) string {
 		return "no Service has the labels that it selects"
 	case hasObject:
 		return "the " + r.String() + " has no " + r.Part
+	case r.IsAtProxy && !r.InAnyNamespace():
+		return "no app provides the " + r.String() + " in the namespace " + r.Namespace + ", where the Gateway's proxy runs"
 	}
 	return "no app provides the " + r.String()
 }
