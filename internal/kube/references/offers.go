@@ -21,6 +21,8 @@ type Offer struct {
 	// Labels holds those of a pod or a Service.
 	Labels map[string]any
 
+	// group is the API group of a workload. A reference can name a Service of Knative with it.
+	group string
 	// hasAnyName is true if the name is encrypted.
 	hasAnyName bool
 	// spec is that of a Gateway or a ReferenceGrant, which says what it permits.
@@ -49,8 +51,12 @@ func (o Offer) Serves(r Reference) bool {
 	if r.NeedsPermit() {
 		return o.Has(r) && o.permits(r.use)
 	}
-	return o.Has(r) && (r.Part == "" || o.Parts == nil || slices.Contains(o.Parts, r.Part))
+	hasPart := r.Part == "" || o.Parts == nil || slices.Contains(o.Parts, r.Part)
+	return o.Has(r) && o.IsInGroupOf(r) && hasPart
 }
+
+// IsInGroupOf reports whether the offer is in the API group that a reference names.
+func (o Offer) IsInGroupOf(r Reference) bool { return r.OtherGroup == "" || r.OtherGroup == o.group }
 
 // Covers reports whether the offer is known to serve all that another one does.
 func (o Offer) Covers(other Offer) bool {
@@ -87,7 +93,9 @@ func Offers(o manifest.Object) []Offer {
 		}
 	}
 	if hasWholePod(o.ID) {
-		return []Offer{named(o, o.ID.Kind, "", nil), podsOf(o)}
+		itself := named(o, o.ID.Kind, "", nil)
+		itself.group = o.ID.Group
+		return []Offer{itself, podsOf(o)}
 	}
 	if provide := providerOf(kind); provide != nil {
 		return provide(o, spec)

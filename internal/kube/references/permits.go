@@ -1,6 +1,7 @@
 package references
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,8 +23,9 @@ const (
 type use struct {
 	// kind and namespace are those of the user.
 	kind, namespace string
-	// target is the object that it names.
-	target Target
+	// target is the object that it names, and otherGroup is as in a Reference.
+	target     Target
+	otherGroup string
 	// listener and port choose among the listeners of a Gateway, unless they are empty.
 	listener, port string
 	// hosts holds host names, with commas between them. A listener must take one of them, unless there are none.
@@ -50,6 +52,7 @@ func permitsFor(o manifest.Object, named Reference, fields object) (needed []Ref
 		return nil
 	}
 	r := Reference{Target: named.Target, At: named.At, Slot: named.Slot, use: use{kind: o.ID.Kind, namespace: o.ID.Namespace, target: named.Target}}
+	r.use.otherGroup = named.OtherGroup
 	parents := kubefields.Nested[[]any](o.Tree, "spec", "parentRefs")
 	if named.Kind != gateway {
 		isInMesh := slices.ContainsFunc(parents, func(parent any) bool { return kubefields.NestedString(parent, "kind") == Service })
@@ -82,7 +85,9 @@ func (o Offer) permits(u use) bool {
 			return isKind && kubefields.NestedString(from, "namespace") == u.namespace
 		}
 		isTarget := func(to any) bool {
-			return kubefields.NestedString(to, "kind") == u.target.Kind && isAnyOr(kubefields.NestedString(to, "name"), u.target.Name)
+			isInGroup := isAnyOr(groupInGatewayAPI(kubefields.NestedMap(to)), cmp.Or(u.otherGroup, u.target.usualGroup()))
+			isKind := isInGroup && kubefields.NestedString(to, "kind") == u.target.Kind
+			return isKind && isAnyOr(kubefields.NestedString(to, "name"), u.target.Name)
 		}
 		return slices.ContainsFunc(kubefields.Nested[[]any](o.spec, "from"), isUser) && slices.ContainsFunc(kubefields.Nested[[]any](o.spec, "to"), isTarget)
 	}

@@ -37,6 +37,8 @@ func TestPermits(t *testing.T) {
 		"only the chosen listener counts": {"parentRefs: [{name: a, namespace: edge, port: 443}]", gateway, listener(fromAll + "}, {name: tls, port: 443"), false},
 		"a grant for all Services":        {backend, grant, granting(routes, "kind: Service"), true},
 		"a grant for another Service":     {backend, grant, granting(routes, "kind: Service, name: db"), false},
+		"a grant for the core group":      {backend, grant, granting(routes, "group: '', kind: Service"), true},
+		"a grant for another group":       {backend, grant, granting(routes, "group: v1, kind: Service"), false},
 		"a grant for Secrets":             {backend, grant, granting(routes, "kind: Secret"), false},
 		"a grant for another namespace":   {backend, grant, granting("kind: HTTPRoute, namespace: blog", "kind: Service"), false},
 		"a route of a mesh needs none":    {backend + "parentRefs: [{kind: Service, name: login}]", grant, "", true},

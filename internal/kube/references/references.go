@@ -23,6 +23,8 @@ type Target struct{ Kind, Namespace, Name string }
 // Reference is an object that another one needs, or a part of it.
 type Reference struct {
 	Target
+	// OtherGroup is the API group that the reference names, if that is not the usual one of its kind. Otherwise it is "".
+	OtherGroup string
 	// Part is a key or a port, as in "key password", or "".
 	Part string
 	// Selector holds the labels by which a Service selects pods, or a ServiceMonitor Services.
@@ -43,7 +45,7 @@ type Reference struct {
 
 // Same reports whether two references need the same.
 func (r Reference) Same(other Reference) bool {
-	needsSame := r.Part == other.Part && r.use == other.use
+	needsSame := r.Part == other.Part && r.OtherGroup == other.OtherGroup && r.use == other.use
 	return r.Target == other.Target && needsSame && maps.EqualFunc(r.Selector, other.Selector, values.Equal)
 }
 
@@ -95,6 +97,7 @@ func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Gr
 func (r row) read(from manifest.ID, found field) (references []Reference) {
 	fields := kubefields.NestedMap(found.value)
 	whole := Reference{Target: r.target(from, found.value), At: found.at, Slot: found.slot, OnlyIfEdited: r.onlyIfEdited}
+	whole.OtherGroup = r.otherGroup(fields, whole.Target)
 	whole.IsAtProxy = r.isAtProxy
 	if r.name != "" {
 		whole.At = found.at.Key(r.name)

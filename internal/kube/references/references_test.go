@@ -56,7 +56,6 @@ func TestFrom(t *testing.T) {
 		{"gateway.networking.k8s.io/v1 Gateway", "spec: {gatewayClassName: c}", "/GatewayClass c"},
 		{"cert-manager.io/v1 Certificate", "spec: {issuerRef: {name: i}}", "shop/Issuer i"},
 		{"cert-manager.io/v1 Certificate", "spec: {issuerRef: {name: i, kind: ClusterIssuer, group: cert-manager.io}}", "/ClusterIssuer i"},
-		{"cert-manager.io/v1 Certificate", "spec: {issuerRef: {name: i, kind: Issuer, group: example.test}}", ""},
 		{"cert-manager.io/v1 Issuer", "spec: {ca: {secretName: s}, acme: {privateKeySecretRef: {name: made}}}", "shop/Secret s"},
 		{"external-secrets.io/v1 ExternalSecret", "spec: {secretStoreRef: {name: s}}", "shop/SecretStore s"},
 		{"external-secrets.io/v1 ClusterExternalSecret", "spec: {externalSecretSpec: {secretStoreRef: {name: s}}}", ""},

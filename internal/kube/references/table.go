@@ -66,6 +66,8 @@ type row struct {
 	// kind is the kind of the named object. A field "kind" of the map wins over it if hasKind is set.
 	kind    string
 	hasKind bool
+	// group returns the API group that the map names, or "" if it names none. It may be nil.
+	group func(fields object) string
 	// clusterKind replaces the kind if the field clusterScope is true.
 	clusterKind string
 	// unless is a field that makes the name one of another project's kind, if it has a value other than ownValue.
@@ -99,9 +101,11 @@ func rowsOf(kind string) []row {
 	case "HTTPProxy.projectcontour.io", "IngressRoute.traefik.io":
 		return []row{{at: "spec.routes.*.services.*", kind: Service, hasKind: true, name: "name", namespace: "namespace", ports: []string{"port"}}}
 	case "HorizontalPodAutoscaler.autoscaling", "ScaledObject.keda.sh":
-		return []row{{at: "spec.scaleTargetRef", kind: "Deployment", hasKind: true, name: "name"}}
+		return []row{{at: "spec.scaleTargetRef", kind: "Deployment", hasKind: true, group: groupOfWorkload, name: "name"}}
+	case "Rollout.argoproj.io":
+		return []row{{at: "spec.workloadRef", hasKind: true, group: groupOfWorkload, name: "name"}}
 	case "VerticalPodAutoscaler.autoscaling.k8s.io":
-		return []row{{at: "spec.targetRef", hasKind: true, name: "name", onlyIfEdited: true}}
+		return []row{{at: "spec.targetRef", hasKind: true, group: groupOfVerticalTarget, name: "name", onlyIfEdited: true}}
 	case "RoleBinding.rbac.authorization.k8s.io", "ClusterRoleBinding.rbac.authorization.k8s.io":
 		return []row{
 			{at: "roleRef", hasKind: true, name: "name"},

@@ -34,20 +34,23 @@ func secretKeys(paths string) []row {
 }
 
 func gatewayRows(kind string) []row {
-	backend := row{kind: Service, hasKind: true, name: "name", namespace: "namespace", ports: []string{"port"}}
-	object := row{kind: secret, hasKind: true, name: "name", namespace: "namespace"}
+	backend := row{kind: Service, hasKind: true, group: groupInGatewayAPI, name: "name", namespace: "namespace", ports: []string{"port"}}
+	object := row{kind: secret, hasKind: true, group: groupInGatewayAPI, name: "name", namespace: "namespace"}
 	switch kind {
 	case "HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute":
-		return append(atEach("spec.rules.*.backendRefs.* spec.rules.*.filters.*.requestMirror.backendRef", backend),
-			row{at: "spec.parentRefs.*", kind: gateway, hasKind: true, name: "name", namespace: "namespace", section: "sectionName", ports: []string{"port"}})
+		parent := backend
+		parent.at = "spec.parentRefs.*"
+		parent.kind = gateway
+		parent.section = "sectionName"
+		return append(atEach("spec.rules.*.backendRefs.* spec.rules.*.filters.*.requestMirror.backendRef", backend), parent)
 	case gateway:
 		const certificates = `spec.listeners.*.tls.certificateRefs.* spec.tls.backend.clientCertificateRef
 			spec.tls.frontend.default.validation.caCertificateRefs.*`
 		return slices.Concat(atEach(certificates, object), issuerAnnotations(), []row{{at: "spec", kind: "GatewayClass", name: "gatewayClassName"}})
 	case "BackendTLSPolicy":
 		return []row{
-			{at: "spec.targetRefs.*", hasKind: true, name: "name", onlyIfEdited: true},
-			{at: "spec.validation.caCertificateRefs.*", hasKind: true, name: "name"},
+			{at: "spec.targetRefs.*", hasKind: true, group: groupInGatewayAPI, name: "name", onlyIfEdited: true},
+			{at: "spec.validation.caCertificateRefs.*", hasKind: true, group: groupInGatewayAPI, name: "name"},
 		}
 	}
 	return nil
@@ -85,7 +88,7 @@ func issuerAnnotations() []row {
 func certManagerRows(kind string) []row {
 	switch kind {
 	case "Certificate":
-		issuer := row{at: "spec.issuerRef", kind: "Issuer", hasKind: true, name: "name", unless: "group", ownValue: certManagerGroup}
+		issuer := row{at: "spec.issuerRef", kind: "Issuer", hasKind: true, group: groupOfIssuer, name: "name"}
 		return append(secretKeys("spec.keystores.jks.passwordSecretRef spec.keystores.pkcs12.passwordSecretRef"), issuer)
 	case "Issuer":
 		solvers := secretKeys(`acmeDNS.accountSecretRef akamai.accessTokenSecretRef akamai.clientSecretSecretRef akamai.clientTokenSecretRef

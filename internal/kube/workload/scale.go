@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -86,7 +87,17 @@ func declaredScale(value any) Scale {
 func isScaledBy(id manifest.ID, autoscaler manifest.Object) bool {
 	target := kubefields.NestedMap(autoscaler.Tree, "spec", "scaleTargetRef")
 	targetKind := cmp.Or(kubefields.NestedString(target, "kind"), string(deployment))
-	return targetKind == id.Kind && kubefields.NestedString(target, "name") == id.Name
+	isOfKind := targetKind == id.Kind && GroupOfTarget(target) == id.Group
+	return isOfKind && kubefields.NestedString(target, "name") == id.Name
+}
+
+// GroupOfTarget returns the API group in the apiVersion of an autoscaler's target. KEDA takes a target without one for apps/v1.
+func GroupOfTarget(target map[string]any) string {
+	group, _, hasGroup := strings.Cut(cmp.Or(kubefields.NestedString(target, "apiVersion"), "apps/v1"), "/")
+	if !hasGroup {
+		return ""
+	}
+	return group
 }
 
 // scaleUnder returns the scale of a workload that an autoscaler targets. A missing bound gets the default of its API.

@@ -1,6 +1,7 @@
 package workload_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
@@ -25,6 +26,7 @@ func TestScaleOf(t *testing.T) {
 		"zero switches an autoscaler off": {deployment + ", spec: {replicas: 0}", hpa, `{"scaling":"fixed","replicas":0}`},
 		"the target has another name":     {deployment, otherHPA, `{"scaling":"default"}`},
 		"the target has another kind":     {"apiVersion: apps/v1, kind: StatefulSet", hpa, `{"scaling":"default"}`},
+		"the target has another group":    {"apiVersion: argoproj.io/v1alpha1, kind: Rollout", strings.Replace(hpa, "Deployment", "Rollout, apiVersion: apps/v1", 1), `{"scaling":"default"}`},
 		"KEDA has its own defaults":       {deployment + ", spec: {replicas: 0}", keda, `{"scaling":"autoscaler","minReplicas":0,"maxReplicas":100}`},
 		"a DaemonSet follows the nodes":   {"apiVersion: apps/v1, kind: DaemonSet", "", `{"scaling":"per-node"}`},
 		"a Job has no replicas":           {"apiVersion: batch/v1, kind: Job, spec: {parallelism: 2}", "", `{"scaling":"none"}`},

@@ -100,6 +100,9 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 			if r.NeedsPermit() && !knowsPermits(p, o, r, alike) {
 				continue
 			}
+			if x.namesOtherKind(ctx, p, r, alike) {
+				continue
+			}
 			replacesWorking := slices.ContainsFunc(before, func(old references.Reference) bool {
 				if old.Slot != r.Slot || slices.ContainsFunc(after, old.Same) {
 					return false
@@ -141,6 +144,32 @@ func knowsPermits(p *graph.Pair, user manifest.Object, r references.Reference, a
 	return holder(r, alike) != nil && !hasAssumedNamespace
 }
 
+// namesOtherKind reports whether a reference is taken to name a kind of another project, which is not followed. Its group counts
+// as a slip only if git has the object in the usual group, and not in the named one.
+func (x *index) namesOtherKind(ctx context.Context, p *graph.Pair, r references.Reference, alike []references.Offer) bool {
+	if !r.MayNameOtherKind() {
+		return false
+	}
+	if holder(r, alike) == nil {
+		return true
+	}
+	isNamed := func(o manifest.Object) bool {
+		return o.ID.Group == r.OtherGroup && o.ID.Kind == r.Kind && o.ID.Name == r.Name
+	}
+	for _, other := range append(x.neighbours(p), p) {
+		if x.mayHave(other, r.Namespace, r.Name) && slices.ContainsFunc(x.objectsOf(ctx, other, x.Apps.Work), isNamed) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasWrongGroup reports whether git has the object that a reference names, but in another API group.
+func hasWrongGroup(r references.Reference, alike []references.Offer) bool {
+	offer := holder(r, alike)
+	return offer != nil && !offer.IsInGroupOf(r)
+}
+
 // isDenied reports whether a reference lacks a permission, and not the Gateway that would give it. A grant has no name.
 func isDenied(r references.Reference, alike []references.Offer) bool {
 	return r.NeedsPermit() && (r.Name == "" || holder(r, alike) != nil)
@@ -169,6 +198,8 @@ func lack(r references.Reference, alike []references.Offer) string {
 	case isDenied(r, alike):
 		cause, _ := r.Denial()
 		return cause
+	case hasWrongGroup(r, alike):
+		return "the " + r.String() + " is not in the API group " + r.OtherGroup
 	case r.Kind == references.Pod && hasObject:
 		return "the selected pods have no " + r.Part
 	case r.Kind == references.Pod:
@@ -187,7 +218,7 @@ func lack(r references.Reference, alike []references.Offer) string {
 
 // doubtOfOutside returns the condition of a risk for a name that git never had.
 func doubtOfOutside(r references.Reference, alike []references.Offer) string {
-	if holder(r, alike) != nil {
+	if holder(r, alike) != nil && !r.MayNameOtherKind() {
 		return ""
 	}
 	return "unless something outside git provides it"
@@ -198,6 +229,9 @@ func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.O
 	if isDenied(r, alike) {
 		_, next := r.Denial()
 		return next
+	}
+	if hasWrongGroup(r, alike) {
+		return r.GroupAdvice()
 	}
 	if offer := holder(r, alike); offer != nil {
 		const few = 5

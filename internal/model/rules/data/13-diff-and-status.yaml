@@ -336,7 +336,8 @@ rules:
   meaning: a new reference seems to be a slip
   cause: >-
     With `--base`: an object names a Secret, a key, a port, a variable or the like that no app provides. Git has one
-    with almost that name, has the object without that key or port, or has it in a file that no kustomization lists.
+    with almost that name, has the object without that key or port, has it in another API group, or has it in a file that
+    no kustomization lists.
   fix: Correct the name, or add what is missing.
   example: |-
     secretKeyRef:
