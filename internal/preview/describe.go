@@ -58,6 +58,8 @@ type description struct {
 	mask *secrets.Masker
 	// unreadKeys holds a finding for each new key that the app's charts do not read.
 	unreadKeys []finding.Finding
+	// overridden holds the edits of values that something else wins over.
+	overridden []rendered.Overridden
 	// kustomizedLayers holds the layers of helmCharts, whose changes are not among the Values.
 	kustomizedLayers []rendered.Layer
 	// synced is what a sync does to the app, and subjects holds what its findings are about, by their index. Neither is masked.
@@ -82,10 +84,12 @@ func (c *description) tryKeys(ctx context.Context) {
 		c.checkUpgrade(ctx, before, after)
 		if c.checksKeys {
 			c.checkNewKeys(ctx, before, after)
+			c.overridden = append(c.overridden, rendered.OverriddenValues(before, after)...)
 		}
 	})
 	if c.checksKeys || c.isValidation {
 		c.checkEntries(ctx)
+		c.checkChartCopies()
 	}
 }
 

@@ -193,6 +193,9 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 	reportUnreadKeys(descriptions)
 	reportIdleTemplates(descriptions)
+	if d.checksKeys {
+		reportOverridden(ctx, pairs, descriptions)
+	}
 	if request.described != nil {
 		request.described(found, pairs, descriptions, judge.Definitions)
 	}

@@ -133,16 +133,21 @@ func withFurther(pairs, further []*graph.Pair) []*graph.Pair {
 	return append(pairs, group.Where(further, func(p *graph.Pair) bool { return !has[p.Root().LongName()] })...)
 }
 
-// splitPairs returns the pairs that are rendered on both sides, and the rest.
+// splitPairs returns the pairs that are rendered on both sides, and the rest. An app whose edited option is overridden has the
+// same input, and is rendered so that its entry can say why.
 func splitPairs(pairs []*graph.Pair, answers effect.Answers) (compared, others []*graph.Pair) {
 	for _, p := range pairs {
-		if p.Interest != graph.Unselected && (!p.SameInput() || answers[p].Refused()) {
+		if p.Interest != graph.Unselected && needsEntry(p, answers) {
 			compared = append(compared, p)
 		} else {
 			others = append(others, p)
 		}
 	}
 	return compared, others
+}
+
+func needsEntry(p *graph.Pair, answers effect.Answers) bool {
+	return !p.SameInput() || answers[p].Refused() || len(rendered.OverriddenOptions(p)) > 0
 }
 
 // splitHit returns the pairs that have a problem, and the rest.

@@ -64,14 +64,19 @@ func (m *manifestFinder) load(ctx context.Context) []*linesearch.Index {
 		return m.sources
 	}
 	m.sources = []*linesearch.Index{}
-	read := func(file string) ([]byte, error) {
-		text, err := m.node.Side.Tree.ReadFile(file)
-		return render.AsUTF8(text), err
-	}
 	for _, in := range group.Where(m.node.Inputs, func(in *graph.Input) bool { return in.Tool != render.ToolHelm }) {
-		if source, err := rendered.Lines(ctx, m.node, in, read, nil); err == nil && len(source.Files) > 0 { // The preview reports the error.
+		if source, err := linesOf(ctx, m.node, in); err == nil && len(source.Files) > 0 { // The preview reports the error.
 			m.sources = append(m.sources, &linesearch.Index{App: source})
 		}
 	}
 	return m.sources
+}
+
+// linesOf returns the input of a search for the lines of a source, with the files as the side of its node has them.
+func linesOf(ctx context.Context, n *graph.Node, in *graph.Input) (linesearch.App, error) {
+	read := func(file string) ([]byte, error) {
+		text, err := n.Side.Tree.ReadFile(file)
+		return render.AsUTF8(text), err
+	}
+	return rendered.Lines(ctx, n, in, read, nil)
 }

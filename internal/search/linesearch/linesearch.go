@@ -272,9 +272,16 @@ func (s state) object(id manifest.ID) manifest.Object {
 }
 
 func objectsNamed(texts []manifest.Text, kind, name string) []manifest.Object {
+	return group.Where(objectsLike(texts, kind, name), func(o manifest.Object) bool { return o.ID.Kind == kind && o.ID.Name == name })
+}
+
+// objectsLike returns the objects of a kind whose names contain a name. An empty kind stands for any.
+func objectsLike(texts []manifest.Text, kind, name string) []manifest.Object {
 	hasWords := func(text manifest.Text) bool {
 		return strings.Contains(text.Content, name) && strings.Contains(text.Content, kind)
 	}
 	objects, _ := manifest.Objects(group.Where(texts, hasWords)) // The preview reports a document that is no object.
-	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind && o.ID.Name == name })
+	return group.Where(objects, func(o manifest.Object) bool {
+		return (kind == "" || o.ID.Kind == kind) && strings.Contains(o.ID.Name, name)
+	})
 }

@@ -122,9 +122,10 @@ rules:
   cause: >-
     `helm dependency build` fails as Argo CD runs it: the lock file is out of sync, `.helmignore` hides the packages,
     or a lock file is used with `http://` or `requirements.yaml`. Or two subcharts fit one dependency's range, and
-    Helm picks one at random.
+    Helm picks one at random. Or `charts/` holds another version than the chart asks for: Argo CD fetches nothing while
+    `charts/` has a chart of each name, so Helm renders that copy, without the dependency's alias.
   fix: >-
-    Run `helm dependency update` and commit the lock file. Give aliases of one chart ranges that do not overlap.
+    Run `helm dependency update` and commit the lock file, and `charts/` if git has it. Give aliases of one chart ranges that do not overlap.
   example: |-
     kubectl apl validate --fetch
 - id: chart-missing

@@ -69,6 +69,17 @@ rules:
     - name: registry.example.test/shop # the newName in the base
       newTag: 1.5.0
 
+- id: change-overridden
+  severity: warning, info
+  meaning: a changed value reaches no object
+  cause: >-
+    With `--base`: the change edits a value, and another place wins over it in every app that reads the file. That can be a later
+    value file, inline values, a parameter, an `.argocd-source` file, or an entry or a patch of an overlay. The finding is a note
+    if the file is shared, and the change reaches one of its apps in another way.
+  fix: Change the value in the place that wins, or remove it there.
+  example: |-
+    kubectl apl why deployment/billing image
+
 - id: template-not-rendered
   severity: info
   meaning: the assumed values do not render the changed lines
