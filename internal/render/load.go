@@ -33,6 +33,8 @@ type loading struct {
 	options        options
 	parameterFiles []parameterFile
 	skippedFiles   []skippedFile
+	// referred holds the sources from whose refs files were read.
+	referred []argocd.Source
 	// buildFlags holds those build options of Kustomize that change the objects.
 	buildFlags string
 	// instance is Argo CD's name for the Application, which includes the namespace unless that is its own.

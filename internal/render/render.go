@@ -39,6 +39,8 @@ type Checkout struct {
 	Dir string
 	// Revision is the commit or the chart's version, or a placeholder if that is not known.
 	Revision string
+	// IsSameCommit reports whether another revision of the git repo names this commit, and whether that is known. It may be nil.
+	IsSameCommit func(revision string) (isSame, isKnown bool)
 	// Chart returns the chart in Dir, without loading it. Calling it counts as reading all the chart's files.
 	Chart func() Chart
 }

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -133,8 +134,44 @@ func (s *loading) refer(ctx context.Context, ref string) (Checkout, error) {
 	if err != nil {
 		return Checkout{}, err
 	}
-	if s.Chart == "" && s.checkout.Files != nil && referred.SameRepo(s.Source.Source) && checkout.Revision != s.checkout.Revision {
-		s.fail(Unsupported("%s and %s name two revisions of one repo, which Argo CD refuses unless they are the same commit", s.At, referred.At))
+	s.fail(s.addReferred(referred))
+	isInSameRepo := s.checkout.Files != nil && referred.SameRepo(s.Source.Source)
+	if isInSameRepo && checkout.Revision != s.checkout.Revision {
+		s.fail(s.checkSameCommit(referred))
 	}
 	return checkout, nil
+}
+
+// addReferred records a source whose ref is read. It returns an error if an earlier ref has another targetRevision of the same
+// repo. Argo CD compares the two as texts, so HEAD and main differ.
+func (s *loading) addReferred(referred argocd.Source) error {
+	for _, earlier := range s.referred {
+		if earlier.SameRepo(referred) && earlier.TargetRevision != referred.TargetRevision {
+			return fmt.Errorf("%s reads files of one repo at two revisions, through %s and %s, which Argo CD refuses; give both the same targetRevision",
+				s.At, earlier.At, referred.At)
+		}
+	}
+	s.referred = append(s.referred, referred)
+	return nil
+}
+
+// checkSameCommit returns an error unless a ref to the repo of the source is known to name the commit of the source.
+func (s *loading) checkSameCommit(referred argocd.Source) error {
+	var isSame, isKnown bool
+	if s.checkout.IsSameCommit != nil {
+		isSame, isKnown = s.checkout.IsSameCommit(referred.TargetRevision)
+	}
+	switch {
+	case !isKnown:
+		return Unsupported("%s and %s name two revisions of one repo, which Argo CD refuses unless they are the same commit", s.At, referred.At)
+	case !isSame:
+		return fmt.Errorf("%s and %s name different commits of one repo, which Argo CD refuses; give both the same targetRevision",
+			withRevision(s.Source.Source), withRevision(referred))
+	}
+	return nil
+}
+
+// withRevision names a source with its revision, as in "spec.sources[0] (main)".
+func withRevision(source argocd.Source) string {
+	return source.At + " (" + phrase.Printable(cmp.Or(source.TargetRevision, "HEAD")) + ")"
 }

@@ -57,6 +57,7 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 		return render.Checkout{}, err
 	}
 	checkout := render.Checkout{Files: r.watch(folder.files, src.RepoURL), Dir: folder.dir, Revision: revision}
+	checkout.IsSameCommit = func(other string) (bool, bool) { return r.side.isSameCommit(ctx, src.RepoURL, src.Revision, other) }
 	checkout.Chart = func() render.Chart {
 		isInPreviewedTree := folder.files == r.side.Tree
 		if isInPreviewedTree { // Record the chart's files as read, so that a change to them counts for the app.
