@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
@@ -50,6 +51,8 @@ type validateOptions struct {
 	argo          argoFlags
 	// unchecked counts the apps of another Argo CD repository that could not be rendered, and others those that are not known.
 	unchecked, others int
+	// old holds the findings that the base has too, with each version of Helm. The result of the checks lacks them.
+	old []finding.Finding
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -169,11 +172,16 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 // printResult prints the findings in the chosen format. read returns the files that people see excerpts of.
 func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule, read func(string) ([]byte, error)) error {
 	about := finding.Run{Version: o.env.Version, Rules: rules, Checked: result.Checked, FailOn: o.failOn}
-	run := finding.NewReport(about, result.Findings)
+	old := finding.NewReport(about, o.lowerOld())
+	added := finding.NewReport(about, result.Findings)
+	run := finding.NewReport(about, slices.Concat(added.Findings, old.Findings))
 	run.Summary.Rendered = result.Rendered
 	run.Summary.Objects = result.Objects.Report()
-	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
+	added.Summary.Rendered = run.Summary.Rendered
+	added.Summary.Objects = run.Summary.Objects
+	r := view.Validate(added, added.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
 	o.view().CountUnknowns(r)
+	view.AddOldFindings(r, added.Summary, old.Findings)
 	var leftOut string
 	if o.unchecked > 0 {
 		leftOut = "That leaves out " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
@@ -182,6 +190,14 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, assumed, o.known.Age(o.env.Now()))
 	data := customData{run, func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) }}
 	return o.finish(r, data, r.Failed, outcome{})
+}
+
+// lowerOld returns the old findings with severities that do not fail the run, and that GitHub does not annotate.
+func (o *validateOptions) lowerOld() []finding.Finding {
+	if o.failOn == finding.FailOnWarning || o.format == printer.GitHub {
+		return baseline.Lower(o.old, finding.Info)
+	}
+	return baseline.Lower(o.old, finding.Warning)
 }
 
 // checkPlatform runs the checks on the values repo. The given paths, --staged and --changed-since limit which files
@@ -202,7 +218,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 	if err != nil || !o.staged || o.changedSince != "" {
 		return result, err
 	}
-	result.Findings, err = o.lowerOld(ctx, in, t, result.Findings)
+	result.Findings, err = o.setOldApart(ctx, in, t, result.Findings)
 	return result, err
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
@@ -54,7 +55,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	}
 	// The work tree's lines may not be the staged ones, and a file of manifests can have a Secret, so no excerpt is shown.
 	noExcerpts := func(string) ([]byte, error) { return nil, fs.ErrNotExist }
-	return o.printResult(result, rulesOf(result.Findings), noExcerpts)
+	return o.printResult(result, rulesOf(slices.Concat(result.Findings, o.lowerOld())), noExcerpts)
 }
 
 // checkApps renders and checks the selected apps with one version of Helm.
@@ -69,6 +70,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	defer p.repo.Close()
 	o.known = p.request.Cluster
 	hasBase := p.repo.Commit != "" // Before the first commit, all apps are new.
+	onlyNew := o.staged || o.onlyNew
 	selection := preview.Selection{OnlyChanged: hasBase && (o.staged || o.changedSince != ""), MayLackCharts: o.skipCharts}
 	for _, name := range names {
 		switch path, err := tree.Within(name); {
@@ -84,12 +86,11 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	if err != nil {
 		return nil, err
 	}
-	found, err := validate.Run(ctx, p.repo, validate.Input{
-		Request: p.request, Selection: selection, Config: settings, OnlyNew: o.staged || o.onlyNew, FailOn: o.failOn,
-	})
+	found, err := validate.Run(ctx, p.repo, validate.Input{Request: p.request, Selection: selection, Config: settings, OnlyNew: onlyNew})
 	if err != nil {
 		return nil, err
 	}
+	o.old = append(o.old, found.Old...)
 	o.unchecked = found.Unchecked
 	o.others = found.Others
 	return &found.Result, nil

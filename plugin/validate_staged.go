@@ -13,12 +13,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // withStaged wraps the command so that, with --staged, it reads a private copy of the index. The copy must exist before
@@ -46,27 +47,49 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 	}
 }
 
-// lowerOld checks HEAD of a values repo as the staged files were, and keeps the findings that HEAD has too from failing the run. A
-// missing chart stays an error, since it is about this run.
-func (o *validateOptions) lowerOld(ctx context.Context, staged check.Input, t *repotree.Tree, found []finding.Finding) ([]finding.Finding, error) {
-	if len(severity.Blocking(found, o.failOn)) == 0 {
+// setOldApart returns the findings of a values repo that the staged files add, and records the others. It checks HEAD as the staged
+// files were checked. A missing chart is never old, since it is about this run.
+func (o *validateOptions) setOldApart(ctx context.Context, staged check.Input, t *repotree.Tree, found []finding.Finding) ([]finding.Finding, error) {
+	if !slices.ContainsFunc(found, func(f finding.Finding) bool { return f.Severity != finding.Info }) {
 		return found, nil
 	}
 	clone, err := o.openHistory(o.configDir())
 	if err != nil {
 		return nil, err
 	}
-	head, err := withCommitted(staged, clone, t.WithLinks(o.stagedChanges))
+	changed := t.WithLinks(o.stagedChanges)
+	head, err := withCommitted(staged, clone, changed)
 	if err != nil {
 		return nil, fmt.Errorf("--staged: %w", err)
 	}
-	old, err := check.Run(ctx, head, o.options)
-	if err != nil {
-		return nil, err
+	var errHead error
+	checkHead := func(apps []string) []finding.Finding {
+		head.Select = withoutOtherApps(head.Select, apps)
+		var result *check.Result
+		result, errHead = check.Run(ctx, head, o.options)
+		if errHead != nil {
+			return nil
+		}
+		return slices.DeleteFunc(result.Findings, func(f finding.Finding) bool { return f.Rule == "chart-missing" })
 	}
-	isAboutRun := func(f finding.Finding) bool { return f.Rule == "chart-missing" }
-	before := severity.Side{Findings: slices.DeleteFunc(old.Findings, isAboutRun), Read: head.Read}
-	return severity.LowerOld(before, severity.Side{Findings: found, Read: staged.Read}, o.failOn), nil
+	added, old := baseline.New(head.Read, staged.Read, changed, staged.Detector).Split(found, checkHead)
+	o.old = append(o.old, old...)
+	return added, errHead
+}
+
+// withoutOtherApps returns some selected paths without the value files of other apps, so that those are not rendered. It returns all
+// paths if one of the apps has no value file among them, since any of the paths may then have selected that app.
+func withoutOtherApps(paths, apps []string) []string {
+	const folder = layout.ValuesDir + "/"
+	kept := group.Where(paths, func(name string) bool { return !strings.HasPrefix(name, folder) })
+	for _, app := range apps {
+		own := group.Where(paths, func(name string) bool { return strings.HasPrefix(name, folder+app+"/") })
+		if len(own) == 0 {
+			return paths
+		}
+		kept = append(kept, own...)
+	}
+	return kept
 }
 
 // withCommitted returns an input that has some of its files as HEAD has them.

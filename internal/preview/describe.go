@@ -102,7 +102,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.Assumptions = assumptions
 	c.Random = c.RandomFields
 	c.Judged = synced.Counts(true) // counts only the added and changed objects
-	c.FailsInBase = c.Before.Failed != nil
+	c.FailsInBase = c.failsInBase()
 	c.describeObjects(synced)
 	c.describeReplacements(synced)
 	c.Findings = append(c.Findings, keyFindings...)

@@ -5,11 +5,12 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -23,17 +24,41 @@ func (c *description) place(f *finding.Finding, layers []rendered.Layer, at valu
 	}
 }
 
+// failureIn returns the finding for an error of one side. It has a file only if the error names one of that side.
+func (c *description) failureIn(side *source.Side, err error) finding.Finding {
+	f := finding.Finding{Rule: RuleFailed, Severity: finding.Error, App: c.Name, Message: c.mask.Hide(err.Error())}
+	if at, ok := errors.AsType[*values.Error](err); ok && changeset.Has(side.Tree, at.Name) {
+		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
+	}
+	return f
+}
+
+// failsInBase reports whether the base does not render, and the change adds no failure to that.
+func (c *description) failsInBase() bool {
+	before, after := c.Before.Failed, c.After.Failed
+	if before == nil || after == nil || graph.IsSkipped(before) {
+		return before != nil
+	}
+	repo := c.apps.Repo
+	checkBase := func([]string) []finding.Finding { return []finding.Finding{c.failureIn(repo.Base, before)} }
+	change := baseline.New(repo.Base.Tree.ReadFile, repo.Work.Tree.ReadFile, c.apps.Changes.Paths, c.detector)
+	added, _ := change.Split([]finding.Finding{c.failureIn(repo.Work, after)}, checkBase)
+	return len(added) == 0
+}
+
 // failure reports why the work tree does not render. Where it can, it points to the value that is the cause.
 func (c *description) failure(ctx context.Context, err error) finding.Finding {
-	f := finding.Finding{Rule: RuleFailed, Severity: finding.Error, App: c.Name, File: c.After.File, Line: c.After.Line, Message: c.mask.Hide(err.Error())}
-	if at, ok := errors.AsType[*values.Error](err); ok && changeset.Has(c.apps.Repo.Work.Tree, at.Name) {
-		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
+	f := c.failureIn(c.apps.Repo.Work, err)
+	if f.File == "" {
+		f.File, f.Line = c.After.File, c.After.Line
 	}
 	if line := c.lineInInlineValues(err); line > 0 {
 		f.Line = line
 	}
 	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
-		f.Message += severity.FailsInBase
+		if c.FailsInBase {
+			f.Message += baseline.FailsInBase
+		}
 		return f
 	}
 	if was, is := c.Before.Releases, c.After.Releases; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {

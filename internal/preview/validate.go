@@ -31,7 +31,8 @@ const (
 type Selection struct {
 	// Paths holds files and folders of the repo. They select the apps that read them, beside the apps of Request.Apps.
 	Paths []string
-	// Names, if it has any, selects only the apps that a report lists by these names. It may have names that no app has.
+	// Names, if it has any, selects only the apps that a report lists by these names. The name of a source, such as
+	// shop:redis, selects its app. It may have names that no app has.
 	Names []string
 	// OnlyChanged leaves out the apps that have the same input in the base.
 	OnlyChanged bool
@@ -135,7 +136,7 @@ func (v *Validation) addUnread(a result.App, selection Selection) {
 // has reports whether a pair is selected. graph.Select has marked the pairs of the named apps.
 func (s Selection) has(p *graph.Pair, names []string) bool {
 	if len(s.Names) > 0 {
-		return slices.Contains(s.Names, p.Name())
+		return slices.ContainsFunc(s.Names, func(name string) bool { return name == p.Name() || strings.HasPrefix(name, p.Name()+":") })
 	}
 	isChanged := !p.SameInput() || !p.SameSpec() || (p.After.MayBeReached() && !p.IsShownByOthers())
 	if s.OnlyChanged && !isChanged && !p.After.ChangesUnderOtherURL() {

@@ -63,12 +63,12 @@ func (m *markdown) report(r *Report, room int) string {
 	for _, step := range r.Steps() {
 		steps += "\n**" + step.Label + ":** " + prose(step.Text) + "\n"
 	}
-	m.room = room - len(steps)
+	m.room = room - len(steps) - r.roomOfAppendix()
 	if r.Preface.Title != "" {
 		m.writePreface(r, room/4)
 	}
 	m.write(phrase.Join("\n\n", "### "+markOf(r)+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
-	groups := r.Groups
+	groups := r.mainGroups()
 	if at := r.OtherFindingsAt; at != nil {
 		m.groups(r, groups[:*at])
 		m.out.WriteString("\n" + findingsMarker + "\n") // The reserve has room for it.
@@ -78,7 +78,7 @@ func (m *markdown) report(r *Report, room int) string {
 	if more := m.shortened + m.omitted; more > 0 {
 		fmt.Fprintf(&m.out, "\n… and %d more lines: `-o wide` shows everything.\n", more)
 	}
-	return m.out.String() + steps
+	return m.out.String() + steps + m.appendix(r)
 }
 
 // markOf returns the sign of a heading. ci/lib.sh knows these.

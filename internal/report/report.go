@@ -66,6 +66,9 @@ type Group struct {
 	Open   bool   // a folded group starts unfolded
 	Anchor string // identifies the group for a Link
 	Brief  bool   // for notes, show only fixes that have a command; on a terminal, print warnings like notes
+
+	// Appendix marks a last group that the verdict and the steps do not follow from. Markdown folds it, after the steps.
+	Appendix bool
 }
 
 // Listing is a part of a diff that a page folds, and shows by its first line.
@@ -118,7 +121,7 @@ type Step struct{ Label, Text string }
 func (r *Report) Steps() (steps []Step) {
 	steps = append(r.labelled("Next", r.Next), r.labelled("Undo", r.Undo)...)
 	worst := finding.Finding{Severity: finding.Info}
-	for _, g := range r.Groups {
+	for _, g := range r.mainGroups() {
 		for _, f := range g.Findings {
 			if bySeverity(f, worst) < 0 {
 				worst = f

@@ -32,7 +32,7 @@ import (
 func (v *validator) secretsIn(file *textFile, scanned map[documentAtLine]bool) (found []finding.Finding) {
 	for _, f := range v.scanText(v.rules.Checks, file, scanned) {
 		namesFile := generatorFile.MatchString(f.Path) && !slices.Contains(file.reported, f.Line)
-		isAdded := v.change.adds(f)
+		isAdded := v.change.AddsSecret(f)
 		if !namesFile && (isAdded || !v.OnlyChanged) {
 			f.Severity = v.severityOfSecret(f, isAdded, v.isLikelyInManifest(f, file))
 			found = append(found, f)
@@ -83,7 +83,7 @@ func (v *validator) isLikelyInManifest(f finding.Finding, file *textFile) bool {
 	case secret.RuleAssignment:
 		return len(mask.Tokens(value)) > 0
 	}
-	return v.change.isLikely(f)
+	return v.isLikely(f)
 }
 
 var (
@@ -123,7 +123,7 @@ func (v *validator) scanText(checks *check.Custom, file *textFile, scanned map[d
 		return nil
 	}
 	for doc := range text.Documents() {
-		isOldDefinition := !v.change.has(file.Name) && syncrisk.OnlyCRDs(string(doc.Text))
+		isOldDefinition := !v.change.Has(file.Name) && syncrisk.OnlyCRDs(string(doc.Text))
 		if !isOldDefinition && !scanned[documentAtLine{file.Name, doc.First()}] {
 			found = append(found, secretsOfDocument(checks, file.Name, doc)...)
 		}
@@ -165,7 +165,7 @@ func secretsOfText(checks *check.Custom, id app.ID, file string, text []byte) []
 
 // secretsOfEntry scans what a generator reads as the Secret that it makes. An exception names the generator.
 func (v *validator) secretsOfEntry(entry render.SecretEntry) []finding.Finding {
-	isAdded := v.change.addsEntry(entry)
+	isAdded := v.change.AddsEntry(entry)
 	if v.OnlyChanged && !isAdded {
 		return nil
 	}

@@ -50,7 +50,9 @@ func (v *validator) checkFiles(ctx context.Context, entries []preview.Entry, inL
 		if file.app != "" {
 			found[i] = v.mistakesIn(file)
 		}
-		found[i] = append(found[i], v.secretsIn(file, scanned)...)
+		if !v.isBase {
+			found[i] = append(found[i], v.secretsIn(file, scanned)...)
+		}
 	})
 	return slices.Concat(found...)
 }
@@ -66,9 +68,9 @@ func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 	for _, entry := range group.Where(entries, func(e preview.Entry) bool { return e.IsSelected && e.Pair.After != nil }) {
 		addFilesOf(entry, get)
 	}
-	work := v.change.sides.Work.Tree
+	work := v.sides.Work.Tree
 	if v.OnlyChanged && len(v.Apps)+len(v.Paths) == 0 {
-		for name := range changeset.New(v.change.sides).Deployable() {
+		for name := range changeset.New(v.sides).Deployable() {
 			isIgnored := v.Ignored != nil && v.Ignored(name)
 			isEnvFile := envFile.MatchString(name) && changeset.IsInKustomization(work, name)
 			if !isIgnored && (isEnvFile || changeset.IsData(name)) {
@@ -77,7 +79,7 @@ func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if v.OnlyChanged && !v.change.has(name) {
+		if (v.OnlyChanged || v.isBase) && !v.change.Has(name) {
 			continue
 		}
 		if text, err := work.ReadFile(name); err == nil { // It can be deleted, or in another repo.

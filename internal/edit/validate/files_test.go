@@ -169,6 +169,10 @@ func TestHookRefusesOnlyAddedErrors(t *testing.T) {
 		"a second failure":      {committed: files{"base/a.yaml": broken, "base/b.yaml": broken + broken}, changed: files{"base/a.yaml": webManifest}, want: "warning preview-failed base/b.yaml:1"},
 		"a new one before it":   {committed: files{"base/b.yaml": broken}, changed: files{"base/a.yaml": broken}, want: "error preview-failed base/a.yaml:1"},
 		"a new one behind it":   {committed: files{"base/a.yaml": broken}, changed: files{"base/b.yaml": broken}, want: "error values-parse base/b.yaml:1, warning preview-failed base/a.yaml:1"},
+		"a deletion beside a repair": {
+			committed: files{"base/b.yaml": broken}, want: "error object-refused base/a.yaml:4, error object-refused base/a.yaml:6",
+			changed: files{"base/b.yaml": mailManifest(), "base/a.yaml": strings.Replace(webManifest, "  selector: {matchLabels: {app: web}}\n", "", 1)},
+		},
 	}
 	for name, tc := range cases {
 		tc.isHook = true

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
@@ -31,15 +32,18 @@ type Input struct {
 	preview.Selection
 	// Config is .apl.yaml.
 	Config *config.Config
-	// OnlyNew lets only what the change adds fail the run, as a pre-commit hook has to. An added secret is then an error.
+	// OnlyNew sets the findings apart that the base has too, as a pre-commit hook has to. An added secret is then an error.
 	OnlyNew bool
-	// FailOn tells OnlyNew which findings fail the run.
-	FailOn finding.FailOn
+
+	// isBase is true in the check of the base. It reads the text of only the changed files, and does not scan them for secrets.
+	isBase bool
 }
 
 // Result holds the findings of Run, and what it has checked.
 type Result struct {
 	check.Result
+	// Old holds the errors and warnings that OnlyNew has taken out of the findings.
+	Old []finding.Finding
 	// Unchecked counts the apps that could not be rendered here, and Others those that a check of the whole repo has not looked at.
 	Unchecked, Others int
 }
@@ -54,7 +58,8 @@ type validator struct {
 	unexcepted *check.Custom
 	severities severity.ByRule
 	checker    cause.Checker
-	change     *secretChange
+	sides      *source.Repo
+	change     *baseline.Change
 	apps       concurrent.Cache[*argoapps.App, *checkedApp]
 }
 
@@ -70,48 +75,52 @@ type checkedApp struct {
 // Run checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
 // their layers as an edit does. The findings have the severities of .apl.yaml.
 func Run(ctx context.Context, sides *source.Repo, request Input) (*Result, error) {
-	validation, err := validateWorkTree(ctx, sides, request)
+	change := changeOf(sides, request)
+	validation, err := validateWorkTree(ctx, sides, change, request)
 	if err != nil || !request.OnlyNew || sides.Commit == "" {
 		return validation, err
 	}
-	var apps []string
-	for _, same := range group.By(severity.Blocking(validation.Findings, request.FailOn), func(f finding.Finding) string { return f.App }) {
-		if same[0].App != "" { // A finding without an app is about a secret that the change adds.
-			apps = append(apps, same[0].App)
-		}
-	}
-	if len(apps) == 0 {
-		return validation, nil
-	}
-	before := severity.Side{Findings: findingsOfBase(ctx, sides, request, apps), Read: sides.Base.Tree.ReadFile}
-	after := severity.Side{Findings: validation.Findings, Read: sides.Work.Tree.ReadFile}
-	validation.Findings = severity.LowerOld(before, after, request.FailOn)
+	// A finding without an app is about the change itself: a secret that it adds to a manifest, or a changed file that no app reads.
+	ofChange := group.Where(validation.Findings, func(f finding.Finding) bool { return f.App == "" })
+	ofApps := group.Where(validation.Findings, func(f finding.Finding) bool { return f.App != "" })
+	added, old := change.Split(ofApps, func(apps []string) []finding.Finding { return findingsOfBase(ctx, sides, change, request, apps) })
+	validation.Findings = slices.Concat(ofChange, added)
+	validation.Old = old
 	return validation, ctx.Err()
 }
 
+func changeOf(sides *source.Repo, request Input) *baseline.Change {
+	var base baseline.Read
+	if sides.Commit != "" {
+		base = sides.Base.Tree.ReadFile
+	}
+	return baseline.New(base, sides.Work.Tree.ReadFile, sides.Changed(), request.Detector)
+}
+
 // findingsOfBase checks some apps in the base. If that fails, as in a base without apps, no finding is known to be old.
-func findingsOfBase(ctx context.Context, sides *source.Repo, request Input, apps []string) []finding.Finding {
+func findingsOfBase(ctx context.Context, sides *source.Repo, change *baseline.Change, request Input, apps []string) []finding.Finding {
 	base, err := sides.OpenBase(ctx)
 	if err != nil {
 		return nil
 	}
 	defer base.Close()
+	request.isBase = true
 	request.Apps = nil
 	request.Selection = preview.Selection{Names: apps, MayLackCharts: request.MayLackCharts}
-	validation, err := validateWorkTree(ctx, base, request)
+	validation, err := validateWorkTree(ctx, base, change, request)
 	if err != nil {
 		return nil
 	}
 	return validation.Findings
 }
 
-func validateWorkTree(ctx context.Context, sides *source.Repo, request Input) (*Result, error) {
+func validateWorkTree(ctx context.Context, sides *source.Repo, change *baseline.Change, request Input) (*Result, error) {
 	previewed, err := preview.Validate(ctx, sides, request.Request, request.Selection)
 	if err != nil {
 		return nil, err
 	}
 	defer previewed.Close()
-	v := newValidator(sides, previewed, request)
+	v := newValidator(sides, change, previewed, request)
 	found := make([][]finding.Finding, len(previewed.Entries))
 	inLayers := make([][]finding.Finding, len(previewed.Entries))
 	err = concurrent.EachReporting(ctx, request.Progress, "checking values", previewed.Entries, func(i int, entry preview.Entry) {
@@ -131,7 +140,7 @@ func validateWorkTree(ctx context.Context, sides *source.Repo, request Input) (*
 	return &Result{Result: checked, Unchecked: previewed.Unchecked, Others: previewed.Others}, ctx.Err()
 }
 
-func newValidator(sides *source.Repo, previewed *preview.Validation, request Input) *validator {
+func newValidator(sides *source.Repo, change *baseline.Change, previewed *preview.Validation, request Input) *validator {
 	settings := *request.Config
 	settings.Helm = request.Helm
 	settings.Rules = nil
@@ -141,7 +150,8 @@ func newValidator(sides *source.Repo, previewed *preview.Validation, request Inp
 		rules: appedit.NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
 		unexcepted: appedit.NewRules(&config.Config{Helm: request.Helm}, request.Schemas, nil).Checks,
 		checker:    cause.Checker{Server: known.Server(request.Server, true), Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
-		change:     &secretChange{sides: sides, paths: sides.Changed(), detector: request.Detector},
+		sides:      sides,
+		change:     change,
 	}
 }
 
@@ -256,7 +266,7 @@ func (v *validator) severityOf(f finding.Finding) finding.Severity {
 	isAccepted := f.File == layout.ConfigFile
 	switch {
 	case f.Rule == check.RuleSecret && !isAccepted:
-		return v.severityOfSecret(f, v.change.adds(f), v.change.isLikely(f))
+		return v.severityOfSecret(f, v.change.AddsSecret(f), v.isLikely(f))
 	case v.severities[f.Rule] != "" && !isAccepted:
 		return v.severities[f.Rule]
 	case f.Severity == finding.Info:

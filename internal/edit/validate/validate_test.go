@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -13,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
@@ -47,7 +49,7 @@ func validateChange(t *testing.T, committed, changed previewtest.Files, isHook b
 	})
 	fixture.Check(t, err)
 	fixture.Conceals(t, validated, "warm-kettle-19")
-	for _, f := range validated.Findings {
+	for _, f := range slices.Concat(validated.Findings, baseline.Lower(validated.Old, finding.Warning)) {
 		if !strings.HasSuffix(f.Rule, "-unknown") {
 			found = append(found, fmt.Sprintf("%s %s %s:%d", f.Severity, f.Rule, f.File, f.Line))
 		}
@@ -121,11 +123,11 @@ data:
 		},
 		"but not an old one on a changed line": {
 			committed: files{ownFile: password}, changed: files{ownFile: "db: {host: a, password: warm-kettle-19}\n"}, isHook: true,
-			want: []string{"warning values-secret values/shop.yaml:1"},
+			want: []string{"info values-secret values/shop.yaml:1"},
 		},
 		"nor one in a renamed file": {
 			committed: files{ownFile: password}, changed: files{ownFile: "", "new.yaml": password, appsFile: previewtest.ShopAndBlog("own", "valueFiles: [/new.yaml]\n")}, isHook: true,
-			want: []string{"warning values-secret new.yaml:2"},
+			want: []string{"info values-secret new.yaml:2"},
 		},
 		"nor one that .apl.yaml accepts for one of its apps": {
 			committed: files{".apl.yaml": "secrets: [{app: shop/shop, path: db.password, rule: secret-named-key, reason: ours}]\n"}, changed: files{sharedFile: password},
@@ -133,7 +135,7 @@ data:
 		},
 		"the hook needs no chart": {
 			committed: files{appsFile: remote}, changed: files{ownFile: password}, isHook: true,
-			want: []string{"error values-secret values/shop.yaml:2", "warning app-unchecked apps.yaml:1"},
+			want: []string{"error values-secret values/shop.yaml:2", "info app-unchecked apps.yaml:1"},
 		},
 		"and no app": {
 			changed: files{"values/edge.yaml": password}, isHook: true,
@@ -167,6 +169,13 @@ data:
 				"plain/a.yaml":             "frozen: never\n", "plain/b.yaml": "frozen: never\n", ".apl.yaml": rule("values-type", "off"),
 			}),
 			want: []string{"error object-refused plain/a.yaml:1", "error object-refused plain/b.yaml:1"},
+		},
+		"the hook knows an old warning about one of two charts": {
+			committed: previewtest.Join(plain, previewtest.Chart("plain/charts/web", defaults, template), files{
+				"plain/kustomization.yaml": "helmCharts:\n- {name: web, releaseName: a, valuesFile: a.yaml}\n- {name: web, releaseName: ab}\n",
+				"plain/a.yaml":             "extras: a\n",
+			}),
+			changed: files{"plain/a.yaml": "frozen: true\nextras: a\n"}, isHook: true, want: []string{"info custom-without-effect plain/a.yaml:2"},
 		},
 		"a value that a parent passes on":  {committed: parent("{{ .Values.kid.frozen }}"), want: []string{"error object-refused parent/values.yaml:2"}},
 		"one that its template spells out": {committed: parent("seldom"), want: []string{"error object-refused parent/templates/kid.yaml:7"}},

@@ -188,7 +188,7 @@ type App struct {
 	IsBystander bool `json:"-"`
 	// OfOwners holds those Assumptions that are about an owner of the app.
 	OfOwners []Assumption `json:"-"`
-	// FailsInBase is true if the app does not render without the change.
+	// FailsInBase is true if the app does not render without the change, and the change adds no failure to that.
 	FailsInBase bool `json:"-"`
 }
 
