@@ -71,7 +71,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	o.known = p.request.Cluster
 	hasBase := p.repo.Commit != "" // Before the first commit, all apps are new.
 	onlyNew := o.staged || o.onlyNew
-	selection := preview.Selection{OnlyChanged: hasBase && (o.staged || o.changedSince != ""), MayLackCharts: o.skipCharts}
+	selection := preview.Selection{OnlyChanged: hasBase && (o.staged || o.changedSince != ""), WithProjects: onlyNew, MayLackCharts: o.skipCharts}
 	for _, name := range names {
 		switch path, err := tree.Within(name); {
 		case err == nil:

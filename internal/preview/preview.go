@@ -80,9 +80,11 @@ type Request struct {
 	Parsed *graph.ParsedFiles
 
 	// isNew selects the apps that Validate takes for new. It is nil in a preview of a change.
-	isNew func(*graph.Pair) bool
+	isNew func(p *graph.Pair, changedProjects map[string]bool) bool
 	// checksChange is true if Validate selects by the changed files.
 	checksChange bool
+	// followsProjects is true if isNew needs the names of the changed projects.
+	followsProjects bool
 	// described is called with the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
 	described func(*assume.Map, []*graph.Pair, []*description, dryrun.Definitions)
 	argoCD    argoversion.Version // the version of one comparison

@@ -108,7 +108,7 @@ func (r Request) selectPairs(ctx context.Context, found *assume.Map) (pairs []*g
 		return nil, nil, err
 	}
 	if r.isNew != nil {
-		graph.SelectAsNew(pairs, r.isNew)
+		r.selectAsNew(ctx, found, pairs)
 	}
 	return pairs, unread, nil
 }

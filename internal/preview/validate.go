@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
@@ -36,6 +37,8 @@ type Selection struct {
 	Names []string
 	// OnlyChanged leaves out the apps that have the same input in the base.
 	OnlyChanged bool
+	// WithProjects lets OnlyChanged keep the apps whose AppProject has changed.
+	WithProjects bool
 	// MayLackCharts makes a chart or a repo that is not available a warning.
 	MayLackCharts bool
 }
@@ -81,12 +84,13 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	// An app often has the name of its folder.
 	request.FetchFor = slices.Concat(request.Apps, selection.Paths, selection.Names)
 	request.checksChange = selection.OnlyChanged
+	request.followsProjects = selection.OnlyChanged && selection.WithProjects
 	if !selection.OnlyChanged {
 		request.Assumed = slices.Concat(selection.Paths, selection.Names)
 	}
 	isSelected := map[string]bool{}
-	request.isNew = func(p *graph.Pair) bool {
-		isSelected[p.Name()] = selection.has(p, request.Apps)
+	request.isNew = func(p *graph.Pair, changedProjects map[string]bool) bool {
+		isSelected[p.Name()] = selection.has(p, request.Apps, changedProjects)
 		return isSelected[p.Name()]
 	}
 	v := &Validation{Apps: &Apps{Workers: runner.New(request.Worker)}}
@@ -121,6 +125,15 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	return v, nil
 }
 
+// selectAsNew takes the pairs that Validate selects for new ones.
+func (r Request) selectAsNew(ctx context.Context, found *assume.Map, pairs []*graph.Pair) {
+	var changedProjects map[string]bool
+	if r.followsProjects {
+		changedProjects = relations.ChangedProjects(ctx, found.Graph, pairs)
+	}
+	graph.SelectAsNew(pairs, func(p *graph.Pair) bool { return r.isNew(p, changedProjects) })
+}
+
 // addUnread warns of a changed file that an app may deploy, and that no app of the map reads.
 func (v *Validation) addUnread(a result.App, selection Selection) {
 	named := changeset.Paths{}
@@ -134,12 +147,14 @@ func (v *Validation) addUnread(a result.App, selection Selection) {
 }
 
 // has reports whether a pair is selected. graph.Select has marked the pairs of the named apps.
-func (s Selection) has(p *graph.Pair, names []string) bool {
+func (s Selection) has(p *graph.Pair, names []string, changedProjects map[string]bool) bool {
 	if len(s.Names) > 0 {
 		return slices.ContainsFunc(s.Names, func(name string) bool { return name == p.Name() || strings.HasPrefix(name, p.Name()+":") })
 	}
 	isChanged := !p.SameInput() || !p.SameSpec() || (p.After.MayBeReached() && !p.IsShownByOthers())
-	if s.OnlyChanged && !isChanged && !p.After.ChangesUnderOtherURL() {
+	hasChangedProject := p.After.App != nil && !p.After.Guessed && changedProjects[p.After.App.Project()]
+	isAffected := isChanged || hasChangedProject
+	if s.OnlyChanged && !isAffected && !p.After.ChangesUnderOtherURL() {
 		return false
 	}
 	if len(names)+len(s.Paths) == 0 {

@@ -158,6 +158,11 @@ func TestHookRefusesOnlyAddedErrors(t *testing.T) {
 	wrong := func(manifest string) string { return strings.Replace(manifest, "1Gi", "1GB", 1) }
 	bothWrong := files{"base/a.yaml": wrong(webManifest), "base/b.yaml": wrong(mailManifest())}
 	const broken = "a: b: c\n"
+	inProject := strings.Replace(previewtest.App("prod", "path: prod"), "project: default", "project: team", 1)
+	project := func(namespace string) string {
+		return "{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: team}, spec: {sourceRepos: ['*'], " +
+			"destinations: [{server: '*', name: '*', namespace: '" + namespace + "'}]}}"
+	}
 	cases := map[string]fileCase{
 		"a repair":              {committed: bothWrong, changed: files{"base/a.yaml": webManifest}, want: "warning object-refused base/b.yaml:12"},
 		"an edit on its line":   {committed: files{"base/a.yaml": wrong(webManifest)}, changed: files{"base/a.yaml": "\n" + strings.Replace(wrong(webManifest), "cpu: 1", "cpu: 2", 1)}, want: "warning object-refused base/a.yaml:13"},
@@ -172,6 +177,9 @@ func TestHookRefusesOnlyAddedErrors(t *testing.T) {
 		"a deletion beside a repair": {
 			committed: files{"base/b.yaml": broken}, want: "error object-refused base/a.yaml:4, error object-refused base/a.yaml:6",
 			changed: files{"base/b.yaml": mailManifest(), "base/a.yaml": strings.Replace(webManifest, "  selector: {matchLabels: {app: web}}\n", "", 1)},
+		},
+		"a project that permits less": {
+			committed: files{"project.yaml": project("*"), "app.yaml": inProject}, changed: files{"project.yaml": project("other")}, want: "warning object-refused app.yaml:6",
 		},
 	}
 	for name, tc := range cases {

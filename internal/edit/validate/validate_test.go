@@ -45,7 +45,7 @@ func validateChange(t *testing.T, committed, changed previewtest.Files, isHook b
 	defer sides.Close()
 	validated, err := Run(t.Context(), sides, Input{
 		Request:   preview.Request{Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}},
-		Selection: preview.Selection{OnlyChanged: isHook, MayLackCharts: true}, Config: fixture.Must(files.Config()), OnlyNew: isHook,
+		Selection: preview.Selection{OnlyChanged: isHook, WithProjects: isHook, MayLackCharts: true}, Config: fixture.Must(files.Config()), OnlyNew: isHook,
 	})
 	fixture.Check(t, err)
 	fixture.Conceals(t, validated, "warm-kettle-19")

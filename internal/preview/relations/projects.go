@@ -1,7 +1,6 @@
 package relations
 
 import (
-	"bytes"
 	"context"
 	"slices"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -22,29 +20,6 @@ import (
 type definedProject struct {
 	argoproject.Project
 	condition string
-}
-
-// findChangedProjects returns the names of the projects that the change adds, edits or removes.
-func (x *index) findChangedProjects() map[string]bool {
-	names := map[string]bool{}
-	for _, s := range x.synced {
-		for _, e := range s.Edits {
-			if argoproject.Is(e.ID) {
-				names[e.ID.Name] = true
-			}
-		}
-	}
-	for _, file := range x.Apps.Changes.Paths {
-		for _, s := range []*graph.Side{x.Apps.Base, x.Apps.Work} {
-			if !changeset.IsData(file) || !bytes.Contains(s.Tree.Peek(file), []byte(argoproject.Kind)) {
-				continue
-			}
-			for _, o := range objectsInFile(s, file) {
-				names[o.ID.Name] = names[o.ID.Name] || argoproject.Is(o.ID)
-			}
-		}
-	}
-	return names
 }
 
 // projectsInGit returns the projects that the Argo CD of an app gets from git on one side: from the apps of its own group
