@@ -209,8 +209,9 @@ blocked_text() {
 	met=$(sed -n 's/.*Fails --fail-on \([a-z,-]*\)\..*/\1/p' "$1" | head -n 1)
 	case ",$met," in
 	*,data-loss,*) effect='loses data' ;;
+	*,refused,* | *,immutable,*) effect='fails a sync' ;; # A refused object meets failed too.
 	*,failed,*) effect='breaks the rendering of an app' ;;
-	*,refused,* | *,immutable,*) effect='fails a sync' ;;
+	*,broken-reference,*) effect='breaks a reference' ;;
 	*,not-compared,*) effect='can affect apps that were not compared' ;;
 	*) effect='has a risk' ;;
 	esac

@@ -30,39 +30,52 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: web}]}
 `
-	oldError = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports: [{port: 0}]\n"
+	plainClaim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}\n"
+	oldError   = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports: [{port: 0}]\n"
 )
 
 // plainRepository returns the files of an Argo CD repository that is no values repo, and that has an error.
 func plainRepository(url string) files {
-	return files{"shop.yaml": fmt.Sprintf(plainApplication, url), "shop/web.yaml": fmt.Sprintf(plainDeployment, "1"), "shop/service.yaml": oldError}
+	return files{
+		"shop.yaml": fmt.Sprintf(plainApplication, url), "shop/web.yaml": fmt.Sprintf(plainDeployment, "1"),
+		"shop/service.yaml": oldError, "shop/claim.yaml": plainClaim,
+	}
 }
 
 // plainChange is a change of that repository, with the place and the rule of the error that it adds, if any.
 type plainChange struct {
 	change           files
 	file, line, rule string
+	// heading is how its comment begins.
+	heading string
 }
+
+// isBlocked reports whether the manual's workflow has to fail for the change.
+func (c plainChange) isBlocked() bool { return strings.HasPrefix(c.heading, "❌") }
 
 func plainChanges() map[string]plainChange {
 	login := "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData:\n  password: " + secret + "\n"
 	return map[string]plainChange{
-		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret"},
-		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused"},
-		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}},
+		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret", "❌ Error: "},
+		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused", "❌ Stops the sync of shop at the Deployment shop/web"},
+		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}, heading: "✅ Changes the Deployment shop/web"},
+		"claim":    {change: files{"shop/claim.yaml": "# It is gone.\n"}, heading: "❌ May delete the PersistentVolumeClaim shop/data, with its data"},
 	}
 }
 
-// checkComment checks that a comment has one heading, which shows the worst, and the findings beside the preview.
+// checkComment checks that a comment has one heading, which shows the worst. The new finding has to stand above the diff, and the
+// old one in the last block.
 func (c plainChange) checkComment(t *testing.T, body string) {
 	t.Helper()
-	heading := "### ⚠️ Validation: 1 warning"
-	if c.rule != "" {
-		heading = "### ❌ Validation: 1 error"
-		contains(t, body, "`"+c.file+":"+c.line, c.rule)
+	const oldFindings = "<details><summary>1 finding was there before this change</summary>"
+	main, old, _ := strings.Cut(body, oldFindings)
+	contains(t, main, "### "+c.heading, "(1 app: 1 changed).")
+	contains(t, old, "shop/service.yaml:5")
+	lacks(t, main, "service.yaml")
+	lacks(t, body, secret)
+	if aboveDiff, _, _ := strings.Cut(body, "<details"); c.rule != "" {
+		contains(t, aboveDiff, "`"+c.file+":"+c.line, c.rule)
 	}
-	contains(t, body, heading, "Preview: 1 app: 1 changed.", "shop/service.yaml:5", "it was there before this change")
-	lacks(t, body, secret, "✅")
 	if count := strings.Count(body, "\n### "); count != 1 {
 		t.Errorf("got %d headings:\n%s", count, body)
 	}
@@ -80,7 +93,7 @@ func (m *machine) proposePlain(change files) (pr pullRequest, flag string) {
 // TestActionInAPlainRepository has the inputs beside those that TestFindingsOnGitea takes from the manual.
 func TestActionInAPlainRepository(t *testing.T) {
 	t.Parallel()
-	const own, old = "title=kubectl-apl::", "::warning file=shop/service.yaml,line=5,"
+	const own = "title=kubectl-apl::"
 	for name, c := range map[string]struct {
 		change, event string
 		inputs        files
@@ -88,22 +101,22 @@ func TestActionInAPlainRepository(t *testing.T) {
 		commands      []string
 		heading       string
 	}{
-		"no validation":       {change: "secret", inputs: files{"validate": "false", "validate-fail-on": "error"}, heading: "### ✅ 1 app"},
+		"no validation":       {change: "secret", inputs: files{"validate": "false", "validate-fail-on": "error"}, heading: "### ✅ Adds the Secret"},
 		"a push":              {change: "secret", event: "push", inputs: files{"validate-fail-on": "error"}},
-		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ 1 app"},
+		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ Changes"},
 		"a misspelt severity": {change: "sound", inputs: files{"validate-fail-on": "errors"}, fails: true, commands: []string{"::error " + own + "the input validate-fail-on"}},
 		"validate-args checks everything": {
-			change: "sound", inputs: files{"validate-args": "--skip-charts"}, fails: true, commands: []string{"::error file=shop/service.yaml"}, heading: "### ⚠️ Validation",
+			change: "sound", inputs: files{"validate-args": "--skip-charts"}, fails: true, commands: []string{"::error file=shop/service.yaml"}, heading: "### ✅ Changes",
 		},
 		"unless only new findings count": {
-			change: "sound", inputs: files{"validate-args": "--skip-charts", "validate-fail-on": "error"}, commands: []string{old}, heading: "### ⚠️ Validation",
+			change: "sound", inputs: files{"validate-args": "--skip-charts", "validate-fail-on": "error"}, heading: "### ✅ Changes",
 		},
 		"a flag that only diff has": {
-			change: "sound", inputs: files{"args": "--merge-base"}, commands: []string{"::warning " + own + "validate could not"}, heading: "### ⚠️ Validation: not run",
+			change: "sound", inputs: files{"args": "--merge-base"}, commands: []string{"::warning " + own + "validate could not"}, heading: "### ⚠️ validate could not check the change",
 		},
 		"the same, if findings block": {
 			change: "sound", inputs: files{"args": "--merge-base", "validate-fail-on": "error"}, fails: true,
-			commands: []string{"::error " + own + "validate could not"}, heading: "### ❌ Validation: not run",
+			commands: []string{"::error " + own + "validate could not"}, heading: "### ❌ validate could not check the change",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -83,23 +83,26 @@ func (r giteaRepo) ownComments(number int) []comment {
 	return slices.DeleteFunc(all, func(c comment) bool { return c.User.Login == "example" })
 }
 
-// TestFindingsOnGitea makes three pull requests in a plain Argo CD repository that has an error. The manual's workflow fails for
-// those that add one, and the workflow of 4f911430 for none.
+// TestFindingsOnGitea makes pull requests in a plain Argo CD repository that has an error. The manual's workflow fails for those
+// that add one or delete data, the workflow of 4d0978c7 for those that add one, and that of 4f911430 for none.
 func TestFindingsOnGitea(t *testing.T) {
 	t.Parallel()
 	r := newGiteaRepo(t, plainRepository)
 	for name, c := range plainChanges() {
 		j := r.job(r.propose(name, c.change))
-		annotations := []string{"::warning file=shop/service.yaml,line=5,"}
-		var blocked []string
+		var annotations, blocked []string
 		if c.rule != "" {
-			annotations = slices.Insert(annotations, 0, "::error file="+c.file+",line="+c.line+",")
+			annotations = []string{"::error file=" + c.file + ",line=" + c.line + ","}
+		}
+		if c.isBlocked() {
 			blocked = []string{"::error title=kubectl-apl::Blocked"}
 		}
-		ended := j.ends(c.rule == "")
+		ended := j.ends(!c.isBlocked())
 		ended.annotates(t, slices.Concat(annotations, blocked)...)
 		lacks(t, ended.log, secret)
 
+		j.inputs = files{"args": "--fetch", "validate-fail-on": "error"}
+		j.ends(c.rule == "")
 		j.inputs = fetch
 		j.ends(true).annotates(t, annotations...)
 		own := r.ownComments(j.number)
@@ -169,7 +172,7 @@ func TestActionOnGitea(t *testing.T) {
 	contains(t, updated(push("change", files{"env/prod.yaml": "motto: two\n"})), `"zero" → "two"`)
 
 	body = updated(push("change", files{"env/prod.yaml": "motto: zero\n"}))
-	contains(t, body, "### ✅ 1 app: 1 unchanged.")
+	contains(t, body, "### ✅ Changes no object (1 app: 1 unchanged).")
 	lacks(t, body, "motto")
 	if mentions := string(g.as("planted", "GET", "/repos/issues/search?mentioned=true", nil)); strings.TrimSpace(mentions) != "[]" {
 		t.Errorf("the comment has mentioned a user: %s", mentions)

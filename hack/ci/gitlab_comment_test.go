@@ -148,7 +148,7 @@ func TestGitLabComment(t *testing.T) {
 	contains(t, push(motto("one"), 2, "KUBECTL_APL_GITLAB_TOKEN=wrong"), "answered GET with status 401")
 }
 
-// The manual's include fails only for a change that adds an error, and that of 4f911430 for none.
+// The manual's include fails only for a change that adds an error or deletes data, and that of 4f911430 for none.
 func TestGitLabInAPlainRepository(t *testing.T) {
 	t.Parallel()
 	tool := t.TempDir()
@@ -165,9 +165,14 @@ func TestGitLabInAPlainRepository(t *testing.T) {
 
 			code, junit := 0, `failures="0"`
 			if c.rule != "" {
-				code, junit = 1, `<failure type="`+c.rule+`"`
+				junit = `<failure type="` + c.rule + `"`
 			}
-			log := m.with("APL_VALIDATE_FAIL_ON="+include(t, nil).Variables["APL_VALIDATE_FAIL_ON"]).exits(code, dir, "sh", tool+"/ci/gitlab.sh")
+			if c.isBlocked() {
+				code = 1
+			}
+			documented := include(t, nil).Variables
+			m = m.with("APL_VALIDATE_FAIL_ON="+documented["APL_VALIDATE_FAIL_ON"], "APL_FAIL_ON="+documented["APL_FAIL_ON"])
+			log := m.exits(code, dir, "sh", tool+"/ci/gitlab.sh")
 			contains(t, log, c.file)
 			contains(t, read(dir, "kubectl-apl-validate.xml"), junit)
 			if len(api.notes) != 1 {
