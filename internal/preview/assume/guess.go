@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -17,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -191,7 +193,9 @@ func loadGuesses(ctx context.Context, guesses []*guess) {
 // failure returns why a guess is of no use. It is of use if the change breaks it in a way that no Application could mend:
 // then the report shows it as failed.
 func (g *guess) failure(ctx context.Context) error {
-	before, after := failure(ctx, g.before), failure(ctx, g.after)
+	parsed := &helmengine.Parsed{}
+	valid, before := failure(ctx, g.before, nil, parsed)
+	_, after := failure(ctx, g.after, valid, parsed)
 	worse := graph.Worse(before, after)
 	switch {
 	case worse != nil && g.isComponent():
@@ -216,15 +220,19 @@ func (g *guess) failure(ctx context.Context) error {
 
 // failure returns why a node of a guess is of no use. The real Application may well render, so that is no failure of
 // the change. What is only not available is no reason, since a flag would give it.
-func failure(ctx context.Context, n *graph.Node) error {
-	texts, err := n.Objects(ctx)
+// If the node renders, failure returns its documents. It does not parse the known documents again, which can be megabytes of CRDs.
+func failure(ctx context.Context, n *graph.Node, known []manifest.Text, parsed *helmengine.Parsed) (valid []manifest.Text, _ error) {
+	texts, err := n.ObjectsReusing(ctx, known, parsed)
 	if err == nil {
-		_, err = manifest.Objects(texts)
+		_, err = manifest.Objects(marker.Without(texts, known))
 	}
-	if err != nil && graph.CauseOf(err) == result.CauseUnavailable {
-		return nil
+	switch {
+	case err == nil:
+		return texts, nil
+	case graph.CauseOf(err) == result.CauseUnavailable:
+		return nil, nil
 	}
-	return err
+	return nil, err
 }
 
 // isComponent reports whether the guess is a Kustomize component, which need not build by itself.

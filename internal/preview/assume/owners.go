@@ -128,6 +128,7 @@ func (m *Map) loadNearest(guesses []*guess) (useful []*guess, failed map[string]
 		if i := slices.IndexFunc(m.guesses, func(other *guess) bool { return other.what == g.what }); i >= 0 {
 			onMap[g] = m.guesses[i]
 			g.before, g.after = onMap[g].before, onMap[g].after
+			g.failed, g.isTried = onMap[g].failed, onMap[g].isTried
 			continue
 		}
 		g.placeOnDemand(m.guesser)

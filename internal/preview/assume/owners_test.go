@@ -129,6 +129,10 @@ func TestOwnersOfCharts(t *testing.T) {
 			base: web, change: files{"Web_App/templates/all.yaml": configMap("a", "{{ required `a host` .Values.host }}")},
 			useless: map[string]string{"Web_App/templates/all.yaml": withDefaults},
 		},
+		"a document that is no object counts, also if the change leaves it alone": {
+			base: join(web, files{"Web_App/crds/a.yaml": "kind: CustomResourceDefinition"}), change: files{"Web_App/values.yaml": "size: 2"},
+			useless: map[string]string{"Web_App/values.yaml": withDefaults},
+		},
 		"a root chart is compared with its defaults already": {base: root, change: files{"apps/values.yaml": "size: 2"}},
 		"a root chart is not compared with another value file yet": {
 			base: root, change: files{"apps/values-prod.yaml": "size: 2"},

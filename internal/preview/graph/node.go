@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -181,10 +182,15 @@ func sameInputs(a, b *Node) bool {
 
 // Objects returns the documents of the sources that render, and the error of a source that does not. An error on which
 // Argo CD would fail too wins over one that only leaves the app not compared.
-func (n *Node) Objects(ctx context.Context) (texts []manifest.Text, first error) {
+func (n *Node) Objects(ctx context.Context) ([]manifest.Text, error) {
+	return n.ObjectsReusing(ctx, nil, nil)
+}
+
+// ObjectsReusing is like Objects, and saves work with the documents and the parsed templates of the other side.
+func (n *Node) ObjectsReusing(ctx context.Context, known []manifest.Text, parsed *helmengine.Parsed) (texts []manifest.Text, first error) {
 	first = n.Broken
 	for _, in := range n.Inputs {
-		more, err := in.Objects(ctx)
+		more, err := in.ObjectsReusing(ctx, known, parsed)
 		texts = append(texts, more...)
 		first = Worse(first, err)
 	}
