@@ -3,6 +3,7 @@ package manifest
 import (
 	"errors"
 	"io"
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -65,8 +66,14 @@ func jsonDocuments(content string) ([]string, error) {
 	}
 }
 
+// header matches comments and a separator before a first key, as most files of CRDs have them. It ends with one letter of that key.
+var header = regexp.MustCompile(`\A(?:(?:#[ -~]*)?\n)*---\n[a-z]`)
+
 // singleObject reads a text without JSON, if it is one plain YAML document with a kind.
 func singleObject(content string) (*unstructured.Unstructured, bool) {
+	if found := header.FindString(content); found != "" {
+		content = content[len(found)-1:]
+	}
 	isJSON := strings.HasPrefix(strings.TrimSpace(content), "{")
 	hasSeparator := strings.HasPrefix(content, "---") || strings.Contains(content, "\n---")
 	if isJSON || hasSeparator || strings.Contains(content, "\r") {

@@ -64,7 +64,10 @@ func TestShortcutsOfSplitChangeNothing(t *testing.T) {
 		`{"<<": {"a": 1}}`, "{1: 2}", "!!binary /w==", "[", "|\n  a", "|+\n  a\n", "|\r\n  a\r\n", "a\n...\nb: 1", "a\n--- b",
 		"a\napiVersion: a/b/c", "1\nitems: []",
 	} {
-		for _, form := range []string{"kind: A\nv: %s\n", "kind: A\nv: %s", "v: %s", `{"kind": "A", "v": %s}`, "kind: A\n---\nv: %s\n", "%s"} {
+		for _, form := range []string{
+			"kind: A\nv: %s\n", "kind: A\nv: %s", "v: %s", `{"kind": "A", "v": %s}`, "kind: A\n---\nv: %s\n", "%s",
+			"---\nkind: A\nv: %s", "# a\n\n---\nkind: A\nv: %s\n", "# %s\n---\nkind: A\n", "---\n%s",
+		} {
 			text := fmt.Sprintf(form, value)
 			want, wantErr := splitInTwoPasses(text)
 			got, err := split(text)
