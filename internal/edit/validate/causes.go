@@ -12,8 +12,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
@@ -154,8 +156,9 @@ func (v *validator) placeAtKeys(ctx context.Context, a appedit.App, entry previe
 func (v *validator) ownerTest(ctx context.Context, a appedit.App, entry preview.Entry) func(preview.Subject) bool {
 	charts := v.index.ChartsOf(entry.Pair)
 	return func(subject preview.Subject) bool {
+		isCRD := subject.Object["kind"] == dryrun.DefinitionKind
 		fit := func(from *argoapps.App) (longest int) {
-			for _, o := range v.load(ctx, from).objects() {
+			for _, o := range objectsOf(ctx, v.load(ctx, from), isCRD) {
 				if subject.Is(o.Tree) {
 					longest = max(longest, len(o.ID.Name))
 				}
@@ -167,14 +170,17 @@ func (v *validator) ownerTest(ctx context.Context, a appedit.App, entry preview.
 	}
 }
 
-// objectsOf returns the objects of a chart by itself, or none if it does not render.
-func objectsOf(ctx context.Context, a appedit.App) []manifest.Object {
+// objectsOf returns the objects of a chart by itself, or none if it does not render. Its CRDs can take longer to parse than all else.
+func objectsOf(ctx context.Context, a *checkedApp, withCRDs bool) []manifest.Object {
 	if a.Chart == nil {
 		return nil
 	}
-	_, output, _ := a.Release().TryApplied(ctx)
-	rendered, _ := manifest.Objects(output.Texts)
-	return rendered
+	return a.objects.Get(withCRDs, func() []manifest.Object {
+		_, output, _ := a.Release().TryApplied(ctx)
+		isNeeded := func(text manifest.Text) bool { return withCRDs || !syncrisk.OnlyCRDs(text.Content) }
+		rendered, _ := manifest.Objects(group.Where(output.Texts, isNeeded))
+		return rendered
+	})
 }
 
 // problemOf returns the problem of the same object and field as a finding, and reports whether there is one.

@@ -69,7 +69,8 @@ type checkedApp struct {
 	appedit.App
 	// undefined returns the keys that the chart does not define, and dead those of them that no render needs.
 	undefined, dead func() []finding.Finding
-	objects         func() []manifest.Object
+	// objects holds the results of objectsOf, with and without CRDs.
+	objects concurrent.Cache[bool, []manifest.Object]
 }
 
 // Run checks the selected apps of an Argo CD repository that is no values repo: their objects as the preview does, and
@@ -167,7 +168,6 @@ func (v *validator) load(ctx context.Context, from *argoapps.App) *checkedApp {
 		checked := &checkedApp{App: a}
 		checked.undefined = sync.OnceValue(func() []finding.Finding { return suspectKeys(a) })
 		checked.dead = sync.OnceValue(func() []finding.Finding { return deadKeys(ctx, a, checked.undefined()) })
-		checked.objects = sync.OnceValue(func() []manifest.Object { return objectsOf(ctx, a) })
 		return checked
 	})
 }
