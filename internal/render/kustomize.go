@@ -71,7 +71,7 @@ func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.
 	if err != nil {
 		return nil, err
 	}
-	objects, err := k.builder.Build(ctx, snapshot, k.dir)
+	objects, err := k.build(ctx, snapshot)
 	if errors.Is(err, errors.ErrUnsupported) {
 		return nil, Unsupported("%s: %s", k.file, err)
 	}

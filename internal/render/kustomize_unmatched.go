@@ -18,7 +18,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// Kustomize does not tell what an entry has matched. So this file builds again, with a probe that matches as the entry does.
+// Kustomize does not tell what an entry has matched. So this file builds again for an entry that has left no trace in the objects,
+// with a probe that matches as the entry does.
 
 // maxProbes limits the builds for the entries of one source.
 const maxProbes = 20
@@ -152,29 +153,6 @@ func probeMark(number int) string { return fmt.Sprintf("kubectlaplprobe%dx", num
 
 func anyContains(documents []string, word string) bool {
 	return slices.ContainsFunc(documents, func(text string) bool { return strings.Contains(text, word) })
-}
-
-// unmarked builds the source once, with a patch before each of some that marks the same objects. It returns the patches whose mark
-// is not in the result. These may still match an object that is deleted.
-func (k *kustomizeSource) unmarked(ctx context.Context, snapshot kustomize.Snapshot, patches []entry) (left []entry) {
-	if len(patches) == 0 {
-		return nil
-	}
-	snapshot.Kustomizations = maps.Clone(snapshot.Kustomizations)
-	for number, e := range slices.Backward(patches) { // An insertion moves only the patches that have their mark already.
-		marked := *snapshot.Kustomizations[e.folder.path()]
-		list := patchList(&marked, e.list)
-		mark := types.Patch{Target: e.target(), Patch: `[{"op": "add", "path": "/` + probeMark(number) + `", "value": true}]`}
-		*list = slices.Insert(slices.Clone(*list), e.index, mark)
-		snapshot.Kustomizations[e.folder.path()] = &marked
-	}
-	built, _ := k.builder.Build(ctx, snapshot, k.dir) // After an error, each patch is tried by itself.
-	for number, e := range patches {
-		if !anyContains(built, probeMark(number)) {
-			left = append(left, e)
-		}
-	}
-	return left
 }
 
 // probed returns a snapshot in which the kustomization of the entry ends with its probe. If the entry matches, the build of that

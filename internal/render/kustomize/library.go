@@ -20,6 +20,9 @@ type Snapshot struct {
 	Version string
 }
 
+// NameHash is the pattern of the hash that Kustomize appends to a generated name.
+const NameHash = `[245-9bcdfghkmt]{10}`
+
 // ErrCrash means that the library has panicked, or has ended its process.
 var ErrCrash = errors.New("the input crashes Kustomize; " + seeDetails)
 

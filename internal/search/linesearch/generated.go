@@ -7,15 +7,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// hashSuffix is the pattern of the hash that Kustomize appends to a generated name.
-const hashSuffix = `[245-9bcdfghkmt]{10}`
-
 // hashedName matches the name of a ConfigMap that Kustomize has generated, and captures it with and without the hash.
-var hashedName = regexp.MustCompile(`(?m)^  name: ((\S+-)` + hashSuffix + `)$`)
+var hashedName = regexp.MustCompile(`(?m)^  name: ((\S+-)` + kustomize.NameHash + `)$`)
 
 // WithNamesOf returns a render in which each generated ConfigMap has the name that it has in an earlier one. The hash in that name
 // changes with the data, so the object could not be found otherwise.
@@ -42,7 +40,7 @@ func WithNamesOf(earlier, later []manifest.Text) []manifest.Text {
 }
 
 // nameHash matches the hash at the end of a generated ConfigMap's or Secret's name.
-var nameHash = regexp.MustCompile(`-` + hashSuffix + `$`)
+var nameHash = regexp.MustCompile(`-` + kustomize.NameHash + `$`)
 
 // withoutHash returns the name of a generated object as a patch has to write it, and any other text as it is. With its hash, a
 // name would no longer follow the data.
