@@ -16,7 +16,7 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 		{Name: "blog", Result: result.Same, Assumptions: local, Untouched: true},
 	}}
 	r := View{}.Preview(previewed)
-	if !previewed.Incomplete() || !r.Doubtful {
+	if !previewed.Incomplete() || !r.Neutral {
 		t.Error("a result that rests on an assumption passes for a complete one")
 	}
 	if r.Failed {
