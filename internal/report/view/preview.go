@@ -73,17 +73,18 @@ func previewVerdict(p *result.Report) string {
 		result.NotCompared: "not compared",
 		result.Same:        "with the same objects",
 	}
+	isUnchanged := func(a result.App) bool { return a.Untouched && a.Result == result.Same }
 	var parts []string
 	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared, result.Same} {
-		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) })); n > 0 {
+		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) && !isUnchanged(a) })); n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(wordFor[outcome], string(outcome))))
 		}
 	}
 	if n := len(appNames(apps, isPassedBy)); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d untouched and not compared", n))
 	}
-	if p.Unchanged > 0 {
-		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
+	if n := p.Unchanged + len(appNames(apps, isUnchanged)); n > 0 {
+		parts = append(parts, fmt.Sprintf("%d unchanged", n))
 	}
 	caveats := verdictCaveats(p, apps)
 	if len(parts) == 0 {
