@@ -14,23 +14,26 @@ function without_sign(heading) {
 	return heading
 }
 
-# summary returns the first words of a finding, without its rule.
-function summary(item,    words, count, i, text) {
-	sub(/^- \*\*error\*\*/, "Error:", item)
-	sub(/^- \*\*[a-z]*\*\*/, "Warning:", item)
+# summary returns the severity, the file and the first words of the first finding.
+function summary(    item, label, words, count, i, text) {
+	item = first_line[1]
+	label = item ~ /^- \*\*error/ ? "Error" : "Warning"
+	if (match(finding[1], /\n  - `[^`\n]+`/) && RLENGTH < 100) label = label " in " substr(finding[1], RSTART + 5, RLENGTH - 5)
+	sub(/^- \*\*[a-z]*\*\* /, "", item)
 	sub(/ \(\[?`[^`]*`.*$/, "", item)
 	count = split(item, words, " ")
-	for (i = 1; i <= count && length(text) < 160; i++) text = text (i > 1 ? " " : "") words[i]
-	return text (i <= count ? " …" : "")
+	for (i = 1; i <= count && length(text) < 140; i++) text = text (i > 1 ? " " : "") words[i]
+	return label ": " text (i <= count ? " …" : "")
 }
 
 # heading returns that of the preview. If validate has a worse sign, its first finding replaces the words before the counts.
-function heading(    sign) {
+function heading(    sign, counts) {
 	if (rank(validated) <= rank(preview[1])) return preview[1]
 	split(validated, sign, " ")
 	if (findings == 0) return validated " " without_sign(preview[1])
-	if (!match(preview[1], / \([0-9]+ apps?: /)) return "### " sign[2] " " summary(first_line[1]) ". " without_sign(preview[1])
-	return "### " sign[2] " " summary(first_line[1]) substr(preview[1], RSTART)
+	if (!match(preview[1], / \([0-9]+ apps?: /)) return "### " sign[2] " " summary() ". " without_sign(preview[1])
+	counts = substr(preview[1], RSTART)
+	return "### " sign[2] " " summary() counts
 }
 
 function print_findings(    i) {

@@ -56,7 +56,7 @@ func (c plainChange) isBlocked() bool { return strings.HasPrefix(c.heading, "❌
 func plainChanges() map[string]plainChange {
 	login := "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData:\n  password: " + secret + "\n"
 	return map[string]plainChange{
-		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret", "❌ Error: "},
+		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret", "❌ Error in `shop/login.yaml:5"},
 		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused", "❌ Stops the sync of shop at the Deployment shop/web"},
 		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}, heading: "✅ Changes the Deployment shop/web"},
 		"claim":    {change: files{"shop/claim.yaml": "# It is gone.\n"}, heading: "❌ May delete the PersistentVolumeClaim shop/data, with its data"},

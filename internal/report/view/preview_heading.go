@@ -82,16 +82,25 @@ func withCause(words, cause string) string {
 func findingWords(apps []result.App, label string, isSelected func(finding.Finding) bool) string {
 	for _, a := range apps {
 		if i := slices.IndexFunc(a.Findings, isSelected); i >= 0 {
-			return withCause(label+" for "+a.Name, a.Findings[i].Message)
+			return withCause(label+" for "+a.Name, keyAndMessage(a.Findings[i]))
 		}
 	}
 	return ""
+}
+
+// keyAndMessage returns the message of a finding after its path, unless the path would leave no room for it.
+func keyAndMessage(f finding.Finding) string {
+	if len(f.Path) > maxInHeading/2 {
+		return f.Message
+	}
+	return phrase.Join(": ", f.Path, f.Message)
 }
 
 // unknownWords names the first app or path that the change touches, and that was not compared. It returns "" if there is none.
 func unknownWords(apps []result.App) string {
 	isUnknown := func(a result.App) bool { return a.Reason != "" && !a.Untouched }
 	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
+	apps = slices.Concat(group.Where(apps, needsLook), slices.DeleteFunc(slices.Clone(apps), needsLook)) // These give the sign.
 	if words := appWordsWithCause(apps, isUnknownApp, "Has an unknown effect on "); words != "" {
 		return words
 	}
@@ -138,12 +147,22 @@ func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
 		}
 		if kind == syncrisk.Image {
 			images := report.Distinct(effects, func(e effect) string { return e.Detail })
-			return andMore("Changes the image "+phrase.Cut(shortImages(effects[0].Detail), maxInHeading), len(images), "image")
+			return andMore("Changes the image "+imageWords(effects[0].Detail), len(images), "image")
 		}
 		objects := report.Distinct(effects, func(e effect) string { return e.app.Name + "\n" + e.subject() })
 		return withCause(andMore(effects[0].words(), len(objects), "object"), effects[0].cause())
 	}
 	return ""
+}
+
+// imageWords shortens a change of an image, so that the new tag fits a heading: "registry.example/team/web:1.0 →
+// registry.example/team/web:1.1" becomes "web:1.0 → 1.1".
+func imageWords(change string) string {
+	before, after, _ := strings.Cut(shortImages(change), " → ")
+	if !strings.Contains(after, "/") {
+		before = before[strings.LastIndex(before, "/")+1:]
+	}
+	return phrase.Join(" → ", phrase.Cut(before, maxInHeading/2), phrase.Cut(after, maxInHeading/2))
 }
 
 // effectsOf returns the risks of a kind. Those that are certain come first, and then those of a known object.

@@ -140,7 +140,7 @@ func TestPreviewHeading(t *testing.T) {
 		return result.App{Name: name, Result: result.Failed, FailsInBase: failsInBase, Findings: []finding.Finding{{Severity: finding.Error, Message: "bad YAML"}}}
 	}
 	loss := object("PersistentVolumeClaim", manifest.Removed, syncrisk.Risk{Kind: syncrisk.DataLoss})
-	newImage := object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Restart}, syncrisk.Risk{Kind: syncrisk.Image, Detail: "web:1 → web:2"})
+	newImage := object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Restart}, syncrisk.Risk{Kind: syncrisk.Image, Detail: "r.test/web:1 → r.test/web:2"})
 	pruned := object("Service", manifest.Removed, syncrisk.Risk{Kind: syncrisk.Prune})
 	warned := changed(newImage)
 	warned.Findings = []finding.Finding{{Severity: finding.Warning, Message: "the chart does not read it"}}
