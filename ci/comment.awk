@@ -31,7 +31,7 @@ function heading(    sign, counts) {
 	if (rank(validated) <= rank(preview[1])) return preview[1]
 	split(validated, sign, " ")
 	if (findings == 0) return validated " " without_sign(preview[1])
-	if (!match(preview[1], / \([0-9]+ apps?: /)) return "### " sign[2] " " summary() ". " without_sign(preview[1])
+	if (!match(preview[1], / \([0-9]+ of [0-9]+ apps? change/)) return "### " sign[2] " " summary() ". " without_sign(preview[1])
 	counts = substr(preview[1], RSTART)
 	return "### " sign[2] " " summary() counts
 }

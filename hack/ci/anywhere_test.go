@@ -69,7 +69,7 @@ func (c plainChange) checkComment(t *testing.T, body string) {
 	t.Helper()
 	const oldFindings = "<details><summary>1 finding was there before this change</summary>"
 	main, old, _ := strings.Cut(body, oldFindings)
-	contains(t, main, "### "+c.heading, "(1 app: 1 changed).")
+	contains(t, main, "### "+c.heading, "(1 of 1 app changes).\n\n1 app: 1 changed.")
 	contains(t, old, "shop/service.yaml:5")
 	lacks(t, main, "service.yaml")
 	lacks(t, body, secret)

@@ -67,7 +67,7 @@ func (m *markdown) report(r *Report, room int) string {
 	if r.Preface.Title != "" {
 		m.writePreface(r, room/4)
 	}
-	m.write(phrase.Join("\n\n", "### "+markOf(r)+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
+	m.write(phrase.Join("\n\n", "### "+markOf(r)+" "+prose(r.Verdict), prose(r.Counts), prose(r.Outcome)) + "\n")
 	groups := r.mainGroups()
 	if at := r.OtherFindingsAt; at != nil {
 		m.groups(r, groups[:*at])

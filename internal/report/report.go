@@ -21,6 +21,7 @@ type Report struct {
 	Failed   bool   // marks the verdict as a failure
 	Doubtful bool   // marks a verdict that is no failure as incomplete, or as one with warnings
 	Neutral  bool   // in Markdown, keeps the green mark from a verdict that is neither of these
+	Counts   string // a line that follows the verdict in every format
 	Summary  string // a line that follows the verdict; only text shows it
 	Outcome  string // what was written, and where
 	// OutcomeLast makes text show the outcome after the groups, so that the cause of a verdict follows it directly.

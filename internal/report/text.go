@@ -34,6 +34,7 @@ func (t *Text) Render(r *Report) string {
 	for _, line := range wrap(r.Verdict, t.Width, false) {
 		t.line(t.paint(style, line))
 	}
+	t.prose("", r.Counts, false)
 	t.prose("", r.Summary, false)
 	var closing []string
 	if r.OutcomeLast {

@@ -19,7 +19,7 @@ import (
 // restarts, the images and what was not compared below the changes, so that a small diff is on its first screen.
 func (v View) Preview(p *result.Report) *report.Report {
 	p = withLongNames(p)
-	verdict := previewVerdict(p)
+	verdict, counts := previewVerdict(p)
 	if v.Page && !v.Wide {
 		p = withoutUntouched(p)
 	}
@@ -34,6 +34,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 	r.Neutral = p.Incomplete()
 	behindWarning := Behind(p) // set if the preview shows more than a merge would do
 	r.Outcome = phrase.Join(" ", behindWarning, r.Outcome)
+	r.Counts = counts
 	const touched, untouched = false, true // whether the change leaves the files of an app alone
 	unknown := []report.Group{v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), {Lines: p.Notes}}
 	changes, anchors := v.changes(p.Apps)
@@ -64,9 +65,9 @@ func mayFail(f finding.Finding) bool {
 	return f.Severity == finding.Warning || slices.Contains([]string{relations.RuleUnknownNamespace, relations.RuleUnknownProject, syncrisk.RuleNoSync}, f.Rule)
 }
 
-// previewVerdict returns the first line of a preview, such as "Deletes the Service shop/web (5 apps: 2 changed, 3 unchanged).".
-// Further sentences count what is unknown or assumed, and the warnings.
-func previewVerdict(p *result.Report) string {
+// previewVerdict returns the first two lines of a preview, such as "Deletes the Service shop/web (2 of 5 apps change)." and
+// "5 apps: 2 changed, 3 unchanged.". Further sentences of the second count what is unknown or assumed, and the warnings.
+func previewVerdict(p *result.Report) (verdict, counts string) {
 	apps := group.Where(p.Apps, func(a result.App) bool { return !a.IsFile() && !a.IsUncounted })
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
@@ -88,10 +89,23 @@ func previewVerdict(p *result.Report) string {
 	}
 	caveats := verdictCaveats(p, apps)
 	if len(parts) == 0 {
-		return "No Application was found." + cmp.Or(caveats, " No changed file looks like part of an app.")
+		return "No Application was found." + cmp.Or(caveats, " No changed file looks like part of an app."), ""
 	}
-	counts := finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ")
-	return worstEffect(p.Apps) + " (" + counts + ")." + caveats
+	all := finding.Count(len(apps)+p.Unchanged, "app")
+	return worstEffect(p.Apps) + " (" + shareOf(apps, all) + ").", all + ": " + strings.Join(parts, ", ") + "." + caveats
+}
+
+// shareOf counts the apps that change, and those that may, as in "1 of 18 apps changes, 2 not compared".
+func shareOf(apps []result.App, all string) string {
+	changing := len(appNames(apps, func(a result.App) bool { return a.Result != result.Same && a.Result != result.NotCompared }))
+	share := fmt.Sprintf("%d of %s change", changing, all)
+	if changing == 1 {
+		share += "s"
+	}
+	if unknown := len(appNames(apps, func(a result.App) bool { return a.Result == result.NotCompared && !a.Untouched })); unknown > 0 {
+		share += fmt.Sprintf(", %d not compared", unknown)
+	}
+	return share
 }
 
 // isPassedBy reports whether an app was not compared, and the change touches none of its files.

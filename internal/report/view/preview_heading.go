@@ -20,6 +20,10 @@ const maxInHeading = 120
 // worstEffect returns the words with which a preview begins, such as "Deletes the Service shop/web". What breaks or is lost
 // comes first, then what is doubtful or unknown, and then what the change simply does.
 func worstEffect(apps []result.App) string {
+	noEffect := "Changes no object"
+	if slices.ContainsFunc(apps, isPassedBy) {
+		noEffect += " that was compared"
+	}
 	apps = group.Where(apps, func(a result.App) bool { return !a.Untouched || a.Findings != nil })
 	isNewFailure := func(a result.App) bool { return a.Result == result.Failed && !a.FailsInBase }
 	isFailure := func(a result.App) bool { return a.Result == result.Failed }
@@ -38,7 +42,7 @@ func worstEffect(apps []result.App) string {
 		riskWords(apps, syncrisk.Image, syncrisk.Restart),
 		objectWords(apps),
 		appWords(apps, func(a result.App) bool { return a.Result == result.Changed }, "Changes the app "),
-		"Changes no object",
+		noEffect,
 	)
 }
 
@@ -212,13 +216,21 @@ func (e effect) cause() string {
 	return ""
 }
 
+// subjectInApp is like subject, but also names an app that has namesakes, as in two clusters.
+func (e effect) subjectInApp() string {
+	if e.object == nil || e.app.LongName == "" {
+		return e.subject()
+	}
+	return e.subject() + " of " + e.app.LongName
+}
+
 func (e effect) predicate() (verb, rest string) {
-	subject := e.subject()
+	subject := e.subjectInApp()
 	switch e.Kind {
 	case syncrisk.DataLoss:
 		return e.lossPredicate()
 	case syncrisk.Refused, syncrisk.Immutable:
-		return "stop", "the sync of " + e.app.Name + " at " + subject
+		return "stop", "the sync of " + e.app.Name + " at " + e.subject()
 	case syncrisk.BrokenReference:
 		return "break", "a reference of " + subject
 	case syncrisk.PodSecurity:
@@ -238,9 +250,9 @@ func (e effect) lossPredicate() (verb, rest string) {
 	case e.object == nil:
 		return "delete", "the app " + e.app.Name + ", whose unknown objects may hold data"
 	case e.object.Change == manifest.Removed:
-		return "delete", e.subject() + ", with its data"
+		return "delete", e.subjectInApp() + ", with its data"
 	}
-	return "delete", "data of " + e.subject()
+	return "delete", "data of " + e.subjectInApp()
 }
 
 // needsLook reports whether a gap of a preview is one that the reviewer can close, or one on which the effect of this change

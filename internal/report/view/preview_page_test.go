@@ -34,7 +34,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
 		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
-		"(4 apps: 2 changed, 1 not compared, 1 untouched and not compared).",
+		"(2 of 4 apps change, 1 not compared).\n\n4 apps: 2 changed, 1 not compared, 1 untouched and not compared.",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)
@@ -145,9 +145,9 @@ func TestPreviewHeading(t *testing.T) {
 	warned := changed(newImage)
 	warned.Findings = []finding.Finding{{Severity: finding.Warning, Message: "the chart does not read it"}}
 	for want, apps := range map[string][]result.App{
-		"❌ Deletes the PersistentVolumeClaim shop/web, with its data (2 apps: 1 failed to render, 1 changed).": {failed("blog", false), changed(newImage, loss)},
-		"❌ Breaks the rendering of new: bad YAML (":                                                            {failed("old", true), failed("new", false)},
-		"❌ Does not repair the rendering of old: bad YAML (":                                                   {failed("old", true)},
+		"❌ Deletes the PersistentVolumeClaim shop/web, with its data (2 of 2 apps change).": {failed("blog", false), changed(newImage, loss)},
+		"❌ Breaks the rendering of new: bad YAML (":                                         {failed("old", true), failed("new", false)},
+		"❌ Does not repair the rendering of old: bad YAML (":                                {failed("old", true)},
 		"❌ Breaks a reference of the Deployment shop/web: no ConfigMap a (": {failed("old", true),
 			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
 		"❌ May stop the sync of shop at the Job shop/web: an immutable field changes (": {
@@ -160,7 +160,7 @@ func TestPreviewHeading(t *testing.T) {
 		"✅ Deletes the Service shop/web (":                           {changed(newImage, pruned)},
 		"✅ Changes the image web:1 → 2 (":                            {changed(newImage)},
 		"✅ Adds the Service shop/web, and 1 more object (":           {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
-		"✅ Changes no object (1 app: 1 untouched and not compared).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Untouched: true}},
+		"✅ Changes no object that was compared (0 of 1 app change).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Untouched: true}},
 	} {
 		previewed := &result.Report{Apps: apps}
 		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")
