@@ -288,7 +288,7 @@ func TestProofNamesHelm(t *testing.T) {
 		"NoNull":     {"without a null there is nothing to differ in", "v3.2.11", "v3.18.4", "size: 1", "size: 0", manifests, ""},
 		"ToTheDigit": {"values that are equal to the digit are so in each Helm", "v3.2.11", "v3.18.4", "size: null", "size: 0", migrate.Options{}, ""},
 		"Introduced": {"with introduced keys they are not", "v3.2.11", "v3.18.4", "size: null", "size: 0\nm: 1", migrate.Options{AcceptAll: true}, "Helm v3.18.4"},
-		"Major":      {"Helm 4 differs in what charts hold", "v3.6.1", "v4.3.1", "size: 1", "size: 0", manifests, "null in chart defaults"},
+		"Major":      {"Helm 4 differs in what charts hold", "v3.6.7", "v4.3.3", "size: 1", "size: 0", manifests, "null in chart defaults"},
 		"Unknown":    {"the cluster's Argo CD is not known", "", "", "size: null", "size: 0", manifests, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -3,6 +3,7 @@ package argoversion
 
 import (
 	"fmt"
+	"slices"
 	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/util/version"
@@ -14,64 +15,6 @@ const (
 	// Oldest is the oldest version that the preview was compared with. An older one is treated like it.
 	Oldest = "3.2"
 )
-
-// Feature is something that Argo CD does since some version.
-type Feature int
-
-// The features. The method since has their versions.
-const (
-	// ChartNamespaces is Kustomize 5.8, which passes a kustomization's namespace to Helm, and no longer sets it on the
-	// objects of a chart.
-	ChartNamespaces Feature = iota
-	// PreDeleteHooks means that the deletion of an Application runs those hooks.
-	PreDeleteHooks
-	// NamedClusterResources means that an AppProject can permit a cluster-scoped object by its name.
-	NamedClusterResources
-	// OptionsOfLiveObject means that Force=true and Replace=true also count if only the live object has them.
-	OptionsOfLiveObject
-	// PruneOptionsOfApp means that Prune= and Delete= among an Application's sync options are defaults for its objects.
-	PruneOptionsOfApp
-	// PruneConfirmsDeletion means that Prune=confirm also holds back the deletion of an Application.
-	PruneConfirmsDeletion
-	// SelectorSeesLabels means that the selector of a generator sees the labels and annotations of a cluster, also with
-	// goTemplate.
-	SelectorSeesLabels
-	// LocalClusterLast is the place of a local cluster without a Secret among the results of a cluster generator.
-	LocalClusterLast
-	// OwnValuesInMatrix means that the values of a matrix's second generator can use that generator's own parameters.
-	OwnValuesInMatrix
-	// PlainReplaceOfRBAC means that the replace of a binding goes without kubectl auth reconcile.
-	PlainReplaceOfRBAC
-	// ValueFilePatterns means that an entry of helm.valueFiles can be a glob pattern.
-	ValueFilePatterns
-	// ServerSideRBAC means that server-side apply of a binding goes without kubectl auth reconcile.
-	ServerSideRBAC
-	// HelmVersion4 means that helm.version of a source can be v4.
-	HelmVersion4
-	// SyncLeavesStatus means that a sync with RespectIgnoreDifferences does not write an object's status back, which stalls a
-	// root app (argo-cd pull request 28201).
-	SyncLeavesStatus
-	// TakesOverFields means that a sync moves the fields of the manager in appspec.MigrationManager to Argo CD. From 3.1 on,
-	// older versions know that annotation too, but run a client-side apply under the manager's name, which removes nothing.
-	TakesOverFields
-)
-
-// since returns the first version with a feature, and the first patch of an older minor version that has got it too, or "".
-func (f Feature) since() (first, backport string) {
-	switch f {
-	case ChartNamespaces, PreDeleteHooks, NamedClusterResources, OptionsOfLiveObject:
-		return "3.3", ""
-	case ServerSideRBAC:
-		return "3.4.5", "3.3.13"
-	case SyncLeavesStatus:
-		return "3.4.4", "3.3.12"
-	case TakesOverFields:
-		return "3.3.2", ""
-	case HelmVersion4:
-		return "3.5", ""
-	}
-	return "3.4", ""
-}
 
 // Version is a version of Argo CD. The zero value is the Reference. It is safe for concurrent use.
 type Version struct {
@@ -100,12 +43,22 @@ func (v Version) IsKnown() bool { return v.number != nil }
 
 // Has reports whether the version has a feature. Call it only where the answer can change a result; see Mattered.
 func (v Version) Has(f Feature) bool {
-	first, backport := f.since()
-	has := v.atLeast(first) || v.hasPatch(backport)
+	since := f.since()
+	has := v.atLeast(since[0]) || slices.ContainsFunc(since[1:], v.hasPatch)
 	if has && v.mattered != nil {
 		v.mattered.Store(true)
 	}
 	return has
+}
+
+// MayHave reports whether the version has a feature, or could have it. An unknown version could be any, and one without a patch
+// number could be any of its patches. A repository that needs such a feature gets a warning instead of an error.
+func (v Version) MayHave(f Feature) bool {
+	if v.Has(f) || v.number == nil {
+		return true
+	}
+	lacksPatch := len(v.number.Components()) < 3
+	return lacksPatch && slices.ContainsFunc(f.since(), v.isSameMinor)
 }
 
 // LacksOuterValuesInMatrix reports whether the values of a matrix's second generator cannot use the parameters of the first.
@@ -126,7 +79,10 @@ func (v Version) Mattered() bool { return v.mattered != nil && v.mattered.Load()
 
 // Kustomize returns the version of Kustomize that comes with this one.
 func (v Version) Kustomize() string {
-	if v.Has(ChartNamespaces) {
+	switch {
+	case v.Has(ClaimTemplateOption):
+		return "v5.8.3"
+	case v.Has(ChartNamespaces):
 		return "v5.8.1"
 	}
 	return "v5.7.0"
@@ -143,10 +99,11 @@ func (v Version) atLeast(other string) bool {
 	return version.MustParseGeneric(v.String()).AtLeast(version.MustParseGeneric(other))
 }
 
-// hasPatch reports whether the version is a patch, which may be "", or a later one of the same minor version.
-func (v Version) hasPatch(patch string) bool {
-	if patch == "" || v.number == nil {
-		return false
-	}
-	return v.atLeast(patch) && v.number.Minor() == version.MustParseGeneric(patch).Minor()
+// hasPatch reports whether the version is a patch, or a later one of the same minor version.
+func (v Version) hasPatch(patch string) bool { return v.isSameMinor(patch) && v.atLeast(patch) }
+
+// isSameMinor reports whether the version is known, and differs from another at most in its patch number.
+func (v Version) isSameMinor(other string) bool {
+	number := version.MustParseGeneric(other)
+	return v.number != nil && v.number.Major() == number.Major() && v.number.Minor() == number.Minor()
 }

@@ -29,3 +29,30 @@ func TestMattered(t *testing.T) {
 		t.Error("a feature that only the reference has must matter")
 	}
 }
+
+func TestMayHave(t *testing.T) {
+	for _, test := range []struct {
+		version      string
+		feature      Feature
+		has, mayHave bool
+	}{
+		{"", ClaimTemplateOption, false, true},
+		{"3.3", ClaimTemplateOption, false, false},
+		{"3.4", ClaimTemplateOption, false, true},
+		{"3.4.17", ClaimTemplateOption, false, false},
+		{"3.4.18", ClaimTemplateOption, true, true},
+		{"3.5.11", ClaimTemplateOption, false, false},
+		{"3.5.12", ClaimTemplateOption, true, true},
+		{"3.6", ClaimTemplateOption, true, true},
+		{"3.5", RefusesExternalSchemas, false, false},
+		{"3.6", RefusesExternalSchemas, false, true},
+		{"3.6.4", RefusesExternalSchemas, false, false},
+		{"3.7", RefusesExternalSchemas, true, true},
+		{"4.4", ClaimTemplateOption, true, true},
+	} {
+		v, _ := Parse(test.version) // The empty text is no version.
+		if has, mayHave := v.Has(test.feature), v.MayHave(test.feature); has != test.has || mayHave != test.mayHave {
+			t.Errorf("%q, for a feature of %s: has it: %t, may have it: %t", test.version, test.feature.Versions(), has, mayHave)
+		}
+	}
+}
