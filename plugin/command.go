@@ -32,6 +32,8 @@ type command struct {
 	helm   helmversion.Major
 	// isHelmAssumed is true if helm is only the default.
 	isHelmAssumed bool
+	// argoCDSetting is the version of Argo CD in .apl.yaml, or "".
+	argoCDSetting string
 	push          bool
 	// retry is the command that goes on after a failed push or wait, if that is not the same command.
 	retry string

@@ -1,18 +1,19 @@
 package plugin
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -25,12 +26,10 @@ const fromInputs = "kubectl-apl/input"
 // applyInputs fills in unset flags from .apl.yaml.
 func (c *command) applyInputs() error {
 	read := sync.OnceValues(c.readInputs)
-	if c.helm == move.AutoHelm && !c.cmd.Flags().Changed("helm") {
-		file, err := read()
-		if err != nil {
+	if c.cmd.Flag("helm") != nil || c.cmd.Flag(argoVersionFlag) != nil {
+		if err := c.applyVersions(read); err != nil {
 			return err
 		}
-		c.helm = cmp.Or(file.Helm, move.AutoHelm)
 	}
 	// An input is skipped if it would conflict with a flag.
 	artifacts := c.cmd.Name() == "artifacts"
@@ -81,7 +80,28 @@ func (c *command) applyInputs() error {
 	return nil
 }
 
-// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set "inputs" or "helm".
+// applyVersions takes the versions of Argo CD and Helm from .apl.yaml, unless flags set them.
+func (c *command) applyVersions(read func() (config.Config, error)) error {
+	file, err := read()
+	isHelmTyped := c.cmd.Flags().Changed("helm")
+	if err != nil && !isHelmTyped {
+		return err
+	}
+	if !c.has("base") { // A preview takes that version from its base.
+		c.argoCDSetting = file.ArgoCD
+	}
+	hasOwnHelm := file.Helm != helmversion.Auto && !file.HelmFollowsArgoCD
+	switch {
+	case c.helm != move.AutoHelm:
+	case hasOwnHelm && !isHelmTyped:
+		c.helm = file.Helm
+	case c.argoCDSetting != "" && !c.has(argoVersionFlag):
+		c.helm = move.HelmOf(c.helm, c.argoCDSetting)
+	}
+	return nil
+}
+
+// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set "inputs", "helm" or "argocd".
 // Other errors, including a missing repo, are left for the command to report.
 func (c *command) readInputs() (config.Config, error) {
 	t, _ := repotree.Open(cmp.Or(c.stagedDir, c.configDir()))
@@ -94,11 +114,13 @@ func (c *command) readInputs() (config.Config, error) {
 	switch {
 	case err == nil:
 		return *parsed, nil
-	case bytes.Contains(bytes.ToLower(data), []byte("input")), bytes.Contains(bytes.ToLower(data), []byte("helm:")):
+	case setsDefaults.Match(data):
 		return config.Config{}, err
 	}
 	return config.Config{}, nil
 }
+
+var setsDefaults = regexp.MustCompile(`(?i)input|helm:|argocd:`)
 
 // inputPath resolves a path relative to the folder of .apl.yaml, and checks that it is a folder or a regular file.
 func (c *command) inputPath(path string) (string, error) {

@@ -114,6 +114,9 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 		return nil, err
 	}
 	b.target.ArgoNamespace = o.connection.namedNamespace()
+	if o.has("base") {
+		o.argoCDSetting = o.argoCDInBase(repo)
+	}
 	known, err := o.readFacts(ctx, b.target.Facts(), o.filenames, o.recordingInBase(repo))
 	if err != nil {
 		repo.Close()
@@ -121,7 +124,8 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	}
 	return &openedPreview{repo: repo, request: preview.Request{
 		Cluster: known, Helm: o.helm, Schemas: schemas, Detector: secret.New(), Server: &apicheck.Server{},
-		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable, IsHelmAssumed: o.isHelmAssumed, Progress: o.streams.step,
+		Ignored: o.ignoredPaths(repo), Worker: o.env.Executable, Progress: o.streams.step,
+		IsHelmAssumed: o.isHelmAssumed, IsPlatform: isValuesRepo(o.configDir()),
 		History: sync.OnceValue(func() *filelog.Log { return o.fileLog(repo.Root) }),
 	}}, nil
 }

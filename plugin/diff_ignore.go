@@ -64,6 +64,17 @@ func (o *diffOptions) recordingInBase(repo *source.Repo) namedRecording {
 	return namedRecording{}
 }
 
+// argoCDInBase returns the version of Argo CD in the nearest .apl.yaml of the base that has one, or "".
+func (o *diffOptions) argoCDInBase(repo *source.Repo) string {
+	for _, folder := range slices.Backward(foldersDownTo(repo.Root, cmp.Or(o.repo.dir, "."))) {
+		file, err := readConfigOf(repo.Base, folder+layout.ConfigFile)
+		if err == nil && file.ArgoCD != "" { // ignoredPaths warns about an invalid file.
+			return file.ArgoCD
+		}
+	}
+	return ""
+}
+
 // readConfigOf parses a .apl.yaml of one side. A missing file equals an empty one.
 func readConfigOf(side *source.Side, name string) (*config.Config, error) {
 	text, err := side.Tree.ReadFile(name)

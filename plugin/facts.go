@@ -13,12 +13,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/argoproject"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -74,11 +76,22 @@ func (c *command) readFacts(ctx context.Context, given facts.Cluster, filenames 
 		}
 	}
 	known = given.Or(known)
+	if c.argoCDSetting != "" && !c.has(argoVersionFlag) {
+		c.warnOfOtherArgoCD(known.ArgoVersion())
+		known.ArgoCD = c.argoCDSetting
+	}
 	if c.helm == move.AutoHelm {
-		c.isHelmAssumed = known.ArgoCD == ""
+		c.isHelmAssumed = !known.ArgoVersion().IsKnown()
 	}
 	c.helm = move.HelmOf(c.helm, known.ArgoCD)
 	return known, nil
+}
+
+// warnOfOtherArgoCD warns if the cluster or its recording has another minor version than .apl.yaml, as after an upgrade.
+func (c *command) warnOfOtherArgoCD(found argoversion.Version) {
+	if found.IsKnown() && !found.IsSameMinor(c.argoCDSetting) {
+		c.warn("%s has argocd: %s, which is used, but the cluster or its recording has %s; update the older one", layout.ConfigFile, c.argoCDSetting, found)
+	}
 }
 
 // addPlainFacts reads one input of -f that is not a recording. It need not have an Application.

@@ -43,7 +43,7 @@ const argoVersionFlag = "argocd-version"
 
 // addArgoVersion adds the flag that a render or a preview advises if the version of Argo CD decides its result.
 func (o *objectFlags) addArgoVersion(f flags) {
-	f.StringVar(&o.ArgoCD, argoVersionFlag, "", "the version of Argo CD (default: "+argoversion.Reference+")")
+	f.StringVar(&o.ArgoCD, argoVersionFlag, "", "the version of Argo CD (default: argocd in .apl.yaml, or "+argoversion.Reference+")")
 	f.mark(rare, argoVersionFlag)
 }
 

@@ -231,6 +231,7 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 		return in, err
 	}
 	in.Config.Helm = o.helm
+	in.Config.ArgoCD = o.known.ArgoCD
 	in.Schemas, err = schemaCache(o.schemaDir)
 	if err != nil {
 		return in, err

@@ -21,10 +21,7 @@ func HelmOf(major helmversion.Major, argoCD string) helmversion.Major {
 	if major != AutoHelm {
 		return major
 	}
-	if is, _ := argocd.AtLeast(argoCD, 3, 5); is {
-		return helmversion.V4
-	}
-	return helmversion.V3
+	return helmversion.Of(facts.Cluster{ArgoCD: argoCD}.ArgoVersion())
 }
 
 // ResolveHelm replaces AutoHelm by the Helm version that Argo CD runs. It takes Argo CD's version from the recording,

@@ -33,6 +33,9 @@ func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) err
 	if err != nil {
 		return fmt.Errorf("read %s: %w", layout.ConfigFile, err)
 	}
+	if followsArgoCD(text, found) {
+		return nil
+	}
 	change, obstacle := m.helmChange(ctx, plan, found, text)
 	switch {
 	case obstacle == nil:
@@ -111,4 +114,10 @@ func helmIn(text []byte) helmversion.Major {
 		return helmversion.Auto
 	}
 	return parsed.Helm
+}
+
+// followsArgoCD reports whether a text of .apl.yaml already gives a Helm by its version of Argo CD.
+func followsArgoCD(text []byte, helm helmversion.Major) bool {
+	parsed, err := config.Parse(layout.ConfigFile, text)
+	return err == nil && parsed.HelmFollowsArgoCD && parsed.Helm == helm
 }

@@ -38,6 +38,7 @@ func TestMigrateRecordsHelm(t *testing.T) {
 		"Recorded":   {reason: "the file is right", argoCD: "v3.5.1", committed: "helm: 4\n", want: "helm: 4\n"},
 		"Other":      {reason: "a value is never replaced", argoCD: "v3.5.1", committed: "helm: 3\n", want: "helm: 3\n", severity: finding.Warning},
 		"Auto":       {reason: "auto is Helm 3 without a cluster", argoCD: "v3.5.1", committed: "helm: auto\n", want: "helm: auto\n", severity: finding.Warning},
+		"Follows":    {reason: "the version of Argo CD gives the Helm", argoCD: "v3.5.1", committed: "argocd: 3.5.1\n", want: "argocd: 3.5.1\n"},
 		"TooEarly":   {reason: "the file can be ahead too", argoCD: "v3.2.11", committed: "helm: 4\n", want: "helm: 4\n", severity: finding.Warning},
 		"Dirty":      {reason: "a draft is not committed", argoCD: "v3.5.1", committed: own, edited: own + "# Draft.\n", want: own, severity: finding.Warning},
 		"Resumed":    {reason: "an earlier run wrote the line", argoCD: "v3.5.1", committed: own, edited: own + "helm: 4\n", want: own + "helm: 4\n", severity: finding.Info},

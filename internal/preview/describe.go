@@ -114,6 +114,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 			c.warn(c.mask.Hide(warning))
 		}
 	}
+	c.noteVersions()
 	c.noteSkippedValueFiles()
 	c.setResult()
 	c.explain(ctx)

@@ -51,6 +51,8 @@ type Request struct {
 	Progress concurrent.Progress
 	// IsHelmAssumed is true if nothing says which Helm the Argo CD runs.
 	IsHelmAssumed bool
+	// IsPlatform is true in a values repo. App Platform ships Helm 3, so an assumed Helm is not replaced by Helm 4 there.
+	IsPlatform bool
 	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
 	Manifests bool
 	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.

@@ -26,7 +26,8 @@ import (
 
 func (r Request) loader(repo *source.Repo, workers *runner.Tools) *render.Loader {
 	return &render.Loader{
-		ArgoCD: r.argoCD, Helm: r.Helm, KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
+		ArgoCD: r.argoCD, Helm: r.Helm, MayUseHelm4: r.IsHelmAssumed && !r.IsPlatform,
+		KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
 		Kustomize: workers, Kustomizations: &r.Parsed.Kustomizations, Jsonnet: workers,
 		Assume: true, MayDeclare: r.MayDeclare, CacheDir: repo.CacheDir(),
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {

@@ -54,7 +54,7 @@ func (s *loading) chartInput() *ChartInput {
 	}
 	in.Slots = append(in.Slots, Slot{IsInline: true})
 	in.Layers = func() ([]Layer, error) {
-		layers, _, err := s.layers()
+		layers, _, err := s.layers(s.loader.Helm)
 		return layers, err
 	}
 	return in

@@ -20,6 +20,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -44,6 +45,9 @@ func (s *loading) loadDirectory() {
 		s.options.Directory = &directoryOptions{}
 	}
 	options := s.options.Directory
+	if options.DisableExtensionFilter { // An older API server drops the field.
+		options.DisableExtensionFilter = s.mayHave(argoversion.ExtensionFilterOption, "directory.disableExtensionFilter works")
+	}
 	s.fail(s.refuseLink())
 	takes := options.filter()
 	d := &directory{evaluator: s.loader.Jsonnet}
@@ -85,7 +89,7 @@ func (o *directoryOptions) filter() func(name string) bool {
 	include, errInclude := glob.Compile(o.Include)
 	exclude, errExclude := glob.Compile(o.Exclude)
 	return func(name string) bool { // An invalid pattern matches nothing.
-		if !manifestName.MatchString(name) {
+		if !o.DisableExtensionFilter && !manifestName.MatchString(name) {
 			return false
 		}
 		isExcluded := o.Exclude != "" && errExclude == nil && exclude.Match(name)

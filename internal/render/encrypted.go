@@ -136,10 +136,7 @@ func (s *loading) doubtStandIns(ctx context.Context, files Chart, failure error)
 	})
 	plain := *s
 	plain.Source = &source
-	release, err := prepared(plain.newRelease(files))
-	if err == nil {
-		_, err = release.Chart.Render(ctx, release.Rendering)
-	}
+	_, err := plain.chooseHelmFor(files).render(ctx, Options{})
 	if err != nil && err.Error() == failure.Error() {
 		return failure
 	}

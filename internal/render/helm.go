@@ -8,12 +8,12 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -38,7 +38,7 @@ type Release struct {
 	AssumesAPIs bool
 	Warnings    []string
 
-	// refusal is the error of Loader.Prepare.
+	// refusal is the error of Loader.Prepare, or that of the Helm in this version of Argo CD.
 	refusal error
 }
 
@@ -46,6 +46,17 @@ type Release struct {
 // int64, as Helm does.
 func (r *Release) Render(ctx context.Context, user map[string]any) ([]manifest.Text, error) {
 	return r.Input.Render(ctx, WithIntegers(user, r.Layers))
+}
+
+// documents renders the chart with its own values, unless the release is refused.
+func (r *Release) documents(ctx context.Context, options Options) ([]chart.Document, error) {
+	if r.refusal != nil {
+		return nil, r.refusal
+	}
+	rendering := r.Rendering
+	rendering.Known = options.Known
+	rendering.Engine = options.Engine
+	return r.Chart.Render(ctx, rendering)
 }
 
 // Release parses the values and loads the chart, once. It returns nil for a source of another tool.
@@ -64,34 +75,23 @@ func (s *Source) loadRelease() (*Release, error) {
 	if s.Err != nil || !isHelm {
 		return nil, s.Err
 	}
-	return h.release()
+	return h.choice.release()
 }
 
 // helmSource renders a chart.
 type helmSource struct {
 	files   Chart
-	release func() (*Release, error)
+	choice  *helmChoice
 	loading *loading
 }
 
 func (h *helmSource) render(ctx context.Context, options Options) ([]chart.Document, error) {
-	documents, err := h.template(ctx, options)
+	documents, err := h.choice.render(ctx, options)
 	if err != nil {
 		// The chart may have failed only because placeholders stand in for its encrypted value files.
 		return nil, h.loading.doubtStandIns(ctx, h.files, err)
 	}
 	return documents, nil
-}
-
-func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Document, error) {
-	release, err := prepared(h.release())
-	if err != nil {
-		return nil, err
-	}
-	rendering := release.Rendering
-	rendering.Known = options.Known
-	rendering.Engine = options.Engine
-	return release.Chart.Render(ctx, rendering)
 }
 
 // loadHelm reads the files of a chart and its value files. It reads the value files in other repos even if the chart is
@@ -115,7 +115,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 	}
 	s.Charts = append(s.Charts, s.chartInput())
 	s.valueParsers = append(s.valueParsers, func() error {
-		_, _, err := s.layers()
+		_, _, err := s.layers(s.loader.Helm)
 		return err
 	})
 
@@ -125,8 +125,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
 			found = found.with(s.loader.summaryOf(files).Words)
 		}
-		loadOnce := sync.OnceValues(func() (*Release, error) { return s.newRelease(files) })
-		s.renderer = &helmSource{files, loadOnce, s}
+		s.renderer = &helmSource{files, s.chooseHelmFor(files), s}
 	}
 	s.Declares = found.likelihood()
 }
@@ -146,9 +145,17 @@ func (s *loading) searchHelmWords(options *helmOptions) words {
 
 func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseName, s.app.Name()) }
 
+// takesHelm4 reports whether Argo CD has Helm 4, or may have it.
+func (l *Loader) takesHelm4() bool {
+	if l.ArgoCD.IsKnown() {
+		return l.ArgoCD.Has(argoversion.HelmVersion4)
+	}
+	return l.MayUseHelm4 || l.Helm.Is4()
+}
+
 func (s *loading) checkHelmOptions() error {
 	switch name, version := s.releaseName(), s.options.Helm.Version; {
-	case version == "v4" && !s.loader.ArgoCD.Has(argoversion.HelmVersion4):
+	case version == "v4" && !s.loader.takesHelm4():
 		return fmt.Errorf("%s.helm.version must be v3 in Argo CD %s; remove it, or name a newer Argo CD with --argocd-version", s.At, s.loader.ArgoCD)
 	case !slices.Contains([]string{"", "v3", "v4"}, version):
 		return fmt.Errorf("%s.helm.version must be v3, or v4 since Argo CD 3.5; remove it", s.At)
@@ -160,27 +167,36 @@ func (s *loading) checkHelmOptions() error {
 	return nil
 }
 
-// newRelease loads the chart and merges the values of the source. If the loader has a Prepare function, that function can
-// then adjust the flags of the render.
-func (s *loading) newRelease(files Chart) (*Release, error) {
-	loaded, warning, err := files.Load()
+func (s *loading) chooseHelmFor(files Chart) *helmChoice {
+	return s.newHelmChoice(func(major helmversion.Major) (*Release, error) { return s.newRelease(files, major) })
+}
+
+// newRelease loads the chart and merges the values of the source, as a version of Helm does.
+func (s *loading) newRelease(files Chart, major helmversion.Major) (*Release, error) {
+	loaded, warning, err := loadFor(files, major)
 	if err != nil {
 		return nil, err
 	}
 	release := &Release{Input: helmtemplate.Input{Chart: loaded}, Inexact: files.Inexact, Warnings: []string{warning}}
-	release.Layers, release.Values, err = s.layers()
+	release.Layers, release.Values, err = s.layers(major)
 	if err != nil {
 		return nil, err
 	}
 	release.Defaults.Name = s.file(DefaultsFile)
 	release.Defaults.Text, _ = fs.ReadFile(files.Files, release.Defaults.Name) // A chart need not have it.
 	release.Rendering = s.rendering(WithIntegers(release.Values, release.Layers))
-	if s.loader.Prepare == nil {
-		return release, nil
-	}
-	release.Rendering, warning, release.refusal = s.loader.Prepare(loaded, release.Rendering)
-	release.Warnings = append(release.Warnings, warning)
+	release.Warnings = append(release.Warnings, s.prepare(release))
 	return release, nil
+}
+
+// loadFor loads a chart for a version of Helm.
+func loadFor(files Chart, major helmversion.Major) (loaded *chart.Chart, warning string, err error) {
+	loaded, warning, err = files.Load()
+	if err != nil {
+		return loaded, warning, err
+	}
+	loaded, err = loaded.For(major)
+	return loaded, warning, err
 }
 
 // rendering returns the flags of helm template.

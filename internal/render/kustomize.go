@@ -146,8 +146,7 @@ func (w *kustomizeWalk) edit(top *kustomization) {
 		w.refuse(fmt.Errorf("%s.kustomize.%w", w.At, err))
 	}
 	for _, entry := range options.Components {
-		name := path.Join(top.dir, entry)
-		if _, err := fs.Stat(top.repo.files, name); err != nil && options.IgnoreMissingComponents {
+		if w.isSkippedComponent(top, entry) {
 			continue
 		}
 		for _, component := range expandPattern(top, entry) {

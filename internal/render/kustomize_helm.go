@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
@@ -24,7 +25,8 @@ import (
 // inflatedChart is an entry of helmCharts, with the files that it reads.
 type inflatedChart struct {
 	types.HelmChart
-	loader    *Loader
+	source    *loading
+	choice    *helmChoice
 	files     Chart
 	rendering chart.Rendering
 	// inherited is the namespace of the kustomizations around the entry, or "".
@@ -115,7 +117,8 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	}
 	dir := path.Join(home, entry.Name)
 	checkout, isPulled := w.findChart(ctx, k, entry, dir)
-	c := &inflatedChart{HelmChart: entry, loader: w.loader, rendering: w.chartRendering(entry), kustomization: k.file.Name}
+	c := &inflatedChart{HelmChart: entry, source: w.loading, rendering: w.chartRendering(entry), kustomization: k.file.Name}
+	c.choice = w.newHelmChoice(c.release)
 	if entry.Repo == "" && !k.repo.isRemote { // The folder of a chart with a repo is a cache.
 		c.folder = path.Join(k.dir, dir)
 	}
@@ -199,36 +202,28 @@ func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
 	return rendering
 }
 
-// release loads the chart, and merges its values.
-func (c *inflatedChart) release() (*Release, error) {
-	loaded, _, err := c.files.Load()
+// release loads the chart and merges its values, as a version of Helm does.
+func (c *inflatedChart) release(major helmversion.Major) (*Release, error) {
+	loaded, _, err := loadFor(c.files, major)
 	if err != nil {
 		return nil, err
 	}
 	rendering := c.rendering
-	if c.Namespace == "" && c.inherited != "" && c.loader.ArgoCD.Has(argoversion.ChartNamespaces) {
+	if c.Namespace == "" && c.inherited != "" && c.source.loader.ArgoCD.Has(argoversion.ChartNamespaces) {
 		rendering.Namespace = c.inherited
 	}
-	rendering.Values, err = c.values()
+	rendering.Values, err = c.values(major)
 	if err != nil {
 		return nil, err
 	}
-	var refusal error
-	if c.loader.Prepare != nil {
-		rendering, _, refusal = c.loader.Prepare(loaded, rendering)
-	}
-	return &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values, refusal: refusal}, nil
+	release := &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values}
+	c.source.prepare(release)
+	return release, nil
 }
 
 // render returns the output of helm template.
 func (c *inflatedChart) render(ctx context.Context, options helmengine.Options) ([]byte, error) {
-	release, err := prepared(c.release())
-	if err != nil {
-		return nil, err
-	}
-	rendering := release.Rendering
-	rendering.Engine = options
-	documents, err := release.Chart.Render(ctx, rendering)
+	documents, err := c.choice.render(ctx, Options{Engine: options})
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"path"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -17,17 +18,19 @@ func (c *inflatedChart) input(s *Source, index int) *ChartInput {
 		if s.Err != nil {
 			return nil, s.Err
 		}
-		release, err := c.release()
+		rendered, err := c.choice.release()
 		if err != nil {
 			return nil, err
 		}
-		release.Layers, err = c.layers()
-		return release, err
+		release := *rendered
+		release.Layers, err = c.layers(release.Chart.Helm())
+		return &release, err
 	}
+	layers := func() ([]Layer, error) { return c.layers(c.source.loader.Helm) }
 	return &ChartInput{
 		ReleaseName: cmp.Or(c.ReleaseName, path.Base(c.Name)), Namespace: cmp.Or(c.Namespace, c.inherited, c.rendering.Namespace),
 		Folder: c.folder, Kustomization: c.kustomization, Entry: index, ValuesInline: c.ValuesInline,
-		Slots: c.slots(), Layers: c.layers, Release: sync.OnceValues(withLayers),
+		Slots: c.slots(), Layers: layers, Release: sync.OnceValues(withLayers),
 	}
 }
 
@@ -48,14 +51,14 @@ func (c *inflatedChart) slots() []Slot {
 }
 
 // layers parses the values of each slot.
-func (c *inflatedChart) layers() (layers []Layer, err error) {
+func (c *inflatedChart) layers(major helmversion.Major) (layers []Layer, err error) {
 	for _, slot := range c.slots() {
 		var layer Layer
 		if slot.IsInline {
 			layer.Field = FieldValuesInline
 			slot.File = File{Name: c.kustomization, Text: []byte(phrase.JSON(c.ValuesInline))}
 		}
-		layer.Document, err = c.loader.Helm.Parse(slot.Name, slot.Text)
+		layer.Document, err = major.Parse(slot.Name, slot.Text)
 		if err != nil {
 			return nil, err
 		}
@@ -64,7 +67,7 @@ func (c *inflatedChart) layers() (layers []Layer, err error) {
 	return layers, nil
 }
 
-func (c *inflatedChart) values() (merged map[string]any, err error) {
+func (c *inflatedChart) values(major helmversion.Major) (merged map[string]any, err error) {
 	for i, file := range c.valueFiles {
 		if i == 0 {
 			file.Text, err = kustomize.ChartValues(c.HelmChart, file.Text)
@@ -72,7 +75,7 @@ func (c *inflatedChart) values() (merged map[string]any, err error) {
 				return nil, fmt.Errorf("chart %s: %w", c.Name, err)
 			}
 		}
-		document, err := c.loader.Helm.Parse(file.Name, file.Text)
+		document, err := major.Parse(file.Name, file.Text)
 		if err != nil {
 			return nil, err
 		}
@@ -84,7 +87,7 @@ func (c *inflatedChart) values() (merged map[string]any, err error) {
 // parseValueFiles returns the error of the first value file that does not parse. One inside a missing chart has no text.
 func (c *inflatedChart) parseValueFiles() error {
 	for _, file := range c.valueFiles {
-		if _, err := c.loader.Helm.Parse(file.Name, file.Text); err != nil {
+		if _, err := c.source.loader.Helm.Parse(file.Name, file.Text); err != nil {
 			return err
 		}
 	}

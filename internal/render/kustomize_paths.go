@@ -88,6 +88,7 @@ func (w *kustomizeWalk) resolve(ctx context.Context, from *kustomization, entry 
 	case isRemote && (err != nil || info.IsDir()):
 		return w.openRemote(ctx, from, entry, remote), nil
 	case err == nil && info.IsDir() && !path.IsAbs(entry):
+		w.checkFolderPath(from, entry)
 		return w.open(from, from.repo, path.Join(from.dir, entry)), nil
 	}
 	return nil, w.include(ctx, from, entry)

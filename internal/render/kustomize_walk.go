@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -79,6 +80,7 @@ func newKustomizeWalk(s *loading) *kustomizeWalk {
 		snapshot:  kustomize.Snapshot{Kustomizations: map[string]*types.Kustomization{}, Files: map[string][]byte{}},
 		generated: map[string]func(context.Context, helmengine.Options) ([]byte, error){},
 	}
+	w.result.snapshot.IsOlder = !s.loader.ArgoCD.Has(argoversion.ClaimTemplateOption)
 	if repos, ok := s.repos.(KustomizeRepos); ok && s.PluginRuns == "" {
 		w.flags = repos.BuildOptions()
 	}
@@ -185,6 +187,7 @@ func (w *kustomizeWalk) follow(ctx context.Context, k *kustomization) {
 	if k.CheckEmpty() != nil {
 		w.refuse(&values.Error{Name: k.file.Name, Line: 1, Message: "the kustomization is empty"})
 	}
+	w.checkClaimTemplates(k)
 	w.sizes[k.path()] = 0
 	w.result.settings = append(w.result.settings, k.file)
 	w.result.folders = append(w.result.folders, k)

@@ -68,6 +68,8 @@ type Loader struct {
 	Helm        helmversion.Major
 	KubeVersion string
 	APIVersions []string
+	// MayUseHelm4 lets a chart be rendered with Helm 4 if Helm 3 cannot render it. Set it if Helm is only the default.
+	MayUseHelm4 bool
 	// Namespace is the namespace that Argo CD runs in. If it is empty, the loader decides by the files that it finds.
 	Namespace string
 	// Kustomize and Jsonnet may be nil, and a source that needs one is then not supported.
@@ -139,6 +141,7 @@ type Source struct {
 	Declares Likelihood
 
 	renderer renderer
+	warnings *versionWarnings
 	// valueParsers holds a function for each chart of the source, which parses the values that need no file of that chart.
 	valueParsers []func() error
 }
@@ -224,7 +227,7 @@ func AllSources(a *argocd.Application) ([]argocd.Source, error) {
 // Load reads the files of one of the Sources of an Application. The namespace is that of the Application itself, which
 // its manifest may leave out.
 func (l *Loader) Load(ctx context.Context, repos Repos, a *argocd.Application, namespace string, source argocd.Source) *Source {
-	s := &loading{Source: &Source{Source: source}, loader: l, repos: repos, app: a, namespace: namespace}
+	s := &loading{Source: &Source{Source: source, warnings: &versionWarnings{}}, loader: l, repos: repos, app: a, namespace: namespace}
 	s.load(ctx)
 	return s.Source
 }

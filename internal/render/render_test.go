@@ -14,8 +14,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -67,6 +69,9 @@ type app struct {
 	// worker is the executable that runs Kustomize and Jsonnet, or "" for this process.
 	worker string
 	argoCD argoversion.Version
+	// helm and mayUseHelm4 are those of the loader.
+	helm        helmversion.Major
+	mayUseHelm4 bool
 }
 
 func (a app) load(t *testing.T) (*render.Source, *repo, error) {
@@ -97,7 +102,12 @@ func (a app) load(t *testing.T) (*render.Source, *repo, error) {
 	}
 	workers := runner.New(a.worker)
 	t.Cleanup(workers.Close)
-	loader := &render.Loader{ArgoCD: a.argoCD, KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers}
+	loader := &render.Loader{
+		ArgoCD: a.argoCD, Helm: a.helm, MayUseHelm4: a.mayUseHelm4, KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers,
+		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
+			return helmtemplate.Input{Chart: c, Rendering: rendering}.Prepare()
+		},
+	}
 	return loader.Load(t.Context(), r, application, a.namespace, sources[0]), r, nil
 }
 

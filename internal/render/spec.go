@@ -57,6 +57,8 @@ type directoryOptions struct {
 	Jsonnet jsonnet.Options `json:"jsonnet,omitzero"`
 	Exclude string          `json:"exclude,omitempty"`
 	Include string          `json:"include,omitempty"`
+
+	DisableExtensionFilter bool `json:"disableExtensionFilter,omitempty"`
 }
 
 // readOptions returns the options of a source as the repo server gets them. The API server has dropped unknown fields,

@@ -47,20 +47,20 @@ func ParseInline(major helmversion.Major, name string, object map[string]any, te
 }
 
 // layers parses the values of a source, and merges them.
-func (s *loading) layers() (layers []Layer, merged map[string]any, err error) {
+func (s *loading) layers(major helmversion.Major) (layers []Layer, merged map[string]any, err error) {
 	var files []*values.Document
 	for _, file := range s.ValueFiles {
 		if f, encrypted := valuesinput.Encrypted(file.Name, file.Text); encrypted {
 			return nil, nil, Unsupported("%s: %s", file.Name, f.Message)
 		}
-		doc, err := s.loader.Helm.Parse(file.Name, file.Text)
+		doc, err := major.Parse(file.Name, file.Text)
 		if err != nil {
 			return nil, nil, err
 		}
 		files = append(files, doc)
 		layers = append(layers, Layer{Document: doc})
 	}
-	inline, err := s.inline()
+	inline, err := s.inline(major)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -89,7 +89,7 @@ func (s *loading) layers() (layers []Layer, merged map[string]any, err error) {
 	return layers, all.Values, nil
 }
 
-func (s *loading) inline() (Layer, error) {
+func (s *loading) inline(major helmversion.Major) (Layer, error) {
 	options := s.options.Helm
 	var tree map[string]any
 	if len(options.ValuesObject) > 0 && jsonnum.Decode(options.ValuesObject, &tree) != nil {
@@ -99,7 +99,7 @@ func (s *loading) inline() (Layer, error) {
 	if tree != nil {
 		field = FieldValuesObject
 	}
-	doc, err := ParseInline(s.loader.Helm, s.At+".helm."+field, tree, options.Values)
+	doc, err := ParseInline(major, s.At+".helm."+field, tree, options.Values)
 	return Layer{doc, field}, err
 }
 

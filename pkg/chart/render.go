@@ -142,6 +142,9 @@ func redactTemplateError(c *chart.Chart, err error) error {
 	} else if m := templateName.FindStringSubmatch(text); m != nil {
 		where = m[1]
 	}
+	if newer := helmengine.NewerFunction(err); newer != nil {
+		return fmt.Errorf("%s: parse error: %w", where, newer)
+	}
 	what := "execution failed"
 	switch m := function.FindAllStringSubmatch(text, -1); {
 	case len(m) > 0 && m[len(m)-1][1] != "include" && m[len(m)-1][1] != "tpl":

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -33,12 +34,31 @@ type layerResult struct {
 
 func (j *schemaCheck) top() *values.Document { return j.layers[len(j.layers)-1] }
 
+// refusesExternalSchema reports whether the Helm of Argo CD refuses a reference of the chart's schemas, and adds that finding.
+func (j *schemaCheck) refusesExternalSchema(top chart.Part) bool {
+	if !argoversion.IsKnownToHave(j.check.run.in.Config.ArgoCD, argoversion.RefusesExternalSchemas) {
+		return false
+	}
+	cause := helmtemplate.ExternalSchemaOf(top)
+	if cause == "" {
+		return false
+	}
+	f := j.check.atChart(j.source)
+	f.Message = cause + " in " + argoversion.RefusesExternalSchemas.Versions()
+	f.Next = helmtemplate.SkipSchemaAdvice
+	j.check.add(RuleSchemaUnusable, finding.Error, f)
+	return true
+}
+
 func (j *schemaCheck) validate(ctx context.Context) {
 	if j.source.HelmOptions().SkipSchemaValidation {
 		j.skipped()
 		return
 	}
 	all := j.coalesce(ctx, len(j.layers))
+	if all.err == nil && j.refusesExternalSchema(all.top) {
+		return
+	}
 	if all.err == nil {
 		j.check.schemas(j.source, all.report)
 		if len(all.report.Violations) == 0 {

@@ -1,6 +1,6 @@
 // Package config parses .apl.yaml, the configuration file at the root of a values repo. The file lists excluded apps,
-// accepted secrets, rule severities, flag defaults, the Helm version and what a preview ignores or hides. The package
-// reads no files, and does not check that the named apps, paths and rules exist.
+// accepted secrets, rule severities, flag defaults, the versions of Argo CD and Helm, and what a preview ignores or hides.
+// The package reads no files, and does not check that the named apps, paths and rules exist.
 package config
 
 import (
@@ -19,8 +19,13 @@ type Config struct {
 	Rules   []Rule      // in file order
 	// Inputs are the defaults for flags, by their key under inputs. Further tenants repos are tenants[1] and so on.
 	Inputs map[string]Input
-	// Helm is the major version of Helm that reads values and renders charts: "3" or "4". The default, "", acts as "3".
+	// Helm is the major version of Helm that reads values and renders charts: "3" or "4". If the file does not set it, it is
+	// that of ArgoCD. The default, "", acts as "3".
 	Helm helmversion.Major
+	// ArgoCD is the version of Argo CD, such as 3.5.13. It may be empty.
+	ArgoCD string
+	// HelmFollowsArgoCD is true if the file has no Helm version of its own, so that Helm is that of ArgoCD.
+	HelmFollowsArgoCD bool
 	// PreviewIgnore holds patterns in the syntax of .gitignore, for files that a preview does not list as unowned.
 	PreviewIgnore []string
 	// PreviewHide holds the changes that a preview only counts, in file order.

@@ -123,7 +123,7 @@ func TestParseErrors(t *testing.T) {
 			reason: "A typo must not silently exclude nothing; the message lists what can be meant.",
 			text:   "excludes:\n- app: a/b\nexclude:\n- app: a/b\n  reasn: x\n  reason: y\n",
 			want: []string{
-				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm, preview, recording`,
+				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, argocd, helm, preview, recording`,
 				`.apl.yaml:5:3: an entry of exclude has an unknown key "reasn"; the known keys are app, reason`,
 			},
 		},
@@ -211,7 +211,7 @@ func TestParseErrors(t *testing.T) {
 		"List": {
 			reason: "A list at the root is none of the keys.",
 			text:   "- app: a/b\n",
-			want:   []string{".apl.yaml:1:1: the file is a list, not a map; write it as a map with the keys exclude, secrets, rules, inputs, helm, preview, recording"},
+			want:   []string{".apl.yaml:1:1: the file is a list, not a map; write it as a map with the keys exclude, secrets, rules, inputs, argocd, helm, preview, recording"},
 		},
 		"AliasOfWrongType": {
 			reason: "A problem with an alias is reported where the alias is.",
@@ -258,9 +258,9 @@ func TestParseErrors(t *testing.T) {
 			reason: "A key that is no text cannot be meant, however it reads.",
 			text:   "5: x\n? [a]\n: y\n'<<': {exclude: []}\n",
 			want: []string{
-				`.apl.yaml:1:1: the file has an unknown key "5"; the known keys are exclude, secrets, rules, inputs, helm, preview, recording`,
-				`.apl.yaml:2:3: the file has an unknown key that is a list; the known keys are exclude, secrets, rules, inputs, helm, preview, recording`,
-				`.apl.yaml:4:1: the file has an unknown key "<<"; the known keys are exclude, secrets, rules, inputs, helm, preview, recording`,
+				`.apl.yaml:1:1: the file has an unknown key "5"; the known keys are exclude, secrets, rules, inputs, argocd, helm, preview, recording`,
+				`.apl.yaml:2:3: the file has an unknown key that is a list; the known keys are exclude, secrets, rules, inputs, argocd, helm, preview, recording`,
+				`.apl.yaml:4:1: the file has an unknown key "<<"; the known keys are exclude, secrets, rules, inputs, argocd, helm, preview, recording`,
 			},
 		},
 		"Twice": {
@@ -313,7 +313,7 @@ secrets:
 			reason: "A syntax error behind the first document does not pass, and hides no other problem.",
 			text:   "excludes: []\n---\na: [\n",
 			want: []string{
-				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm, preview, recording`,
+				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, argocd, helm, preview, recording`,
 				".apl.yaml:3:1: invalid YAML: did not find expected node content; fix the YAML near this line",
 			},
 		},

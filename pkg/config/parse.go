@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -17,7 +18,7 @@ import (
 
 // The keys of the file and of its entries, in the order in which messages list them.
 const (
-	keysOfFile      = "exclude, secrets, rules, inputs, helm, preview, recording"
+	keysOfFile      = "exclude, secrets, rules, inputs, argocd, helm, preview, recording"
 	keysOfPreview   = "ignore, hide"
 	keysOfHidden    = "kind, name, field"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
@@ -77,6 +78,9 @@ func (r *reader) file(root *yaml.Node) {
 			r.problem(n, "unknown Helm version", "use auto, 3 or 4")
 		}
 	}
+	if n := entries["argocd"]; n != nil && !isNull(n) {
+		r.argoCD(n)
+	}
 	if n := entries["preview"]; n != nil && !isNull(n) {
 		r.preview(n)
 	}
@@ -88,6 +92,20 @@ func (r *reader) file(root *yaml.Node) {
 		}
 	}
 	r.checkDuplicates()
+}
+
+// argoCD reads the version as it is written, so that YAML does not turn 3.10 into the number 3.1. Call it after reading helm.
+func (r *reader) argoCD(n *yaml.Node) {
+	version, err := argoversion.Parse(n.Value)
+	if err != nil || n.Kind != yaml.ScalarNode {
+		r.problem(n, "unknown version of Argo CD", "write it as argocd version prints it, such as 3.5.13")
+		return
+	}
+	r.config.ArgoCD = n.Value
+	if r.config.Helm == helmversion.Auto {
+		r.config.Helm = helmversion.Of(version)
+		r.config.HelmFollowsArgoCD = true
+	}
 }
 
 func (r *reader) preview(n *yaml.Node) {

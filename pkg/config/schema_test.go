@@ -94,8 +94,9 @@ secrets: [{app: a/b, path: p, rule: r, reason: x}, {file: env/settings/apps.yaml
 rules: [{rule: stray-file, severity: error, reason: x}]
 inputs: {releases: a, managed: a, charts: a, helmfile: a, repoURL: a, revision: a, apps: a, tenants: [a], defaults: a}
 preview: {ignore: [a], hide: [{kind: a, name: a}, {field: a}]}
+argocd: 3.5.13
 helm: 3`
-	others := []any{nil, true, 4, 5, "4", "", " ", "auto", "off", "info", "warning", "a/b.c", "A/b", "a/b-", "a.b/c", "env/settings/x",
+	others := []any{nil, true, 4, 5, 3.5, "v3.6", "4", "", " ", "auto", "off", "info", "warning", "a/b.c", "A/b", "a/b-", "a.b/c", "env/settings/x",
 		strings.Repeat("a", 63) + "/" + strings.Repeat("b", 53), strings.Repeat("a", 64) + "/b", "a/" + strings.Repeat("b", 54),
 		[]any{}, []any{"a"}, map[string]any{}}
 	var tree map[string]any

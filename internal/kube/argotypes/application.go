@@ -80,9 +80,9 @@ func withTools(own fields) fields {
 		"helm":      helm(),
 		"kustomize": kustomize(),
 		"directory": fields{
-			"exclude include": text,
-			"recurse":         boolean,
-			"jsonnet":         fields{"extVars tlas": listOf{fields{"name! value!": text, "code": boolean}}, "libs": listOf{text}},
+			"exclude include":                text,
+			"recurse disableExtensionFilter": boolean,
+			"jsonnet":                        fields{"extVars tlas": listOf{fields{"name! value!": text, "code": boolean}}, "libs": listOf{text}},
 		},
 		"plugin": fields{
 			"name":       text,

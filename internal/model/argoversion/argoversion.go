@@ -58,7 +58,7 @@ func (v Version) MayHave(f Feature) bool {
 		return true
 	}
 	lacksPatch := len(v.number.Components()) < 3
-	return lacksPatch && slices.ContainsFunc(f.since(), v.isSameMinor)
+	return lacksPatch && slices.ContainsFunc(f.since(), v.IsSameMinor)
 }
 
 // LacksOuterValuesInMatrix reports whether the values of a matrix's second generator cannot use the parameters of the first.
@@ -100,10 +100,10 @@ func (v Version) atLeast(other string) bool {
 }
 
 // hasPatch reports whether the version is a patch, or a later one of the same minor version.
-func (v Version) hasPatch(patch string) bool { return v.isSameMinor(patch) && v.atLeast(patch) }
+func (v Version) hasPatch(patch string) bool { return v.IsSameMinor(patch) && v.atLeast(patch) }
 
-// isSameMinor reports whether the version is known, and differs from another at most in its patch number.
-func (v Version) isSameMinor(other string) bool {
+// IsSameMinor reports whether the version is known, and differs from another at most in its patch number.
+func (v Version) IsSameMinor(other string) bool {
 	number := version.MustParseGeneric(other)
 	return v.number != nil && v.number.Major() == number.Major() && v.number.Minor() == number.Minor()
 }

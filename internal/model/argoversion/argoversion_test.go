@@ -1,6 +1,11 @@
 package argoversion
 
-import "testing"
+import (
+	"os"
+	"regexp"
+	"slices"
+	"testing"
+)
 
 func TestHas(t *testing.T) {
 	for text, want := range map[string][3]bool{
@@ -53,6 +58,27 @@ func TestMayHave(t *testing.T) {
 		v, _ := Parse(test.version) // The empty text is no version.
 		if has, mayHave := v.Has(test.feature), v.MayHave(test.feature); has != test.has || mayHave != test.mayHave {
 			t.Errorf("%q, for a feature of %s: has it: %t, may have it: %t", test.version, test.feature.Versions(), has, mayHave)
+		}
+	}
+}
+
+func TestManualHasTheVersions(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/reference/helm.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := regexp.MustCompile(`(?m)^\| ((\d+\.\d+)[.\d]*) \| (\S+) \| (\S+) \|$`).FindAllStringSubmatch(string(page), -1)
+	var listed []string
+	for _, row := range rows {
+		version, minor, helm, kustomize := row[1], row[2], "v"+row[3], "v"+row[4]
+		if helm != BundledHelm(minor) || kustomize != MustParse(version).Kustomize() {
+			t.Errorf("the row of %s should have Helm %s and Kustomize %s", version, BundledHelm(minor), MustParse(version).Kustomize())
+		}
+		listed = append(listed, version)
+	}
+	for _, version := range slices.Concat(ClaimTemplateOption.since(), HelmVersion4.since(), ChartNamespaces.since(), []string{Oldest}) {
+		if !slices.Contains(listed, version) {
+			t.Errorf("the table has no row for %s", version)
 		}
 	}
 }

@@ -4,6 +4,7 @@ package helmversion
 import (
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -28,6 +29,14 @@ func ParseMajor(text string) (Major, error) {
 		return m, nil
 	}
 	return Auto, errors.New("use auto, 3 or 4")
+}
+
+// Of returns the Helm that a version of Argo CD renders with.
+func Of(argoCD argoversion.Version) Major {
+	if argoCD.Has(argoversion.HelmVersion4) {
+		return V4
+	}
+	return V3
 }
 
 // Is4 reports whether m acts as Helm 4.

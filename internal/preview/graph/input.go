@@ -84,6 +84,18 @@ func (in *Input) renderApplied(ctx context.Context, options render.Options) ([]m
 	return texts, err
 }
 
+// VersionAdvice is the next step for the results of Node.VersionWarnings.
+const VersionAdvice = "name your version in .apl.yaml, as argocd: MAJOR.MINOR.PATCH"
+
+// VersionWarnings says why only some versions of Argo CD render the node's sources. The node may be nil.
+func (n *Node) VersionWarnings() (messages []string) {
+	for _, in := range n.AllInputs() {
+		messages = append(messages, in.VersionWarnings()...)
+	}
+	slices.Sort(messages)
+	return slices.Compact(messages)
+}
+
 // AsksFor reports whether the chart of the source asked the cluster for one of the APIs, when Objects rendered it.
 func (in *Input) AsksFor(apis []string) bool { return in.first.asked.Any(apis) }
 

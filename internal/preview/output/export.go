@@ -121,5 +121,8 @@ func caveatsOf(c *rendered.Comparison) (caveats []string) {
 	for _, r := range c.After.Releases {
 		caveats = append(caveats, r.Warnings...)
 	}
+	for _, message := range c.Pair.After.VersionWarnings() {
+		caveats = append(caveats, message+"; "+graph.VersionAdvice)
+	}
 	return slices.DeleteFunc(caveats, func(text string) bool { return text == "" })
 }

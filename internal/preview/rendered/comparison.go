@@ -118,10 +118,10 @@ func (c *Comparison) renderSide(ctx context.Context, side *Side, other *graph.No
 	}
 	side.Failed = side.Broken
 	for _, in := range side.Inputs {
-		if loaded := NewRelease(side.Node, in); loaded != nil {
+		texts, err := in.ObjectsReusing(ctx, c.Before.Texts, c.Parsed)
+		if loaded := NewRelease(side.Node, in); loaded != nil { // The render can have chosen another Helm.
 			side.Releases = append(side.Releases, loaded)
 		}
-		texts, err := in.ObjectsReusing(ctx, c.Before.Texts, c.Parsed)
 		side.Texts = append(side.Texts, texts...)
 		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.Inputs, func(o *graph.Input) bool { return o.Key == in.Key })
 		if graph.IsSkipped(err) && unchanged && len(side.Inputs) > 1 {

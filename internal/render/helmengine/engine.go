@@ -42,6 +42,8 @@ type Options struct {
 	Parsed *Parsed
 	// Asked records which APIs the templates ask for. It may be nil.
 	Asked *Asked
+	// LacksDurations makes Helm 4 act as 4.2, which has no functions for durations. Do not combine it with Parsed.
+	LacksDurations bool
 }
 
 // render is the state of one call of Render.

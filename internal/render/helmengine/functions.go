@@ -61,8 +61,7 @@ func helmFunctions(major helmversion.Major, read *yamlMaps) template.FuncMap {
 		"getHostByName": func(string) string { return "" },
 	})
 	if major.Is4() {
-		functions["mustToYaml"] = ToYAML
-		functions["mustToToml"] = toTOML
+		maps.Copy(functions, strictEncoders())
 		maps.Copy(functions, durationFunctions())
 	}
 	return functions

@@ -74,6 +74,11 @@ func (r *render) templates(major helmversion.Major, files map[string]File, optio
 		texts[name] = file.Text
 	}
 	functions := r.guardAll(helmFunctions(major, options.Parsed.yamlMaps()), options.Functions)
+	if options.LacksDurations {
+		for _, name := range DurationNames() {
+			delete(functions, name)
+		}
+	}
 	if earlier := options.Parsed.find(major, texts); earlier != nil {
 		set, err := earlier.Clone()
 		if err != nil {

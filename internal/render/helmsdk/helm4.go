@@ -3,6 +3,7 @@ package helmsdk
 import (
 	"bytes"
 	"context"
+	"regexp"
 	"slices"
 
 	"helm.sh/helm/v3/pkg/chart"
@@ -42,6 +43,24 @@ func (helm4) Coalesce(c *chart.Chart, user map[string]any) (map[string]any, erro
 
 func (helm4) Validate(c *chart.Chart, coalesced map[string]any) error {
 	return util.ValidateAgainstSchema(originals{}.convert(c), coalesced)
+}
+
+var refusedRef = regexp.MustCompile(`external schema \$ref resolution is not supported: (\S+)`)
+
+// RefusedRef returns the reference of a values.schema.json that the built-in Helm refuses to fetch, or "". A definition that nothing
+// uses may refer to anything.
+func RefusedRef(schema []byte) string {
+	if helmversion.OutsideRef(schema) == "" {
+		return ""
+	}
+	err := util.ValidateAgainstSingleSchema(common.Values{}, schema)
+	if err == nil {
+		return ""
+	}
+	if match := refusedRef.FindStringSubmatch(err.Error()); match != nil {
+		return match[1]
+	}
+	return ""
 }
 
 func (h helm4) Render(ctx context.Context, c *chart.Chart, coalesced map[string]any, r Release) (Rendered, error) {

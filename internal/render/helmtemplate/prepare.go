@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -20,8 +22,8 @@ const (
 	maxPlaces       = 5 // in one error
 )
 
-// Prepare returns the input for Chart.Render. Argo CD's Helm fetches a schema's remote $ref and ours refuses it, so for
-// such a chart Prepare sets SkipSchema and validates the values itself.
+// Prepare returns the input for Chart.Render. Before 3.6.5, Argo CD's Helm fetches a schema's remote $ref, and ours refuses it. So
+// for such a chart Prepare sets SkipSchema and validates the values itself.
 // The warning names a schema that it could not apply, and the next step.
 // The error wraps chart.ErrRender, and never quotes a value.
 func (in Input) Prepare() (r chart.Rendering, warning string, err error) {
@@ -55,6 +57,38 @@ func (in Input) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
 		err = fmt.Errorf("render chart %s: %w: values.schema.json rejects the values at %s", in.Chart.Title(), chart.ErrRender, places(report.Violations))
 	}
 	return r, err
+}
+
+// The next steps for a schema that refers outside of its chart, if Argo CD's Helm does not fetch that.
+const (
+	InlineSchemaAdvice = "use a version of the chart that has the referenced schema inside"
+	SkipSchemaAdvice   = "set helm.skipSchemaValidation: true in the Application, or " + InlineSchemaAdvice
+)
+
+// ExternalSchema returns a clause about the reference for which Helm 4.3.3 refuses the release, or "". A reference counts if the
+// schema of an enabled chart uses it.
+func (in Input) ExternalSchema() string {
+	if !refersOutside(in.Chart.Whole()) {
+		return ""
+	}
+	_, top, err := in.Chart.Judged(in.Values)
+	if err != nil { // The render fails for that.
+		return ""
+	}
+	return ExternalSchemaOf(top)
+}
+
+// ExternalSchemaOf is like Input.ExternalSchema for a chart with its enabled subcharts.
+func ExternalSchemaOf(p chart.Part) string {
+	if ref := helmsdk.RefusedRef(p.Schema); ref != "" {
+		return fmt.Sprintf("values.schema.json refers to %q, which Helm refuses", urlmask.URL(ref))
+	}
+	for _, sub := range p.Parts {
+		if clause := ExternalSchemaOf(sub); clause != "" {
+			return clause
+		}
+	}
+	return ""
 }
 
 func refersOutside(p chart.Part) bool {

@@ -18,6 +18,8 @@ type Snapshot struct {
 	Files          map[string][]byte
 	// Version is the version of Kustomize that the label managed-by names. It is empty if the build sets no such label.
 	Version string
+	// IsOlder is true if the result must be that of Kustomize 5.8.1. The builder then applies AsOlder.
+	IsOlder bool
 }
 
 // NameHash is the pattern of the hash that Kustomize appends to a generated name.

@@ -57,7 +57,13 @@ type build struct {
 	Version string
 }
 
-func newBuild(snapshot kustomize.Snapshot, dir string) (*build, error) {
+func newBuild(snapshot kustomize.Snapshot, dir string) (_ *build, err error) {
+	if snapshot.IsOlder {
+		snapshot, err = kustomize.AsOlder(snapshot)
+		if err != nil {
+			return nil, err
+		}
+	}
 	b := &build{Dir: dir, Files: map[string][]byte{}, Folders: map[string]bool{}, Version: snapshot.Version}
 	maps.Copy(b.Files, snapshot.Files)
 	for folder, k := range snapshot.Kustomizations {

@@ -514,7 +514,8 @@ rules:
   cause: >-
     `values.schema.json` is not valid JSON or JSON Schema, refers to an unavailable document, uses a regular expression
     that Go does not support, recurses endlessly or exceeds the work limit. The values are not validated. Helm refuses
-    to install with a schema that does not compile. Unlike Helm, `validate` never downloads references.
+    to install with a schema that does not compile. `validate` never downloads references. From 3.6.5 on, Argo CD does not
+    either, and the Application then needs `helm.skipSchemaValidation: true`.
 
 
     Since 3.18.5, Helm treats a schema without `$schema` as draft 2020-12; the finding says if an older draft would

@@ -56,6 +56,17 @@ rules:
   example: |-
     kubectl apl diff --base main --fetch
 
+- id: argocd-differs
+  severity: warning, info
+  meaning: only some versions of Argo CD render the app
+  cause: >-
+    The version of Argo CD is not known, or lacks its patch number. The app needs something that only newer versions have, such as
+    Helm 4, or has something that newer versions refuse, such as an external `$ref` in a chart's schema. The app is rendered as
+    the versions do that accept it. With `--base`, the finding is a note if the base has it too.
+  fix: Name the version in `.apl.yaml`. The app then passes without this finding, or fails.
+  example: |-
+    argocd: 3.5.13
+
 - id: entry-unmatched
   severity: warning
   meaning: an entry of a kustomization matches nothing
