@@ -168,7 +168,7 @@ func (s *loading) checkHelmOptions() error {
 }
 
 func (s *loading) chooseHelmFor(files Chart) *helmChoice {
-	return s.newHelmChoice(func(major helmversion.Major) (*Release, error) { return s.newRelease(files, major) })
+	return s.newHelmChoice(files, func(major helmversion.Major) (*Release, error) { return s.newRelease(files, major) })
 }
 
 // newRelease loads the chart and merges the values of the source, as a version of Helm does.
@@ -185,7 +185,7 @@ func (s *loading) newRelease(files Chart, major helmversion.Major) (*Release, er
 	release.Defaults.Name = s.file(DefaultsFile)
 	release.Defaults.Text, _ = fs.ReadFile(files.Files, release.Defaults.Name) // A chart need not have it.
 	release.Rendering = s.rendering(WithIntegers(release.Values, release.Layers))
-	release.Warnings = append(release.Warnings, s.prepare(release))
+	release.Warnings = append(release.Warnings, s.prepare(files, release))
 	return release, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -19,6 +20,7 @@ import (
 // for concurrent use.
 type helmChoice struct {
 	source *loading
+	files  Chart
 	// load loads the chart, and merges its values, as a version of Helm does.
 	load func(helmversion.Major) (*Release, error)
 	// withDefault loads the chart for the Helm of the loader, once.
@@ -28,8 +30,8 @@ type helmChoice struct {
 	helm4 atomic.Pointer[Release] // nil unless the trial has chosen Helm 4
 }
 
-func (s *loading) newHelmChoice(load func(helmversion.Major) (*Release, error)) *helmChoice {
-	c := &helmChoice{source: s, load: load}
+func (s *loading) newHelmChoice(files Chart, load func(helmversion.Major) (*Release, error)) *helmChoice {
+	c := &helmChoice{source: s, files: files, load: load}
 	c.withDefault = sync.OnceValues(c.loadDefault)
 	return c
 }
@@ -49,7 +51,7 @@ func (c *helmChoice) loadDefault() (*Release, error) {
 	if err != nil || !c.source.loader.MayUseHelm4 {
 		return release, err
 	}
-	if c.source.asksForHelm4() || mentionsAny(release.Chart, helmengine.Helm4Names()) {
+	if c.source.asksForHelm4() || c.source.loader.mentionsHelm4(c.files, release.Chart) {
 		c.trial.Do(func() { c.tryHelm4(release) })
 	}
 	return release, nil
@@ -102,35 +104,38 @@ func (c *helmChoice) tryHelm4(helm3 *Release) {
 
 func (s *loading) asksForHelm4() bool { return s.options.Helm != nil && s.options.Helm.Version == "v4" }
 
-func mentionsAny(c *chart.Chart, words []string) bool {
-	for _, word := range words {
-		if len(c.FilesWith(word)) > 0 {
-			return true
-		}
-	}
-	return false
+// mentionsHelm4 reports whether a file of a chart has the name of a function that Helm 3 lacks.
+func (l *Loader) mentionsHelm4(files Chart, loaded *chart.Chart) bool {
+	isInChart := func(name string) bool { return len(loaded.FilesWith(name)) > 0 }
+	return l.newFunctions.Get(files.Key, func() bool { return slices.ContainsFunc(helmengine.Helm4Names(), isInChart) })
 }
 
-// prepare lets Loader.Prepare adjust or refuse a release. It also refuses what the Helm of this Argo CD refuses, and the built-in
-// one does not. It returns the warning of Loader.Prepare.
-func (s *loading) prepare(release *Release) (warning string) {
-	refusal := errors.Join(s.checkExternalSchemas(release), s.checkDurations(release))
+// prepare lets Loader.Prepare adjust or refuse a release, and returns its warning. It also refuses what the Helm of this version of
+// Argo CD refuses.
+func (s *loading) prepare(files Chart, release *Release) (warning string) {
+	validates := !release.SkipSchema
 	if s.loader.Prepare != nil {
 		release.Rendering, warning, release.refusal = s.loader.Prepare(release.Chart, release.Rendering)
 	}
-	if refusal != nil {
-		release.refusal = refusal
-		return ""
+	if validates && release.SkipSchema { // Loader.Prepare has found an external reference.
+		if err := s.checkExternalSchemas(release); err != nil {
+			release.refusal = err
+			return ""
+		}
+	}
+	if release.refusal == nil {
+		release.refusal = s.checkDurations(files, release)
 	}
 	return warning
 }
 
 // checkExternalSchemas returns an error if Argo CD's Helm does not fetch what a schema of the chart refers to.
 func (s *loading) checkExternalSchemas(release *Release) error {
-	if release.SkipSchema || !s.loader.ArgoCD.MayHave(argoversion.RefusesExternalSchemas) {
-		return nil
+	_, enabled, err := release.Chart.Judged(release.Rendering.Values)
+	if err != nil {
+		return nil //nolint:nilerr // Loader.Prepare has reported it.
 	}
-	cause := release.ExternalSchema()
+	cause := helmtemplate.ExternalSchema(enabled)
 	if cause == "" || !s.failsFrom(argoversion.RefusesExternalSchemas, "chart "+release.Chart.Title()+": "+cause) {
 		return nil
 	}
@@ -142,13 +147,13 @@ func (s *loading) checkExternalSchemas(release *Release) error {
 }
 
 // checkDurations returns an error if a template needs a function that the Helm 4 of this Argo CD does not have yet.
-func (s *loading) checkDurations(release *Release) error {
+func (s *loading) checkDurations(files Chart, release *Release) error {
 	version := s.loader.ArgoCD
 	if !release.Chart.Helm().Is4() || version.Has(argoversion.DurationFunctions) {
 		return nil
 	}
 	isHelm3Replaced := version.IsKnown() && !version.Has(argoversion.HelmVersion4) // --helm=4 then stands for an upgrade.
-	if isHelm3Replaced || !mentionsAny(release.Chart, helmengine.DurationNames()) {
+	if isHelm3Replaced || !s.loader.mentionsHelm4(files, release.Chart) {
 		return nil
 	}
 	trial := release.Rendering

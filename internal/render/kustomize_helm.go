@@ -118,7 +118,6 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	dir := path.Join(home, entry.Name)
 	checkout, isPulled := w.findChart(ctx, k, entry, dir)
 	c := &inflatedChart{HelmChart: entry, source: w.loading, rendering: w.chartRendering(entry), kustomization: k.file.Name}
-	c.choice = w.newHelmChoice(c.release)
 	if entry.Repo == "" && !k.repo.isRemote { // The folder of a chart with a repo is a cache.
 		c.folder = path.Join(k.dir, dir)
 	}
@@ -149,6 +148,7 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 		return c
 	}
 	c.files = checkout.Chart()
+	c.choice = w.newHelmChoice(c.files, c.release)
 	w.Declares = max(w.Declares, found.with(w.loader.summaryOf(c.files).Words).likelihood())
 	return c
 }
@@ -217,7 +217,7 @@ func (c *inflatedChart) release(major helmversion.Major) (*Release, error) {
 		return nil, err
 	}
 	release := &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values}
-	c.source.prepare(release)
+	c.source.prepare(c.files, release)
 	return release, nil
 }
 

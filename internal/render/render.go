@@ -87,11 +87,12 @@ type Loader struct {
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 
-	summaries   concurrent.Cache[string, summary]      // by the key of a chart
-	packages    concurrent.Cache[string, summary]      // by a digest
-	chartTexts  concurrent.Cache[string, []byte]       // what Mentions searches of each chart
-	mentioned   concurrent.Cache[[2]string, bool]      // by the key of a chart and a word
-	definitions concurrent.Cache[string, dryrun.Kinds] // by the key of a chart that has to be loaded for them
+	summaries    concurrent.Cache[string, summary]      // by the key of a chart
+	packages     concurrent.Cache[string, summary]      // by a digest
+	chartTexts   concurrent.Cache[string, []byte]       // what Mentions searches of each chart
+	mentioned    concurrent.Cache[[2]string, bool]      // by the key of a chart and a word
+	newFunctions concurrent.Cache[string, bool]         // by the key of a chart, whether it mentions a function of Helm 4
+	definitions  concurrent.Cache[string, dryrun.Kinds] // by the key of a chart that has to be loaded for them
 }
 
 // Source is a source of an Application, with the files that it reads.

@@ -39,7 +39,7 @@ func (j *schemaCheck) refusesExternalSchema(top chart.Part) bool {
 	if !argoversion.IsKnownToHave(j.check.run.in.Config.ArgoCD, argoversion.RefusesExternalSchemas) {
 		return false
 	}
-	cause := helmtemplate.ExternalSchemaOf(top)
+	cause := helmtemplate.ExternalSchema(top)
 	if cause == "" {
 		return false
 	}

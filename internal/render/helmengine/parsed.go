@@ -75,7 +75,7 @@ func (r *render) templates(major helmversion.Major, files map[string]File, optio
 	}
 	functions := r.guardAll(helmFunctions(major, options.Parsed.yamlMaps()), options.Functions)
 	if options.LacksDurations {
-		for _, name := range DurationNames() {
+		for name := range durationFunctions() {
 			delete(functions, name)
 		}
 	}

@@ -19,11 +19,10 @@ func strictEncoders() template.FuncMap {
 	return template.FuncMap{"mustToYaml": ToYAML, "mustToToml": toTOML}
 }
 
-// DurationNames returns the names of the functions that Helm 4.3 has added.
-func DurationNames() []string { return slices.Collect(maps.Keys(durationFunctions())) }
-
 // Helm4Names returns the names of all functions that Helm 3 lacks.
-func Helm4Names() []string { return slices.AppendSeq(DurationNames(), maps.Keys(strictEncoders())) }
+func Helm4Names() []string {
+	return slices.AppendSeq(slices.Collect(maps.Keys(strictEncoders())), maps.Keys(durationFunctions()))
+}
 
 var undefinedFunction = regexp.MustCompile(`function "(\w+)" not defined`)
 

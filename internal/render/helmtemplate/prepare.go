@@ -65,26 +65,14 @@ const (
 	SkipSchemaAdvice   = "set helm.skipSchemaValidation: true in the Application, or " + InlineSchemaAdvice
 )
 
-// ExternalSchema returns a clause about the reference for which Helm 4.3.3 refuses the release, or "". A reference counts if the
-// schema of an enabled chart uses it.
-func (in Input) ExternalSchema() string {
-	if !refersOutside(in.Chart.Whole()) {
-		return ""
-	}
-	_, top, err := in.Chart.Judged(in.Values)
-	if err != nil { // The render fails for that.
-		return ""
-	}
-	return ExternalSchemaOf(top)
-}
-
-// ExternalSchemaOf is like Input.ExternalSchema for a chart with its enabled subcharts.
-func ExternalSchemaOf(p chart.Part) string {
+// ExternalSchema returns a clause about the reference for which Helm 4.3.3 refuses a chart, or "". The part must hold only the
+// enabled subcharts.
+func ExternalSchema(p chart.Part) string {
 	if ref := helmsdk.RefusedRef(p.Schema); ref != "" {
 		return fmt.Sprintf("values.schema.json refers to %q, which Helm refuses", urlmask.URL(ref))
 	}
 	for _, sub := range p.Parts {
-		if clause := ExternalSchemaOf(sub); clause != "" {
+		if clause := ExternalSchema(sub); clause != "" {
 			return clause
 		}
 	}
