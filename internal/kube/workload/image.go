@@ -36,6 +36,11 @@ func ParseImage(text string) (image Image, isImage bool) {
 // String returns the image as a manifest has it.
 func (i Image) String() string { return phrase.Join("@", phrase.Join(":", i.Name, i.Tag), i.Digest) }
 
+// Version returns the tag with the digest, as in 1.2@sha256:abc. It is "" if the image has neither.
+func (i Image) Version() string {
+	return strings.TrimPrefix(strings.TrimPrefix(i.String(), i.Name), ":")
+}
+
 // Repository returns the same text for each spelling of the image's name.
 func (i Image) Repository() string {
 	named, err := reference.ParseNormalizedNamed(withUsualHost(i.Name))

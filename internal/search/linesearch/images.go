@@ -25,12 +25,8 @@ func imageChangeOf(c treediff.Change) (change imageChange, isImage bool) {
 	return imageChange{before, after}, wasValid && isValid && strings.HasPrefix(c.Path[len(c.Path)-1].Key, "image")
 }
 
-func versionOf(image workload.Image) string {
-	return strings.TrimPrefix(strings.TrimPrefix(image.String(), image.Name), ":")
-}
-
 func (c imageChange) renames() bool  { return c.before.Name != c.after.Name }
-func (c imageChange) upgrades() bool { return versionOf(c.before) != versionOf(c.after) }
+func (c imageChange) upgrades() bool { return c.before.Version() != c.after.Version() }
 
 // changedParts returns the change without the versions, if those stay.
 func (c imageChange) changedParts() imageChange {
@@ -42,10 +38,10 @@ func (c imageChange) changedParts() imageChange {
 
 // inText returns a scalar with the changed parts of the image, and reports whether it has them all.
 func (c imageChange) inText(text string) (any, bool) {
-	if text == versionOf(c.before) && text != "" {
-		return versionOf(c.after), !c.renames()
+	if text == c.before.Version() && text != "" {
+		return c.after.Version(), !c.renames()
 	}
-	hasVersion := versionOf(c.before) != "" && strings.HasSuffix(text, versionOf(c.before))
+	hasVersion := c.before.Version() != "" && strings.HasSuffix(text, c.before.Version())
 	mayFit := strings.HasPrefix(text, c.before.Name) || (hasVersion && !c.renames())
 	if !mayFit { // Parsing each scalar of an app is slow.
 		return nil, false
@@ -56,8 +52,8 @@ func (c imageChange) inText(text string) (any, bool) {
 		own.Name = c.after.Name
 	}
 	if c.upgrades() {
-		isSameImage := versionOf(own) != "" || text == c.before.Name
-		hasParts = hasParts && isSameImage && versionOf(own) == versionOf(c.before)
+		isSameImage := own.Version() != "" || text == c.before.Name
+		hasParts = hasParts && isSameImage && own.Version() == c.before.Version()
 		own.Tag, own.Digest = c.after.Tag, c.after.Digest
 	}
 	return own.String(), hasParts

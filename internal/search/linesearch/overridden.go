@@ -139,7 +139,7 @@ func (s state) manifestTargets(edited editedScalar) (targets []target) {
 // showsIn reports whether an image has the new version or, if the version stays, the new name.
 func (c imageChange) showsIn(image workload.Image) bool {
 	if c.upgrades() {
-		return versionOf(image) == versionOf(c.after)
+		return image.Version() == c.after.Version()
 	}
 	return image.Name == c.after.Name
 }
@@ -156,7 +156,7 @@ func (s state) imageTargets(edited editedScalar) (targets []target) {
 				continue
 			}
 			image, _ := workload.ParseImage(fmt.Sprint(leaf.Value)) // An invalid image matches no entry.
-			hasArrived := slices.Contains([]string{image.Tag, image.Digest, versionOf(image)}, version)
+			hasArrived := slices.Contains([]string{image.Tag, image.Digest, image.Version()}, version)
 			if !hasArrived && (imageChange{before: image}).comesFrom(edited.entry()) {
 				targets = append(targets, target{object: o.ID, field: leaf.Path})
 			}

@@ -74,7 +74,7 @@ func probesFor(field treediff.Path, value any) (probes []probe) {
 		upgraded, renamed := change.before, change.before
 		upgraded.Tag += "1"
 		upgraded.Digest = ""
-		if versionOf(change.before) != "" {
+		if change.before.Version() != "" {
 			add(upgraded.String(), upgraded.String())
 		}
 		renamed.Name += "1"
