@@ -43,10 +43,13 @@ func (a *argoFlags) addPreview(f flags) {
 // addArgoFlags adds --app and the flags of the preview.
 func (o *repoOptions) addArgoFlags(f flags) {
 	f.StringArrayVar(&o.argo.apps, "app", nil, "only the app `NAME`; takes *; repeatable")
-	f.complete("app", func(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
-		return o.completeApp(completeApps(repoApps(&o.repo.dir)).apps)(cmd, nil, word)
-	})
+	f.complete("app", o.completeAppFlag)
 	o.argo.addPreview(f)
+}
+
+// completeAppFlag completes a flag that names an app.
+func (o *repoOptions) completeAppFlag(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+	return o.completeApp(completeApps(repoApps(&o.repo.dir)).apps)(cmd, nil, word)
 }
 
 // addArgoEditFlags is like addArgoFlags, and adds --file too.

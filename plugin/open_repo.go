@@ -39,6 +39,8 @@ type purpose struct {
 	names []string
 	// fetchFor holds such arguments that the command resolves by itself. Like names, they limit what --fetch gets.
 	fetchFor []string
+	// alsoReads holds the apps that the command renders besides, whatever --app says.
+	alsoReads []string
 	// onlyLists is true if the command goes on without the facts of the cluster.
 	onlyLists bool
 	// skipsFacts is true if the command does not read those facts at all.
@@ -216,6 +218,7 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 	if len(o.argo.apps) > 0 {
 		opened.request.FetchFor = o.argo.apps
 	}
+	opened.request.FetchFor = slices.Concat(opened.request.FetchFor, p.alsoReads)
 	in := argoapps.Input{Repo: opened.repo, Request: opened.request, Read: tree.Read, File: file}
 	if head := p.clone(); head != nil {
 		in.Committed = head.HeadFile

@@ -65,6 +65,9 @@ func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 	if slices.Contains(subcommand.Flags, "from-secret") {
 		f.StringArrayVar(&o.flags.FromSecret, "from-secret", nil, "NAME=SECRET/KEY: read a variable from a Secret")
 	}
+	if slices.Contains(subcommand.Flags, "from") {
+		o.addFrom(f)
+	}
 	f.BoolVar(&o.all, "all", false, "change the workloads of all apps")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "change the others if some cannot be changed")
 	f.StringP("namespace", "n", "", "namespace of the workload")
@@ -72,6 +75,14 @@ func newCmdSetField(subcommand workload.Subcommand, c command) *cobra.Command {
 	o.addEditFlags(f, "like --write, and push the commit")
 	o.addArgoEditFlags(f)
 	return o.cmd
+}
+
+// addFrom adds --from, and what the help says about it.
+func (o *setOptions) addFrom(f flags) {
+	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git")
+	f.complete("from", o.completeAppFlag)
+	o.cmd.Use = "image TARGET... (CONTAINER=IMAGE... | --from APP)"
+	o.cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod"
 }
 
 // addEditFlags adds the flags of all commands that edit an app's overrides.
@@ -97,6 +108,10 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return err
 	case o.all && len(names) > 0:
 		return errors.New("--all cannot be used with a target; leave one out")
+	case o.flags.From != "":
+		if len(names)+len(o.argo.apps) == 0 {
+			return errors.New("--from needs a target; name the app that gets the images with --app")
+		}
 	case !o.all && len(names) == 0:
 		return fmt.Errorf("name a workload, a pod or an app, or pass --all; see %s --help", o.cmd.CommandPath())
 	}
@@ -104,14 +119,21 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	o.streams.busy(ctx, "finding the keys")
-	repo, err := o.openToRender(ctx, o.forEdit(), names...)
+	set, p := objects.Set, o.forEdit()
+	if o.flags.From != "" {
+		set = objects.Promote
+		p.alsoReads = []string{o.flags.From}
+	}
+	repo, err := o.openToRender(ctx, p, names...)
 	if err != nil {
 		return err
 	}
 	defer repo.Close()
-	edits, err := objects.Set(ctx, repo, objects.SetRequest{
+	request := objects.SetRequest{
 		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
-	})
+	}
+	request.From = o.flags.From
+	edits, err := set(ctx, repo, request)
 	if err != nil {
 		return err
 	}

@@ -28,6 +28,8 @@ type EditRequest struct {
 	Write move.Write
 	// Reason is the user's part of the commit message.
 	Reason string
+	// From is the app whose values the edit copies, or "". The commit message names it.
+	From string
 	// Mark is a last line for the commit message, or "".
 	Mark string
 	// Command is the same for two runs that ask for the same edit, however they write it. See Unfinished.

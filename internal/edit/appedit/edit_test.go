@@ -142,7 +142,7 @@ func TestOverrideMessage(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fixture.Same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, tc.reason), tc.want)
+			fixture.Same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, "", tc.reason), tc.want)
 		})
 	}
 }

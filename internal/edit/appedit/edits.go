@@ -174,7 +174,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 	for _, edited := range edits.Apps {
 		r.warnIfWaiting(edited, request)
 	}
-	edits.Override.Message = phrase.Join("\n\n", edits.message(request.Reason), request.Mark)
+	edits.Override.Message = phrase.Join("\n\n", edits.message(request), request.Mark)
 	return edits, nil
 }
 
@@ -258,7 +258,7 @@ func (e *Edits) NewSecrets() (keys []string) {
 }
 
 // message returns the commit message, which has the clauses of all apps. It is "" if no file changes.
-func (e *Edits) message(reason string) string {
+func (e *Edits) message(request EditRequest) string {
 	if e.Changed() == nil {
 		return ""
 	}
@@ -268,7 +268,7 @@ func (e *Edits) message(reason string) string {
 			clauses.Add(c.Verb, c.Keys...)
 		}
 	}
-	return overrideMessage(e.Changed(), clauses, reason)
+	return overrideMessage(e.Changed(), clauses, request.From, request.Reason)
 }
 
 // preview computes how the edit changes the rendered objects, and stores that in e.Effect. It refuses the edit if that

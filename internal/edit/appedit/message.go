@@ -25,12 +25,14 @@ func IsConventional(message string) bool { return conventionalSubject.MatchStrin
 
 // overrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
 // if there is room for it. The body has what the subject lacks. A reason in the form of Conventional Commits is the subject.
-func overrideMessage(apps []string, clauses []valuesedit.Clause, reason string) string {
+// The app that the values come from can be "".
+func overrideMessage(apps []string, clauses []valuesedit.Clause, from, reason string) string {
 	target, appList := apps[0], ""
 	if len(apps) > 1 {
 		target = finding.Count(len(apps), "app")
 		appList = strings.Join(apps, "\n")
 	}
+	target = phrase.Join(" from ", target, from)
 	subject := summarize(clauses, target, math.MaxInt)
 	allKeys := ""
 	if short := shortSummary(clauses, target); len(subject) > subjectWidth && short != subject {

@@ -19,6 +19,8 @@ type ObjectChange struct {
 	Notes []string `json:"notes,omitempty"`
 	// Moved holds the images that move to a mirror.
 	Moved []MovedImage `json:"moved,omitempty"`
+	// Promotion is nil unless the images come from another app.
+	Promotion *Promotion `json:"promotion,omitempty"`
 	// Untagged holds the names below an old registry that stay, because they lack a tag and so may be no images.
 	Untagged []UntaggedName `json:"untagged,omitempty"`
 	// RegistriesInUse holds the hosts of the images that are not at a mirror after set registry --all.
@@ -61,4 +63,34 @@ type MovedImage struct {
 type UntaggedName struct {
 	ObjectName
 	Name string `json:"name"`
+}
+
+// Promotion says what set image --from takes from another app.
+type Promotion struct {
+	From string `json:"from"`
+	// Paired counts the containers of the targets that have a partner. Images holds those that get another tag or digest.
+	Paired int             `json:"paired"`
+	Images []PromotedImage `json:"images,omitempty"`
+	// Unpaired holds the containers without a partner. It has those of the source too, if whole apps were named.
+	Unpaired []ContainerName `json:"unpaired,omitempty"`
+	// Assumed is true if git does not show the Application of the source.
+	Assumed bool `json:"assumed,omitempty"`
+}
+
+// ContainerName is a container of a rendered workload.
+type ContainerName struct {
+	ObjectName
+	Container string `json:"container"`
+}
+
+// PromotedImage is the image of a container that gets the tag and the digest of its partner, whose image is Source.
+type PromotedImage struct {
+	ContainerName
+	Before string `json:"before"`
+	After  string `json:"after"`
+	Source string `json:"source"`
+	// OtherRepository is true if Source has another registry or path.
+	OtherRepository bool `json:"otherRepository,omitempty"`
+	// Downgrade is true if both tags are versions, and that of Before is newer.
+	Downgrade bool `json:"downgrade,omitempty"`
 }

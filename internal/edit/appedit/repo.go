@@ -52,6 +52,8 @@ type Repo struct {
 	// IsNarrowed is true if Only has chosen the apps. An object is then meant in each of them.
 	IsNarrowed bool
 
+	// whole is the Source from which Only has chosen, or nil.
+	whole Source
 	// editedApps holds the names of all apps of an edit, while that is placed in their layers.
 	editedApps []string
 }
@@ -75,9 +77,32 @@ func (r Repo) Only(names []string) (Repo, error) {
 		}
 		refs = append(refs, named...)
 	}
+	r.whole = r.Whole().Source
 	r.Source = r.only(refs)
 	r.IsNarrowed = true
 	return r, nil
+}
+
+// Whole returns the repo with all its apps, also those that Only has left out.
+func (r Repo) Whole() Repo {
+	if r.IsNarrowed {
+		r.Source = r.whole
+		r.IsNarrowed = false
+	}
+	return r
+}
+
+// UncommittedOf returns the files of an app that differ from HEAD. It returns none outside a clone.
+func (r Repo) UncommittedOf(a App) []string {
+	files := r.uncommitted(a)
+	if len(files) == 0 {
+		return nil
+	}
+	clone, err := r.Deps.Repo()
+	if err != nil {
+		return nil
+	}
+	return group.Where(files, move.WorkTree{Repo: clone}.Uncommitted)
 }
 
 // ChartsOf returns the names of the apps with Helm values that some names and patterns mean, each once.

@@ -47,6 +47,29 @@ func (a *App) OtherBranch(ctx context.Context, file string) *OtherBranch {
 	return &OtherBranch{Reader: reader.Name(), Name: followed[0], CheckedOut: cmp.Or(here, "no branch"), IsForPullRequest: !isLongLived}
 }
 
+// BranchApartFrom returns a branch that the app follows, that is not checked out, and that another app does not follow, or else "".
+// While the other app is edited, the work tree does not stand for such a branch.
+func (a *App) BranchApartFrom(ctx context.Context, edited *App) string {
+	ofEdited := edited.followedBranches()
+	if ofEdited == nil {
+		ofEdited = []string{a.index.repo.DefaultBranch()}
+	}
+	for _, branch := range a.followedBranches() {
+		if !slices.Contains(ofEdited, branch) && branch != a.index.checkedOut(ctx) {
+			return branch
+		}
+	}
+	return ""
+}
+
+// followedBranches returns the branches of this repo that the app reads, or else those from which its owner reads its Application.
+func (a *App) followedBranches() []string {
+	if branches := a.index.branchesOf(a.Pair); branches != nil {
+		return branches
+	}
+	return a.index.branchesOf(a.Pair.Owner)
+}
+
 func (x *Index) checkedOut(ctx context.Context) string {
 	if x.branch == nil {
 		x.branch = new(x.repo.CheckedOut(ctx))

@@ -118,6 +118,7 @@ func (a *appChange) prove(ctx context.Context, edits *appedit.Edits) error {
 	a.edited = documents
 	for _, w := range a.reached {
 		if w.built != nil {
+			a.built = edited.Previewed
 			if lacking := w.built.Lacks(edited.Previewed); lacking != nil {
 				return fmt.Errorf("%s would not get %s, and nothing was written; look for a patch of it in %s", w.Name(), a.shownPath(lacking[0]), a.Argo.Source())
 			}

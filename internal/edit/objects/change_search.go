@@ -26,6 +26,8 @@ type appChange struct {
 	// files takes the place of edits for an app without a chart.
 	files   appedit.FileEdit
 	outcome appedit.ObjectChange
+	// built holds the objects of the kustomization around the app's chart after the edits, or is nil.
+	built []manifest.Text
 	// atMirrors holds the objects of a platform's app that have an image at its mirror already. Its override may not follow yet.
 	atMirrors []wantedObject
 }

@@ -20,7 +20,7 @@ import (
 // Subcommand is a subcommand of set.
 type Subcommand struct {
 	Name, Arguments, Short, Example string
-	// Flags names the fields of Flags that it reads, as they are typed.
+	// Flags names its own flags, as they are typed.
 	Flags []string
 	// Setting is the platform's own setting for all apps, and AppSettings are its keys in the settings of one app.
 	Setting     string
@@ -34,7 +34,9 @@ type Subcommand struct {
 
 // Flags holds the flags of all subcommands.
 type Flags struct {
-	Container                    string
+	Container string
+	// From is the app whose images take the place of the arguments.
+	From                         string
 	Limits, Requests, FromSecret []string
 	// Arguments holds the arguments that are typed as flags, as kubectl has them: --env NAME=VALUE and --replicas=3.
 	Arguments []string
@@ -63,7 +65,8 @@ func Subcommands() []Subcommand {
 		field: env, isArgument: isEntry, parse: parseVariables,
 	}, {
 		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container: CONTAINER=IMAGE",
-		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", field: image, isArgument: isEntry, parse: parseImages,
+		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", Flags: []string{"from"},
+		field: image, isArgument: isEntry, parse: parseImages,
 	}, {
 		Name: "registry", Arguments: "OLD=NEW...", Short: "Move the images below OLD to a mirror: OLD=NEW",
 		Example: "wiki docker.io=mirror.example.com/hub", isArgument: isEntry, parse: parseMirrors,
@@ -96,7 +99,7 @@ type Change struct {
 	edits     []edit
 }
 
-// Parse splits the arguments into targets and a change. Its errors quote no value, which may be a secret.
+// Parse splits the arguments into targets and a change, which is empty with flags.From. Its errors quote no value, which may be a secret.
 func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change Change, err error) {
 	// In "deployment/wiki A=1 B=2", the targets end where the first argument of the change, A=1, begins.
 	targetCount := len(args)
@@ -104,6 +107,12 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 		targetCount = slices.IndexFunc(args, s.isArgument)
 	}
 	changeArgs := args[targetCount:]
+	if flags.From != "" {
+		if len(changeArgs) > 0 {
+			return nil, change, errors.New("--from cannot be used with CONTAINER=IMAGE; leave one out")
+		}
+		return args, change, nil
+	}
 	isTarget := func(text string) bool { return !s.isArgument(text) }
 	if slices.ContainsFunc(changeArgs, isTarget) {
 		return nil, change, fmt.Errorf("expected the targets first, and then only %s; put a value with spaces in quotes", s.Arguments)

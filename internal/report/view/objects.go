@@ -78,7 +78,7 @@ func (v View) furtherObjects(edits *appedit.Edits) (g report.Group) {
 	if c.Others != nil {
 		g.Line("The same keys also change %s.", names(c.Others))
 	}
-	if len(c.Changed) == 0 {
+	if len(c.Changed) == 0 && len(c.Unchanged) > 0 {
 		g.Line("Already as wanted: %s.", names(c.Unchanged))
 	}
 	return g

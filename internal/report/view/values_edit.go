@@ -25,6 +25,7 @@ func (v View) Edits(edits *appedit.Edits) *report.Report {
 	effect := cmp.Or(own, &result.Report{})
 	found := v.editFindings(edits, effect)
 	wanted := cmp.Or(edits.Objects, &appedit.ObjectChange{}) // empty unless the user asked for fields of objects
+	promoted := promotionOf(edits)
 	risks := v.risks(v.withoutObjectRisks(effect.Apps))
 
 	r := &report.Report{Verdict: v.editVerdict(edits, effect, found), OutcomeLast: true}
@@ -32,11 +33,13 @@ func (v View) Edits(edits *appedit.Edits) *report.Report {
 	r.Add(v.missedFields(wanted.Missed)...)
 	r.Add(report.Group{Findings: found.errors})
 	r.Add(v.withoutPlace(edits)...)
+	r.Add(downgrades(promoted))
 	r.Add(risks.allTables()...)
 	r.Add(v.notCompared(effect.Apps, false), v.changedFiles(effect.Apps), v.assumed(effect.Apps))
 	r.Add(v.unreadKeys(edits)...)
 	r.Add(report.Group{Findings: found.warnings}, v.furtherObjects(edits))
 	r.Add(mirrorWarnings(wanted)...)
+	r.Add(promotionGroups(promoted)...)
 
 	r.Groups = append(r.Groups, v.editedObjects(effect.Apps)...) // Add would drop a workload that only restarts.
 	for _, a := range edits.Apps {
@@ -53,6 +56,7 @@ func (v View) Edits(edits *appedit.Edits) *report.Report {
 		r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: wanted.Commands})
 	}
 	r.Remarks = slices.Concat(mirrorRemarks(wanted), v.editRemarks(edits), effect.Notes, v.counted(effect).Lines, found.chartSources, v.bystanders(rest))
+	r.Remarks = append(r.Remarks, promotionRemarks(promoted)...)
 	if v.Wide {
 		r.Remarks = append(r.Remarks, renderedWith(effect)...)
 	}

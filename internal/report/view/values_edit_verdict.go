@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -20,7 +21,7 @@ func (v View) editVerdict(edits *appedit.Edits, effect *result.Report, found sor
 	if edits.Refused() {
 		return "Refused: " + v.refusal(edits, len(found.errors)) + "."
 	}
-	warning := editWarning(edits, effect, found.warnings)
+	warning := phrase.Join(", and ", promotionWarning(promotionOf(edits)), editWarning(edits, effect, found.warnings))
 	extent := v.extent(edits, effect)
 	switch {
 	case edits.MissesFields() && warning != "":

@@ -1,0 +1,168 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// typeImage is the way out if a container cannot be promoted.
+const typeImage = "type the image as CONTAINER=IMAGE in place of --from"
+
+// Promote is like Set for set image. Each container of the targets gets the tag and the digest that its partner has in the app
+// request.From. The request has no Change.
+func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.Edits, error) {
+	source, err := readImageSource(ctx, repo.Whole(), request.From)
+	if err != nil {
+		return nil, fmt.Errorf("--from: %w", err)
+	}
+	request.From = source.name
+	f := newFinder(repo, request.Namespace)
+	targets, missed, err := findOtherTargets(ctx, f, request, source)
+	if err != nil {
+		return nil, err
+	}
+	p := &promoter{source: source, report: appedit.Promotion{From: source.name, Assumed: source.isAssumed}}
+	for _, ofApp := range group.By(targets, func(t Target) *renderedApp { return t.app }) {
+		if err := p.addApp(ctx, ofApp); err != nil {
+			return nil, err
+		}
+	}
+	if f.wholeApps != nil && request.Namespace == "" {
+		p.addOnlyInSource()
+	}
+	edits, err := changeOnlyImages(ctx, repo, p.wanted, changeRequest{EditRequest: request.EditRequest, missed: missed, keepGoing: request.KeepGoing})
+	if err != nil {
+		return nil, err
+	}
+	p.completeReport(edits.Objects)
+	edits.Objects.UnknownKinds = f.unknownKinds()
+	return edits, nil
+}
+
+// findOtherTargets is like findTargets, but leaves out the source, which a pattern such as shop-* fits too. It returns an error if no
+// target is left.
+func findOtherTargets(ctx context.Context, f *finder, request SetRequest, source *imageSource) ([]Target, []appedit.MissedField, error) {
+	found, missed, err := findTargets(ctx, f, request)
+	if err != nil {
+		return nil, nil, err
+	}
+	targets := slices.DeleteFunc(slices.Clone(found), source.has)
+	switch {
+	case len(targets) > 0:
+		return targets, missed, nil
+	case len(missed) > 0:
+		return nil, nil, errors.New(missed[0].Reason)
+	case len(found) > 0:
+		return nil, nil, fmt.Errorf("%s is both the source and the target; name another app with --app", source.name)
+	}
+	return nil, nil, errors.New("there is no workload to change; check --app and -n")
+}
+
+// promoter collects what a promotion wants of its targets, and what its report says.
+type promoter struct {
+	source *imageSource
+	wanted []wantedObject
+	// paired holds the workload of each container that has a partner, and partners holds those containers of the source.
+	paired   []appedit.ObjectName
+	partners []promotion.Container
+	report   appedit.Promotion
+}
+
+// addApp adds the targets of one app. It pairs all containers of the app, so that a partner does not depend on which are named.
+func (p *promoter) addApp(ctx context.Context, targets []Target) error {
+	if err := p.source.checkBranch(ctx, targets[0].app); err != nil {
+		return err
+	}
+	pairs := promotion.Pairs(targets[0].app.containers(), p.source.containers)
+	for _, t := range targets {
+		own := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Target.Workload == t.Object.ID })
+		lacksImages := len(own) == 0 || slices.ContainsFunc(t.parts, func(part string) bool { return part != "" })
+		if lacksImages && !t.isImplied {
+			return fmt.Errorf("%s has no image that --from can pair; name a workload, or %s", t.Name(), typeImage)
+		}
+		if err := p.addWorkload(t, own); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addWorkload adds a target with the pairs of its containers. One container that cannot be promoted refuses the whole workload.
+func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
+	var images []workload.ContainerImage
+	var refusals []string
+	for _, pair := range pairs {
+		name := appedit.ContainerName{ObjectName: t.objectName(), Container: t.app.hide(pair.Target.Name)}
+		if pair.Partners == nil {
+			p.report.Unpaired = append(p.report.Unpaired, name)
+			continue
+		}
+		p.paired = append(p.paired, name.ObjectName)
+		p.partners = append(p.partners, pair.Partners...)
+		if !pair.Differs() {
+			continue
+		}
+		if reason := p.source.whyNotCopied(pair); reason != "" {
+			refusals = append(refusals, "the container "+name.Container+" "+reason)
+			continue
+		}
+		images = append(images, workload.ContainerImage{Container: pair.Target.Name, Image: pair.Promoted().String()})
+		p.report.Images = append(p.report.Images, p.describe(t, name, pair))
+	}
+	wanted, err := t.changedBy(workload.ChangeOfImages(images))
+	if err != nil {
+		return err
+	}
+	if refusals != nil {
+		wanted.refusal = refusals[0] + "; " + typeImage
+	}
+	p.wanted = append(p.wanted, wanted)
+	return nil
+}
+
+func (p *promoter) describe(t Target, name appedit.ContainerName, pair promotion.Pair) appedit.PromotedImage {
+	partner := pair.Partners[0].Image
+	return appedit.PromotedImage{
+		ContainerName:   name,
+		Before:          t.app.hide(pair.Target.Image.String()),
+		After:           t.app.hide(pair.Promoted().String()),
+		Source:          p.source.hide(partner.String()),
+		OtherRepository: partner.Repository() != pair.Target.Image.Repository(),
+		Downgrade:       pair.IsDowngrade(),
+	}
+}
+
+// addOnlyInSource lists the containers of the source that no target is paired with.
+func (p *promoter) addOnlyInSource() {
+	for _, c := range p.source.containers {
+		if !slices.Contains(p.partners, c) {
+			object := appedit.ObjectName{App: p.source.name, Object: p.source.hide(workload.NameOf(c.Workload))}
+			p.report.Unpaired = append(p.report.Unpaired, appedit.ContainerName{ObjectName: object, Container: p.source.hide(c.Name)})
+		}
+	}
+}
+
+// completeReport adds the promotion to the result of the search.
+func (p *promoter) completeReport(change *appedit.ObjectChange) {
+	change.Notes = splitNotes(p.report.Images, change.Changed)
+	change.Unchanged = group.Where(change.Unchanged, func(name appedit.ObjectName) bool { return slices.Contains(p.paired, name) })
+	p.report.Paired = len(p.paired)
+	p.report.Images = group.Where(p.report.Images, func(image appedit.PromotedImage) bool { return slices.Contains(change.Changed, image.ObjectName) })
+	change.Promotion = &p.report
+}
+
+// containers returns the containers of all the app's workloads.
+func (r *renderedApp) containers() (containers []promotion.Container) {
+	for _, t := range r.objects(func(id manifest.ID) bool { return workload.Is(id) || isCustom(id) }) {
+		containers = append(containers, promotion.ContainersOf(t.Object)...)
+	}
+	return containers
+}

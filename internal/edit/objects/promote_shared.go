@@ -1,0 +1,73 @@
+package objects
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// This file keeps a promotion from giving a tag to the wrong container. One key, or one entry of images, often sets several.
+
+// changeOnlyImages is like changeObjects, but refuses the edit of an app if a container of the wanted objects gets an unwanted image.
+func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObject, request changeRequest) (*appedit.Edits, error) {
+	apps, err := searchApps(ctx, wanted)
+	if err != nil {
+		return nil, err
+	}
+	edits, err := changeApps(ctx, repo, apps, request)
+	hasGivenUp := false
+	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
+		if unwanted := a.unwantedImages(wanted); unwanted != nil {
+			const format = "the same key or line would give a wrong tag to %s; set those images apart first"
+			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
+			hasGivenUp = true
+		}
+	}
+	if hasGivenUp {
+		return changeApps(ctx, repo, apps, request)
+	}
+	return edits, err
+}
+
+// unwantedImages returns the containers of the wanted objects that have neither their old nor their wanted image after the app's edit.
+func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
+	edited := &renderedApp{}
+	edited.output.Texts = a.edited
+	if a.built != nil {
+		edited.output.Texts = a.built
+	}
+	containers := edited.containers()
+	for _, w := range wanted {
+		if w.app != a.renderedApp && !slices.Contains(w.app.kustomized, a.renderedApp) {
+			continue
+		}
+		after := manifest.Object{ID: w.Object.ID, Tree: w.want.After}
+		allowed := slices.Concat(promotion.ContainersOf(w.Object), promotion.ContainersOf(after))
+		for _, c := range containers {
+			if c.Workload == w.Object.ID && !slices.Contains(allowed, c) {
+				names = append(names, w.app.hide(c.Name)+" in "+w.Name())
+			}
+		}
+	}
+	return names
+}
+
+// splitNotes returns a sentence if a container has missed its tag, and another with the same image today is to get a different one.
+// The search then only says that the key does not give the wanted value.
+func splitNotes(images []appedit.PromotedImage, changed []appedit.ObjectName) []string {
+	for _, missed := range images {
+		for _, other := range images {
+			isSplit := missed.App == other.App && missed.Before == other.Before && missed.After != other.After
+			if isSplit && !slices.Contains(changed, missed.ObjectName) {
+				const format = "%s in %s and %s in %s have one image today. To get different tags, each needs its own key or line."
+				return []string{fmt.Sprintf(format, missed.Container, missed.Object, other.Container, other.Object)}
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,120 @@
+package objects
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+)
+
+// imageSource is the app of set image --from. Its Application can have several sources.
+type imageSource struct {
+	name       string
+	apps       []*renderedApp
+	containers []promotion.Container
+	hiders     []appedit.Hider
+	isAssumed  bool
+}
+
+// readImageSource renders the one Application that a name means.
+func readImageSource(ctx context.Context, repo appedit.Repo, name string) (*imageSource, error) {
+	refs, err := repo.Named(name, "")
+	if err != nil {
+		return nil, err
+	}
+	var applications []string
+	for _, ref := range refs {
+		applications = append(applications, ref.Application)
+	}
+	if applications = group.Once(applications); len(applications) > 1 {
+		return nil, fmt.Errorf("%q fits %d apps; name one of %s", name, len(applications), phrase.List(applications, maxChoices))
+	}
+	source := &imageSource{name: applications[0]}
+	if len(refs) == 1 {
+		source.name = refs[0].Name
+	}
+	f := newFinder(repo, "")
+	if err := f.render(ctx, refs); err != nil {
+		return nil, err
+	}
+	for _, ref := range refs {
+		if leftOut := whyLeftOut(ctx, ref, f.apps[ref]); leftOut != nil {
+			return nil, fmt.Errorf("%s: %s", ref.Name, leftOut.Reason)
+		}
+		f.printWarnings(ref)
+		source.add(ctx, f.apps[ref].rendered)
+	}
+	if source.containers == nil {
+		return nil, fmt.Errorf("%s has no workload with an image; list those of all apps with kubectl apl get --images", source.name)
+	}
+	return source, nil
+}
+
+// add adds one source of the Application, and warns of its uncommitted files.
+func (s *imageSource) add(ctx context.Context, r *renderedApp) {
+	s.apps = append(s.apps, r)
+	s.containers = append(s.containers, r.containers()...)
+	s.hiders = append(s.hiders, r.Hider(ctx))
+	if files := r.repo.UncommittedOf(r.App); len(files) > 0 {
+		r.repo.Deps.Warn("%s has uncommitted changes in %s; commit them first if they change an image", r.Name, phrase.List(files, maxChoices))
+	}
+	s.isAssumed = r.Argo != nil && r.Argo.IsAssumed()
+}
+
+// has reports whether a target is an object of the source.
+func (s *imageSource) has(t Target) bool {
+	return slices.ContainsFunc(s.apps, func(r *renderedApp) bool { return r.Name == t.app.Name })
+}
+
+// checkBranch returns an error if the source follows a branch that is neither checked out nor the target's.
+func (s *imageSource) checkBranch(ctx context.Context, target *renderedApp) error {
+	if target.Argo == nil {
+		return nil
+	}
+	for _, r := range s.apps {
+		if branch := r.Argo.BranchApartFrom(ctx, target.Argo); branch != "" {
+			return fmt.Errorf("%s follows the branch %s, so the work tree does not show its images; look them up there, and %s", s.name, branch, typeImage)
+		}
+	}
+	return nil
+}
+
+// hide returns a name or an image with a mask in place of each secret of the source.
+func (s *imageSource) hide(text string) string {
+	for _, hider := range s.hiders {
+		text = hider.Name(text)
+	}
+	return text
+}
+
+// whyNotCopied says why a container that differs from its partners cannot get their tag, or returns "". The words follow the
+// container's name.
+func (s *imageSource) whyNotCopied(pair promotion.Pair) string {
+	version := pair.Promoted().Version()
+	_, isValid := workload.ParseImage(pair.Promoted().String())
+	switch {
+	case pair.Uncertainty != "":
+		return fmt.Sprintf("has no certain partner in %s, since %s: %s", s.name, pair.Uncertainty, s.list(pair.Partners))
+	case version == "": // That is mostly the placeholder of a base, and the target would run the tag latest.
+		return fmt.Sprintf("has a partner without a valid tag or digest in %s: %s", s.name, s.list(pair.Partners))
+	case s.hide(version) != version:
+		return "has a partner whose tag is a secret of " + s.name
+	case !isValid:
+		return "has no valid image to put the tag on"
+	}
+	return ""
+}
+
+// list names some containers of the source, as in "deployment/web main=shop:1.2".
+func (s *imageSource) list(containers []promotion.Container) string {
+	var names []string
+	for _, c := range containers {
+		names = append(names, s.hide(workload.NameOf(c.Workload)+" "+c.Name+"="+c.Image.String()))
+	}
+	return phrase.List(names, maxChoices)
+}

@@ -1,0 +1,41 @@
+package promotion
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// versionTag matches a tag such as 16, v1.2.3-rc.1 or 1.27-alpine. Its groups are the numbers, and the stage and the number of a
+// prerelease. Any other suffix, such as a variant or a commit, has no order.
+var versionTag = regexp.MustCompile(`^v?(\d+(?:\.\d+)*)(?:-(alpha|beta|rc)[.-]?(\d*))?(?:[-_].*)?$`)
+
+// IsDowngrade reports whether both tags are versions, and the target's is newer. The pair must have a partner.
+func (p Pair) IsDowngrade() bool {
+	present := versionTag.FindStringSubmatch(p.Target.Image.Tag)
+	promoted := versionTag.FindStringSubmatch(p.Promoted().Tag)
+	if present == nil || promoted == nil {
+		return false
+	}
+	a, b := numbersOf(present[1]), numbersOf(promoted[1])
+	common := min(len(a), len(b)) // The tag 1.2 moves with each 1.2.x, so it is no older than 1.2.3.
+	if order := slices.Compare(a[:common], b[:common]); order != 0 {
+		return order > 0
+	}
+	return slices.Compare(stageOf(present), stageOf(promoted)) > 0
+}
+
+// stageOf returns the position of a match of versionTag among the prereleases of its version. The release comes last.
+func stageOf(version []string) []int {
+	stage := slices.Index([]string{"alpha", "beta", "rc", ""}, version[2])
+	return append([]int{stage}, numbersOf(version[3])...)
+}
+
+func numbersOf(dotted string) (numbers []int) {
+	for digits := range strings.SplitSeq(dotted, ".") {
+		number, _ := strconv.Atoi(digits) // No digits count as 0, and too many as the largest number.
+		numbers = append(numbers, number)
+	}
+	return numbers
+}

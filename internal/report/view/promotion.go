@@ -1,0 +1,65 @@
+package view
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// promotionOf returns what set image --from does. It is empty for any other edit, and for a refused one.
+func promotionOf(edits *appedit.Edits) appedit.Promotion {
+	if edits.Objects == nil || edits.Objects.Promotion == nil || edits.Refused() {
+		return appedit.Promotion{}
+	}
+	return *edits.Objects.Promotion
+}
+
+func downgradesOf(p appedit.Promotion) []appedit.PromotedImage {
+	return group.Where(p.Images, func(image appedit.PromotedImage) bool { return image.Downgrade })
+}
+
+// promotionWarning returns a phrase for the first line if a promotion may not be what was meant, or else "".
+func promotionWarning(p appedit.Promotion) string {
+	switch downgrades := len(downgradesOf(p)); {
+	case p.From != "" && p.Paired == 0:
+		return "no container has a partner in " + p.From
+	case downgrades > 0:
+		return "this takes " + finding.Count(downgrades, "container") + " back to an older version"
+	}
+	return ""
+}
+
+// downgrades lists the containers whose version is newer than that of the source.
+func downgrades(p appedit.Promotion) report.Group {
+	g := report.Group{Title: "DOWNGRADED: " + p.From + " has an older version"}
+	for _, image := range downgradesOf(p) {
+		g.Row(image.App, image.Object, image.Container, image.Before+" -> "+image.After)
+	}
+	return g
+}
+
+// promotionGroups lists the containers without a partner, and the images that come from another repository in the source.
+func promotionGroups(p appedit.Promotion) []report.Group {
+	unpaired := report.Group{Title: "LEFT ALONE: these containers have no partner"}
+	for _, name := range p.Unpaired {
+		unpaired.Row(name.App, name.Object, name.Container)
+	}
+	elsewhere := group.Where(p.Images, func(image appedit.PromotedImage) bool { return image.OtherRepository })
+	kept := report.Group{Title: "THE REGISTRY AND PATH STAY: nothing checks that these images exist"}
+	for _, same := range group.By(elsewhere, func(image appedit.PromotedImage) string { return image.After }) {
+		kept.Row(same[0].After, p.From+" has "+same[0].Source)
+	}
+	return []report.Group{unpaired, kept}
+}
+
+// promotionRemarks says where the tags come from. It never says that the source runs them.
+func promotionRemarks(p appedit.Promotion) []string {
+	if p.From == "" {
+		return nil
+	}
+	if p.Assumed {
+		return []string{"The images of " + p.From + " are read from git. Its Application is not there, and can set others."}
+	}
+	return []string{"The images of " + p.From + " are read from git, and not from a cluster."}
+}
