@@ -47,6 +47,7 @@ func repeatedEdits() []repeatedEdit {
 }
 
 // After set, each environment that was not named has the same objects, whatever git shows of it. An overlay is hardly ever refused.
+// The same holds for a promotion from another environment.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "44")))
@@ -54,7 +55,7 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 		seeds = layoutKinds
 	}
 	type count struct{ tried, written int }
-	var ofOverlays, ofCharts count
+	var ofOverlays, ofCharts, promotions count
 	for seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			l := newHiddenLayout(seed)
@@ -83,14 +84,20 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 			tried, written := r.setTwice(t, l, named, edit)
 			counted.tried += tried
 			counted.written += written
+			tried, written = r.promoteTwice(t, l, named)
+			promotions.tried += tried
+			promotions.written += written
 		})
 	}
-	t.Logf("overlays: %+v, charts: %+v", ofOverlays, ofCharts)
+	t.Logf("overlays: %+v, charts: %+v, promotions: %+v", ofOverlays, ofCharts, promotions)
 	if 20*(ofOverlays.tried-ofOverlays.written) > ofOverlays.tried {
 		t.Error("more than one edit of an overlay in twenty was refused")
 	}
 	if !part.IsQuick() && 3*ofCharts.written < ofCharts.tried {
 		t.Error("too few edits of charts were written to show anything")
+	}
+	if !part.IsQuick() && 2*promotions.written <= promotions.tried {
+		t.Error("too few promotions were written to show anything")
 	}
 }
 
