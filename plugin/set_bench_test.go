@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 )
 
@@ -87,6 +88,42 @@ func BenchmarkSetOfManyWorkloads(b *testing.B) {
 				}
 			}
 			speed.HoldToRatio(b, 13, "x-10-workloads", timer(100), timer(10))
+		})
+	}
+}
+
+// BenchmarkPromote compares the CPU time of set image --from with that of the same command with the image typed. Each app has 20
+// workloads, of which one differs, so that reading the source weighs most.
+//
+//bench:bound
+func BenchmarkPromote(b *testing.B) {
+	others := ""
+	for i := range 19 {
+		others += webAs(fmt.Sprint("job", i), fmt.Sprintf("job%d:v1", i))
+	}
+	overlays := overlayFiles("staging", "prod")
+	overlays["base/web.yaml"] += others
+	overlays["staging/kustomization.yaml"] += "images: [{name: shop, newTag: v3}]\n"
+	charts := previewtest.Chart("web", "tag: v2\n", webAs("web", "shop:{{ .Values.tag }}")+others)
+	for name, tag := range map[string]string{"staging": "v3", "prod": "v2"} {
+		charts["values/"+name+".yaml"] = "tag: " + tag + "\n"
+		charts["apps/"+name+".yaml"] = teamApplication(name, folderSource("web, helm: {valueFiles: [/values/"+name+".yaml]}"))
+	}
+	for name, files := range map[string]map[string]string{"Overlay": overlays, "Chart": charts} {
+		b.Run(name, func(b *testing.B) {
+			repo := gittest.New(b)
+			repo.Git(b, "remote", "add", "origin", teamRepoURL)
+			repo.Commit(b, files)
+			timer := func(args ...string) func() time.Duration {
+				return func() time.Duration {
+					out, took := cpuOf(b, "../bin/kubectl-apl", slices.Concat([]string{"set", "image", "--app", "prod", "--repo", repo.Dir}, args)...)
+					if !strings.Contains(string(out), `+ containers[name=main].image: "shop:v3"`) {
+						b.Fatalf("want the new tag:\n%s", out)
+					}
+					return took
+				}
+			}
+			speed.HoldToRatio(b, 1.5, "x-typed", timer("--from", "staging"), timer("deployment/web", "main=shop:v3"))
 		})
 	}
 }
