@@ -65,11 +65,14 @@ func (p place) setEntry(name string, value any) {
 	delete(entries, name)
 }
 
-// setItem edits the list at the place. It replaces the first element for which isSame is true with item, or appends item
-// if no element matches. If item is nil, it removes every matching element.
+// setItem edits the list at the place. It replaces the last element for which isSame is true with item, because the last of two
+// variables with one name wins. It appends item if no element matches. If item is nil, it removes every matching element.
 func (p place) setItem(isSame func(item any) bool, item any) {
 	items, _ := p.get().([]any)
-	i := slices.IndexFunc(items, isSame)
+	i := len(items) - 1
+	for i >= 0 && !isSame(items[i]) {
+		i--
+	}
 	switch {
 	case item == nil && i >= 0:
 		p.put(slices.DeleteFunc(items, isSame))
