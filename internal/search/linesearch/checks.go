@@ -21,7 +21,7 @@ import (
 // This file says what else an edit may change, beside its field.
 
 var (
-	errOtherFields = errors.New("other fields would change with it, as when a patch names an item by its index; edit the files by hand")
+	errOtherFields = errors.New("other fields would change with it, as when a patch names an item by its index, or a variable is listed twice; edit the files by hand")
 	errOtherOrder  = errors.New("the items would get another order; edit the files by hand")
 	errOtherValues = errors.New("other containers or objects would get its value too; edit the files by hand")
 )

@@ -82,6 +82,13 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 		service  = "apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  ports:\n"
 		bot      = "apiVersion: bots.example.test/v1\nkind: Bot\nmetadata:\n  name: web\nspec:\n"
 	)
+	const (
+		listsAgain = `[{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": "A", "value": "last"}}]`
+		again      = "# The last one wins.\n- target: {name: web}\n  patch: '" + listsAgain + "'\n"
+		byIndex    = "patchesJson6902:\n- target: {kind: Deployment, name: web}\n" +
+			"  patch: '- {op: replace, path: /spec/template/spec/containers/0/env/1/value, value: patched}'\n"
+	)
+	threeVariables := strings.Replace(web, "value: a\n", "value: a\n        - {name: B, value: b}\n        - {name: C, value: c}\n", 1)
 	newPatch := func(text string) files { return files{overlay: listed, newFile: text} }
 	twice := func(a, b string) files {
 		const ofBase = "\nresources: [../base]\n"
@@ -135,6 +142,39 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 				overlay: "namePrefix: p-\nresources:\n  - ../base\npatches:\n  - path: deployment-web-patch.yaml\n",
 				newFile: inPod + "      containers:\n        - name: main\n          tty: true\n",
 			},
+		},
+		"before a JSON patch that lists a variable again": {
+			lines: "patches:\n" + again, steps: steps{{"spec.paused", "true"}},
+			want: files{overlay: start + "patches:\n- patch: |-\n" + indented(header+"spec:\n  paused: true\n", 4) +
+				"  target:\n    kind: Deployment\n    name: web\n" + again},
+		},
+		"or one in a file": {
+			lines: "patches:\n- {path: again.json, target: {name: web}}\n", files: files{"prod/again.json": listsAgain}, steps: steps{{memory, "2Gi"}},
+			want: files{
+				overlay: listed + "  target:\n    kind: Deployment\n    name: web\n- {path: again.json, target: {name: web}}\n", newFile: inMain + limit + "2Gi\n",
+			},
+		},
+		"but not after one of the base": {
+			files: files{"base/kustomization.yaml": "resources: [web.yaml]\npatches:\n" + again}, steps: steps{{memory, "2Gi"}},
+			said: "other fields would change with it, as when a patch names an item by its index, or a variable is listed twice",
+		},
+		"a variable that a later JSON patch names by its index stays in place": {
+			lines: byIndex, files: files{base: threeVariables}, steps: steps{{container + "env", "+{name: D, value: d}"}},
+			want: files{
+				overlay: start + byIndex + "patches:\n- path: deployment-web-patch.yaml\n",
+				newFile: inMain + "        env:\n        - name: A\n        - name: B\n        - name: D\n          value: d\n",
+			},
+		},
+		"also in the second edit": {
+			lines: byIndex, files: files{base: threeVariables}, steps: steps{{variable + ".value", "x"}, {container + "env[name=C].value", "z"}},
+			want: files{
+				overlay: start + byIndex + "patches:\n- path: deployment-web-patch.yaml\n",
+				newFile: inMain + "        env:\n        - name: A\n          value: x\n        - name: B\n        - name: C\n          value: z\n",
+			},
+		},
+		"so no earlier one can go": {
+			lines: byIndex, files: files{base: threeVariables}, steps: steps{{variable, "-"}},
+			said: "other fields would change with it, as when a patch names an item by its index, or a variable is listed twice",
 		},
 		"a list without keys is copied": {
 			steps: steps{{container + "args", "+c"}}, want: newPatch(inMain + "        args:\n        - a\n        - b\n        - c\n"), said: "args",

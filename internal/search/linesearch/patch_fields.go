@@ -156,12 +156,17 @@ func (w *patchWriter) resetItem(list values.Path, key string, item any) values.P
 }
 
 // listPredecessors names the items in the patch that have to stay before an item, because Kustomize puts the items of a patch
-// first. Those are the variables that a variable refers to, and all earlier containers or items without a name.
+// first. Those are the variables that a variable refers to, and all earlier containers or items without a name. If the attempt
+// has keepsIndexes, so are the earlier items whose index a JSON patch relies on.
 func (w *patchWriter) listPredecessors(at values.Path, list treediff.Path, key string, item any) {
 	items, _ := treediff.At(w.expected, list).([]any)
+	before := items[:max(0, indexByKey(items, key, item))]
 	predecessors := referredBy(item, items)
-	if isContainerList(list) || kubefields.NestedMap(item)["name"] == nil {
-		predecessors = items[:max(0, indexByKey(items, key, item))]
+	switch {
+	case isContainerList(list), kubefields.NestedMap(item)["name"] == nil:
+		predecessors = before
+	case w.keepsIndexes:
+		predecessors = slices.Concat(before[:min(len(before), w.indexedItems(list))], predecessors)
 	}
 	for _, earlier := range predecessors {
 		w.listItem(at, key, earlier)

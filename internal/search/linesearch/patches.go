@@ -88,21 +88,28 @@ func (a attempt) inPatches() (candidates []candidate) {
 	return byRank(candidates)
 }
 
-// newPatches returns the candidates that add a patch to the app's kustomization.
+// newPatches returns the candidates that add a patch to the app's kustomization: at the end of its list, and then before its
+// first JSON patch.
 func (a attempt) newPatches() (candidates []candidate) {
 	own := a.kustomization()
 	if own == nil || a.access(own.file) >= Shared {
 		return nil
 	}
+	indexes := []int{len(kubefields.Nested[[]any](own.Values, "patches"))}
+	if first := a.firstJSONPatch(own); first >= 0 {
+		indexes = append(indexes, first)
+	}
 	for _, object := range a.namesInBase(own) {
-		candidates = append(candidates, a.newPatchesFor(own, object)...)
+		for _, index := range indexes {
+			candidates = append(candidates, a.newPatchesFor(own, object, index)...)
+		}
 	}
 	return candidates
 }
 
 // newPatchesFor returns a candidate whose patch finds its object by name and namespace, and one with a target. The first does what
-// the other patches of the kustomization do.
-func (a attempt) newPatchesFor(own *document, object baseName) []candidate {
+// the other patches of the kustomization do. The patch gets the given index in the list patches.
+func (a attempt) newPatchesFor(own *document, object baseName, index int) []candidate {
 	text, edits := a.newPatchText(object)
 	if edits.err != nil {
 		return []candidate{{err: edits.err}}
@@ -119,7 +126,7 @@ func (a attempt) newPatchesFor(own *document, object baseName) []candidate {
 		created[path.Join(path.Dir(own.file), name)] = text
 	}
 	withEntry := func(entry map[string]any) candidate {
-		listed := place{document: own}.appendTo("patches", entry)
+		listed := place{document: own}.insertInto("patches", index, entry)
 		return candidate{places: []place{listed}, created: created, copied: edits.copied, copiesManifest: edits.copiesManifest, form: addedPatch}
 	}
 	byName := withEntry(entry)

@@ -59,6 +59,8 @@ type attempt struct {
 	miss   *Miss
 	// copiesRendered is true if a patch copies a value as it is rendered; see copyOf.
 	copiesRendered bool
+	// keepsIndexes is true if a patch leaves the items in place that a JSON patch names by their index; see listPredecessors.
+	keepsIndexes bool
 }
 
 func (s state) newAttempt(want keysearch.Want, c treediff.Change) attempt {
@@ -161,11 +163,14 @@ func (a attempt) whereItIsSet(ctx context.Context) (edited *state, proven candid
 // field in place, and can be empty.
 func (a attempt) inOverlay(ctx context.Context, inBase candidate) *state {
 	options := a.overrides(inBase)
-	next := a.firstProven(ctx, options)
-	if next != nil || !slices.ContainsFunc(options, func(option candidate) bool { return option.copiesManifest }) {
+	if next := a.firstProven(ctx, options); next != nil {
 		return next
 	}
-	a.copiesRendered = true
+	a.copiesRendered = slices.ContainsFunc(options, func(option candidate) bool { return option.copiesManifest })
+	a.keepsIndexes = a.mayShiftIndexes()
+	if !a.copiesRendered && !a.keepsIndexes {
+		return nil
+	}
 	return a.firstProven(ctx, a.overrides(inBase))
 }
 
