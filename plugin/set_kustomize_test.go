@@ -271,7 +271,7 @@ func TestWhyAndValidateNameOneLine(t *testing.T) {
 	files := overlayFiles("prod")
 	files["prod/kustomization.yaml"] += "replicas:\n- name: web\n  count: -1\n"
 	r := newRemoteRepo(t, files)
-	r.expect(t, "why deployment/web replicas", 0, `comes from prod/kustomization.yaml:5\..*Ada.*It hides 2 of base/web.yaml:6`)
+	r.expect(t, "why deployment/web replicas", 0, `comes from prod/kustomization.yaml:5\..*Ada.*It overrides 2 in base/web.yaml:6`)
 	r.expect(t, "validate", 1, "prod/kustomization.yaml:5:")
 }
 

@@ -9,10 +9,15 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // This file is for an app without a chart, which has files in place of layers.
@@ -119,4 +124,17 @@ func (a *App) editFolder() string {
 		return ""
 	}
 	return path.Clean(a.Input.Path)
+}
+
+// IsInSecret reports whether a value of the app's files has the contents of a Secret of any app. What the app's generators read
+// counts too, also if an overlay replaces it.
+func (a *App) IsInSecret(ctx context.Context, value any) bool {
+	pairs := group.Once(append([]*graph.Pair{a.Pair}, a.index.found.Pairs...))
+	search := secrets.Search{Detector: a.index.Request.Detector, OnlyGenerated: true, Further: []any{value}}
+	_, ofApps := search.Run(ctx, nil, nil, pairs)
+	var generated []string
+	for _, entry := range a.Input.SecretData {
+		generated = append(generated, entry.Value)
+	}
+	return !values.Equal(value, mask.NewContents(generated).Conceal(ofApps.Conceal(value)))
 }

@@ -49,7 +49,7 @@ func (t Target) addLines(ctx context.Context, result *FieldOrigin, field treedif
 				key.Value = scalar.Value
 			}
 			if i == 0 {
-				key.Hides = hiddenValues(traced.Hides, isMasked)
+				key.Hides = t.app.overriddenValues(ctx, traced.Hides, isMasked)
 			}
 			result.Keys = append(result.Keys, key)
 		}
@@ -64,16 +64,29 @@ func originOf(p linesearch.Place) origin.Origin {
 	return origin.Origin{Layer: "file", File: p.File, Line: p.Line}
 }
 
-// hiddenValues describes the values that a line wins over. No render shows whether they are secret, so only images and plain
-// settings are shown.
-func hiddenValues(places []linesearch.Place, isMasked bool) (hidden []origin.Overridden) {
+// overriddenValues describes the values that a line wins over. They are all masked if the field is.
+func (r *renderedApp) overriddenValues(ctx context.Context, places []linesearch.Hidden, isMasked bool) (overridden []origin.Overridden) {
 	for _, p := range places {
-		if isMasked || !isPlain(p.Path, p.Value) {
+		if isMasked || r.mayBeSecret(ctx, p) {
 			p.Value = urlmask.Mask
 		}
-		hidden = append(hidden, origin.Overridden{Origin: originOf(p), Value: p.Value})
+		overridden = append(overridden, origin.Overridden{Origin: originOf(p.Place), Value: p.Value})
 	}
-	return hidden
+	return overridden
+}
+
+// mayBeSecret reports whether an overridden value has to be masked: the scan of its manifest finds it, it looks generated, or a
+// Secret has it. No render has the value, so the masks of the object say nothing about it.
+func (r *renderedApp) mayBeSecret(ctx context.Context, p linesearch.Hidden) bool {
+	scanned := mask.New(r.Detector, p.Document).Tree(nil, p.Document)
+	if !values.Equal(p.Value, treediff.At(scanned, itempath.Of(p.At))) {
+		return true
+	}
+	if isPlain(p.Path, p.Value) {
+		return false
+	}
+	looksGenerated := len(mask.Tokens(fmt.Sprint(p.Value))) > 0
+	return looksGenerated || r.Argo.IsInSecret(ctx, p.Value)
 }
 
 // isPlain reports whether the value of a field is an image or a plain setting.

@@ -31,6 +31,8 @@ type Search struct {
 	// renders, and then masks most of them. The entries of Secrets, and what the detector finds, still count.
 	OnlyGenerated bool
 	Answers       effect.Answers
+	// Further holds values that the report shows besides the apps, such as one that an overlay overrides.
+	Further []any
 }
 
 // subject is a compared app during the search.
@@ -48,6 +50,7 @@ func (c *subject) probes() []*probe { return slices.Concat(c.probesBefore, c.pro
 // apps at once, because any of them can make a value a secret. The other pairs are those that were not rendered.
 func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []syncrisk.Assessment, others []*graph.Pair) ([]*Masker, mask.Contents) {
 	shown := &marker.Shown{}
+	shown.AddValue(s.Further)
 	subjects := make([]*subject, len(apps))
 	for i, c := range apps {
 		subjects[i] = &subject{Comparison: c, Search: s, synced: effects[i]}

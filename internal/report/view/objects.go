@@ -159,7 +159,7 @@ func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 		g.Line("%s", phrase.Join(": ", commitTitle(*key.LastChange), strings.TrimSuffix(key.LastChange.Subject, " [ci skip]")))
 	}
 	for _, hidden := range key.Hides {
-		g.Line("It hides %s of %s.", v.value(hidden.Value), View{Wide: true}.Origin(hidden.Origin))
+		g.Line("It overrides %s in %s.", v.value(hidden.Value), View{Wide: true}.Origin(hidden.Origin))
 	}
 	return g
 }

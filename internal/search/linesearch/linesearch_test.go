@@ -264,7 +264,11 @@ func TestTrace(t *testing.T) {
 	} {
 		a, o := appOf(t, tc.lines, nil, "Deployment", "\n")
 		got := a.Trace(t.Context(), o.ID, fixture.Must(itempath.Parse(tc.field)))
-		fixture.Same(t, name, []string{linesOf(got.Places...), linesOf(got.Hides...)}, []string{tc.want, tc.hides})
+		var hidden []linesearch.Place
+		for _, h := range got.Hides {
+			hidden = append(hidden, h.Place)
+		}
+		fixture.Same(t, name, []string{linesOf(got.Places...), linesOf(hidden...)}, []string{tc.want, tc.hides})
 	}
 }
 

@@ -9,7 +9,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Origin says where a scalar of an object comes from.
@@ -17,9 +19,17 @@ type Origin struct {
 	// Places holds the one that sets it, or none. An image can have two: that of its version, and that of its name.
 	Places []Place
 	// Hides holds the same field in the object's other manifests and patches.
-	Hides []Place
+	Hides []Hidden
 	// IsComplete is false if the search has stopped at MaxRenders.
 	IsComplete bool
+}
+
+// Hidden is a value that another place overrides.
+type Hidden struct {
+	Place
+	// Document has the value at the path At. The fields around a value can show that it is a secret.
+	Document map[string]any
+	At       values.Path
 }
 
 // Trace finds the places that set a scalar of an object: those at which another value changes it.
@@ -45,13 +55,25 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field treediff.Path) Ori
 	}
 	manifests := s.manifestsOf(id)
 	for _, m := range slices.Backward(manifests) {
-		p, hasItems := m.below(field)
+		p, hasItems := m.below(withNames(o.Tree, field))
 		hasField := hasItems && m.isBeside(manifests[0]) && treediff.IsScalar(p.value())
 		if hasField && !isListed(p.describe()) {
-			origin.Hides = append(origin.Hides, p.describe())
+			origin.Hides = append(origin.Hides, Hidden{Place: p.describe(), Document: p.Values, At: p.at})
 		}
 	}
 	return origin
+}
+
+// withNames returns a path that has the name of each item in place of its index, also if a list has that name twice. In a
+// manifest, the same index can be that of another item.
+func withNames(object map[string]any, field treediff.Path) treediff.Path {
+	named := slices.Clone(field)
+	for i, step := range field {
+		if name := kubefields.NestedString(treediff.At(object, field[:i+1]), "name"); step.IsIndex && name != "" {
+			named[i] = treediff.Step{Item: treediff.Selector{{Name: "name", Value: name}}}
+		}
+	}
+	return named
 }
 
 // probe is a trial change of a field. The field begins with the sign if the change has reached it.
