@@ -56,6 +56,8 @@ type Problem struct {
 	// written is the ID as the manifest has it, without the namespace that a sync fills in.
 	written        manifest.ID
 	isUnknownField bool
+	// isUncovered is true if Custom holds only because an edit has brought the problem out, as the removal of a key can.
+	isUncovered bool
 }
 
 // Position is a line of a file. The zero value is an unknown position.
@@ -158,6 +160,7 @@ func (r Result) Refusals() []Problem {
 func (r Result) CausedByEdit() []Problem {
 	problems := group.Where(r.Problems, func(p Problem) bool { return p.New })
 	for i := range problems {
+		problems[i].isUncovered = !problems[i].Custom
 		problems[i].Custom = true
 	}
 	return problems

@@ -118,7 +118,10 @@ func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 		advice = "check the live object before you push"
 	case p.Type == dryrun.Immutable:
 		advice = "keep the old value, or " + dryrun.Recreate(Objects(group)...)
-	case p.Key == nil && p.InManifest.File == "":
+	case p.Key != nil, p.InManifest.File != "":
+	case p.isUncovered:
+		advice = "correct the edit: Argo CD cannot sync the app"
+	default:
 		advice = "correct the custom values: the object is accepted without them"
 	}
 	if f.Next == "" {

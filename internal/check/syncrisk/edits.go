@@ -67,7 +67,29 @@ func (s *syncing) findEdits() []Edit {
 		edits = joinRehashed(edits)
 	}
 	if s.Everything {
-		edits = append(edits, after.unparsed...)
+		edits = append(edits, withInherited(after.unparsed, before.unparsed)...)
+	}
+	return edits
+}
+
+// withInherited returns the documents that are no objects. One inherits its problem if the same file had such a document before.
+func withInherited(unparsed, earlier []Edit) []Edit {
+	type cause struct{ source, message string }
+	left := map[cause]int{}
+	for _, e := range earlier {
+		for _, p := range e.Answer.Invalid {
+			left[cause{e.Source, p.Message}]++
+		}
+	}
+	edits := slices.Clone(unparsed)
+	for i, e := range edits {
+		if len(e.Answer.Invalid) == 0 {
+			continue
+		}
+		if own := (cause{e.Source, e.Answer.Invalid[0].Message}); left[own] > 0 {
+			left[own]--
+			edits[i].Answer = dryrun.Answer{Inherited: e.Answer.Invalid}
+		}
 	}
 	return edits
 }
