@@ -215,7 +215,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	}
 	switch {
 	case o.search != "":
-		return o.searchKeys(ctx, repo, ideschema.Query{Apps: apps, Text: o.search, Below: path})
+		return o.searchKeys(ctx, repo, ideschema.Query{Apps: apps, Names: names, Text: o.search, Below: path})
 	case o.edits():
 		o.identity = fmt.Sprint("values", names, request) + repo.File + strings.Join(o.argo.apps, " ")
 		return o.override(ctx, repo, apps, request)

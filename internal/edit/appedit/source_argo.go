@@ -174,6 +174,10 @@ func (s argoSource) searchKeys(ctx context.Context, r Repo, query ideschema.Quer
 	}
 	charts := group.Where(argoapps.ChartsAmong(apps...), func(a *argoapps.App) bool { return len(query.Apps) == 0 || slices.Contains(query.Apps, a.Name) })
 	result := ideschema.NewKeyList(query)
+	result.NotSearched, err = s.notSearched(query.Names)
+	if err != nil {
+		return nil, err
+	}
 	for _, source := range charts {
 		a, err := r.loadArgoApp(source)
 		if ctx.Err() != nil {
@@ -189,6 +193,30 @@ func (s argoSource) searchKeys(ctx context.Context, r Repo, query ideschema.Quer
 	}
 	result.Sort()
 	return result, nil
+}
+
+// notSearched returns the apps that some names fit, or all, whose keys searchKeys does not look at.
+func (s argoSource) notSearched(names []string) (leftOut []ideschema.LeftOut, _ error) {
+	apps, err := s.list(names, "")
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range apps {
+		switch {
+		case len(argoapps.ChartsAmong(a)) > 0:
+		case a.Err() != nil:
+			leftOut = append(leftOut, ideschema.LeftOut{App: a.Name, Reason: ideschema.NotLoaded})
+		default:
+			leftOut = append(leftOut, ideschema.LeftOut{App: a.Name, Reason: ideschema.NoChart})
+		}
+	}
+	if len(names) > 0 {
+		return leftOut, nil
+	}
+	for _, item := range s.index.ListOthers() {
+		leftOut = append(leftOut, ideschema.LeftOut{App: item.App, Reason: ideschema.Assumed})
+	}
+	return leftOut, nil
 }
 
 // preview also has the objects of each edited app recorded, because a generator or a parent chart can read an edited file too.

@@ -33,6 +33,8 @@ import (
 type Query struct {
 	// Apps is empty to search all apps.
 	Apps []string
+	// Names holds the names and patterns that have led to Apps. They can also fit apps without a chart.
+	Names []string
 	// Text holds the words that a key must all have, in its path, its value or its description. Their case does not matter.
 	Text  string
 	Below treediff.Path
@@ -52,7 +54,24 @@ type KeyList struct {
 	Keys []Key `json:"keys"`
 	// Findings names what could not be searched.
 	Findings []finding.Finding `json:"findings,omitempty"`
+	// NotSearched holds the apps that are left out, outside a values repo.
+	NotSearched []LeftOut `json:"notSearched,omitempty"`
+	// Searched counts the other apps.
+	Searched int `json:"-"`
 }
+
+// LeftOut is an app that a search has not looked at.
+type LeftOut struct {
+	App    string `json:"app"`
+	Reason string `json:"reason"`
+}
+
+// The reasons of a LeftOut.
+const (
+	NoChart   = "no-chart"
+	NotLoaded = "not-loaded"
+	Assumed   = "assumed"
+)
 
 // Key is a key that a custom file can set.
 type Key struct {
@@ -132,6 +151,7 @@ type Loaded struct {
 
 // Add searches one app for the text and below the path of a query.
 func (l *KeyList) Add(ctx context.Context, loaded Loaded, query Query) {
+	l.Searched++
 	reader := appReader{name: loaded.Name, findings: &l.Findings}
 	b := newBuilder()
 	b.forSearch = true

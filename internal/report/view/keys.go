@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -19,7 +20,8 @@ func (v View) Keys(list *ideschema.KeyList) *report.Report {
 	apps := report.Distinct(list.Keys, func(k ideschema.Key) string { return k.App })
 	if len(apps) == 0 {
 		r := newReport(fmt.Sprintf("Found no key for %q.", list.Search), list.Findings)
-		r.Next = []string{"search for fewer words, or for a part of one"}
+		r.Summary = v.notSearched(list.NotSearched)
+		r.Next = stepsWithoutKeys(list)
 		return r
 	}
 	where := finding.Count(len(apps), "app")
@@ -38,7 +40,43 @@ func (v View) Keys(list *ideschema.KeyList) *report.Report {
 	}
 	r := newReport(fmt.Sprintf("Found %s for %q in %s.", finding.Count(len(list.Keys), "key"), list.Search, where), list.Findings, groups...)
 	r.Next = []string{"kubectl apl values " + name + " --set KEY=VALUE"}
+	r.Summary = v.notSearched(list.NotSearched)
 	return r
+}
+
+// notSearched returns a sentence with the apps that a search has left out, or "".
+func (v View) notSearched(leftOut []ideschema.LeftOut) string {
+	if len(leftOut) == 0 {
+		return ""
+	}
+	which := map[string]string{
+		ideschema.NoChart: "without a chart", ideschema.NotLoaded: "whose source does not load", ideschema.Assumed: "that no known Application deploys",
+	}
+	var parts []string
+	for _, same := range group.By(leftOut, func(app ideschema.LeftOut) string { return app.Reason }) {
+		names := report.Distinct(same, func(app ideschema.LeftOut) string { return app.App })
+		parts = append(parts, fmt.Sprintf("%s %s (%s)", finding.Count(len(names), "app"), which[same[0].Reason], v.list(names)))
+	}
+	return "Not searched: " + strings.Join(parts, ", and ") + "."
+}
+
+// stepsWithoutKeys returns the advice after a search that has found nothing.
+func stepsWithoutKeys(list *ideschema.KeyList) (steps []string) {
+	if list.Searched > 0 || len(list.NotSearched) == 0 {
+		steps = append(steps, "search for fewer words, or for a part of one")
+	}
+	for _, reason := range report.Distinct(list.NotSearched, func(app ideschema.LeftOut) string { return app.Reason }) {
+		switch reason {
+		case ideschema.NoChart:
+			steps = append(steps, "to find an image in any app, run: kubectl apl get --images",
+				"to find the line that sets a field, run: kubectl apl why KIND/NAME FIELD")
+		case ideschema.NotLoaded:
+			steps = append(steps, "to see why a source does not load, run: kubectl apl validate")
+		case ideschema.Assumed:
+			steps = append(steps, "to search a chart that no known Application deploys, name it as the app")
+		}
+	}
+	return steps
 }
 
 // key returns the group for one key: its type, its value in each layer that sets it, its allowed values and its
