@@ -23,6 +23,11 @@ const worksAnywhere = "kubectl-apl/works-anywhere"
 //
 // A folder env/ alone decides nothing: it is a new values repo only if no file declares an Application.
 func (c *command) findArgoRepo(ctx context.Context) string {
+	return c.findArgoRepoWith(ctx, c.cmd.Annotations[worksAnywhere] != "")
+}
+
+// findArgoRepoWith is like findArgoRepo. With mayLackApplications, a repository also counts if its Applications are elsewhere.
+func (c *command) findArgoRepoWith(ctx context.Context, mayLackApplications bool) string {
 	if found, err := findRepo(c.repo.dir); err == nil && hasPlatformFiles(found) {
 		return ""
 	}
@@ -32,7 +37,7 @@ func (c *command) findArgoRepo(ctx context.Context) string {
 	}
 	root = filepath.FromSlash(root)
 	// For a command of the platform, -f has the live Applications instead.
-	hasOutsideRoots := c.has("filename") && c.cmd.Annotations[worksAnywhere] != ""
+	hasOutsideRoots := c.has("filename") && mayLackApplications
 	if hasOutsideRoots && !isValuesRepo(root) {
 		return root
 	}
@@ -42,7 +47,7 @@ func (c *command) findArgoRepo(ctx context.Context) string {
 	if git.Run(ctx, "grep", "--quiet", "--untracked", "--extended-regexp", declaration, "--", ":!*.md") == nil {
 		return root
 	}
-	if c.cmd.Annotations[worksAnywhere] == "" || hasAny(root, "env/apps", "env/teams", "env/manifests", layout.ValuesDir) {
+	if !mayLackApplications || hasAny(root, "env/apps", "env/teams", "env/manifests", layout.ValuesDir) {
 		return ""
 	}
 	// The Applications of these can all be elsewhere.

@@ -22,7 +22,12 @@ type schemaDiffOptions struct {
 	apps                                      []string
 	chartRepo, kubeVersion, schemaDir, failOn string
 	wanted                                    []app.ID
+	// inOtherRepo is true in an Argo CD repository that is no values repo. Only the charts are compared there.
+	inOtherRepo bool
 }
+
+// checkUpgradeByPreview is the advice for the apps of such a repository.
+const checkUpgradeByPreview = "to check its apps, change the chart or its version in the work tree, and run: kubectl apl diff --base HEAD"
 
 // NewCmdSchema returns the command kubectl apl schema.
 func NewCmdSchema(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -63,6 +68,11 @@ A new schema that does not compile exits 1, unless you pass --fail-on=never.`,
 }
 
 func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) {
+	o.inOtherRepo = o.findArgoRepoWith(ctx, true) != ""
+	asksForApps := o.repo.dir != "" || len(o.apps) > 0
+	if o.inOtherRepo && asksForApps {
+		return errForPlatform("schema diff with --repo or --app", checkUpgradeByPreview)
+	}
 	o.wanted, err = appIDs(ctx, "--app", o.apps, repoApps(&o.repo.dir))
 	if err != nil {
 		return err
@@ -84,7 +94,12 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 		return err
 	}
 	failed := o.failOn == "breaking" && result.Broken() || !o.cmd.Flags().Changed("fail-on") && !compiles(ctx, in)
-	return o.finish(o.view().SchemaDiff(result), result, failed, outcome{})
+	r := o.view().SchemaDiff(result)
+	if o.inOtherRepo {
+		r.Outcome = "No value files were checked, because this is no values repo."
+		r.Next = []string{checkUpgradeByPreview}
+	}
+	return o.finish(r, result, failed, outcome{})
 }
 
 // compiles reports whether Helm can compile the schemas that the new chart uses by default. It ignores failures that

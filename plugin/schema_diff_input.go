@@ -121,6 +121,9 @@ func folderName(arg string) string {
 // compare compares the old chart with the new one. If there is a values repo, it also checks the apps that use them.
 // It finds these apps by the charts' own names, and by the given folder names.
 func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders []string) (*drift.Report, error) {
+	if o.inOtherRepo {
+		return drift.Compare(ctx, in)
+	}
 	if _, err := findRepo(o.repo.dir); err != nil && o.repo.dir == "" { // Without --repo, the values repo is optional.
 		if len(o.wanted) > 0 {
 			return nil, fmt.Errorf("--app: %w", err)
