@@ -42,17 +42,36 @@ func (o *valuesOptions) refusal(edits *appedit.Edits) outcome {
 	return did
 }
 
-// stepToLowerFile returns the advice to make an edit in a lower file that it overrides. It spells out the command, unless that
-// would show a secret.
+// adviseOnTemplate gives the missed images of one template the typed command as their next step, in place of a command for each.
+func (o *valuesOptions) adviseOnTemplate(edits *appedit.Edits) {
+	isEditCommand := o.asksToPush // Its changes are not among the arguments.
+	if isEditCommand || o.argo.file != "" {
+		return
+	}
+	if edits.Objects == nil || edits.Objects.Template == "" {
+		return
+	}
+	step := "to change the template, for all apps that read it, " + o.runWithFile(edits.Objects.Template, edits)
+	for i := range edits.Objects.Missed {
+		edits.Objects.Missed[i].Next = step
+	}
+}
+
+// stepToLowerFile returns the advice to make an edit in a lower file that it overrides.
 func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) string {
 	step := "to change " + file + " instead, for all apps that read it, "
 	if o.apply {
 		step += "take this edit back and "
 	}
+	return step + o.runWithFile(file, edits)
+}
+
+// runWithFile returns the advice to run the same command with --file. It spells out the command, unless that would show a secret.
+func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) string {
 	flag := "--file " + phrase.ShellQuote(file)
 	command, canShow := o.typedCommand()
 	if !canShow || slices.ContainsFunc(o.advisor().typed, edits.HasSecretIn) {
-		return step + "run the same command with " + flag
+		return "run the same command with " + flag
 	}
-	return step + "run: " + command + " " + flag
+	return "run: " + command + " " + flag
 }

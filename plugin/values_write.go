@@ -42,6 +42,7 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) er
 		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
 	}
 	o.adviseOnFlags(edits)
+	o.adviseOnTemplate(edits)
 	r := o.editReport(edits)
 	changesFiles := edits.Changed() != nil
 	hasWork := changesFiles || o.isFinishing // An edit that an earlier run has committed may still need its push.

@@ -21,7 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// FileEdit is the edit of an app without a chart. From here on, it takes the same path as an edit of values.
+// FileEdit is the edit of an app without a chart, or of a chart's template. From here on, it takes the same path as an edit of values.
 type FileEdit struct {
 	// Texts holds the new content of files. It includes the edits of the earlier apps of the command.
 	Texts map[string][]byte
@@ -39,9 +39,9 @@ type FileEdit struct {
 // hasOnlyFiles reports whether Kustomize, Jsonnet, a plugin or plain manifests yield the app's objects.
 func (a App) hasOnlyFiles() bool { return a.Argo != nil && !a.Argo.IsChart() }
 
-// placeInFiles returns the placer of an app without a chart, for which the search has edited the texts already.
+// placeInFiles returns the placer of an app for which the search has edited the texts already.
 func placeInFiles(edit FileEdit, all batch) placer {
-	return func(_ context.Context, a App, _ valuesedit.Request) (placedEdit, error) {
+	return func(ctx context.Context, a App, _ valuesedit.Request) (placedEdit, error) {
 		files := appFiles{inputs: a.Argo.Inputs()}
 		for _, path := range slices.Sorted(maps.Keys(edit.Texts)) {
 			before, err := a.Argo.Text(path)
@@ -53,6 +53,10 @@ func placeInFiles(edit FileEdit, all batch) placer {
 				before = earlier
 			}
 			files.owned = append(files.owned, file{path: path, before: before, after: edit.Texts[path], hasManifests: true})
+		}
+		a, err := a.WithFiles(ctx, edit.Texts)
+		if err != nil {
+			return placedEdit{}, err
 		}
 		a.EditFile = files.editable().path
 		applied := &valuesedit.Edit{Clauses: edit.Clauses}

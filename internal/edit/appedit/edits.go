@@ -86,7 +86,7 @@ type AppEdit struct {
 	// Loaded is the app, if the caller has loaded it already.
 	Loaded  *App
 	Request valuesedit.Request
-	// Files takes the place of Request for an app without a chart. Such apps must come first.
+	// Files takes the place of Request for an app without a chart, and for a template. Apps without a chart must come first.
 	Files FileEdit
 }
 

@@ -31,6 +31,9 @@ type ObjectChange struct {
 	Commands []string `json:"commands,omitempty"`
 	// Settings names the platform's own settings for the same purpose.
 	Settings []string `json:"settings,omitempty"`
+	// Template is the file with which the same command makes the whole change, because that template has all its images as
+	// constants. It can be "".
+	Template string `json:"-"`
 }
 
 // ObjectName is a rendered object, as KIND/NAME. Object is "" for all objects of an app.

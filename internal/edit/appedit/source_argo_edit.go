@@ -30,6 +30,10 @@ func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, 
 		return edit(ctx, a, request, placeInFiles(files, all))
 	}
 	request.Mirrors = nil // No layer follows another.
+	editsValues := request.Sets() || len(request.Keys()) > 0
+	if !editsValues && a.Argo.HasTemplate(r.File) {
+		return edit(ctx, a, request, placeInFiles(files, all))
+	}
 	r.editedApps = all.apps
 	stack, err := a.stack.WithFiles(ctx, maps.Clone(all.texts))
 	if err != nil {

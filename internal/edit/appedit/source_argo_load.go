@@ -83,6 +83,18 @@ func (a App) WithStack(stack *argoapps.Stack) App {
 	return a
 }
 
+// WithFiles returns the app with the chart that it would have if some files had other texts. An app without a stack stays as it is.
+func (a App) WithFiles(ctx context.Context, texts map[string][]byte) (App, error) {
+	if a.stack == nil {
+		return a, nil
+	}
+	stack, err := a.stack.WithFiles(ctx, texts)
+	if err != nil {
+		return App{}, err
+	}
+	return a.WithStack(stack), nil
+}
+
 // WithAllDefaultsAsLayer is withDefaultsAsLayer for all Defaults. It loads the chart again, and Helm treats a null or an import
 // otherwise then. So it only serves to find the key behind a known problem.
 func (a App) WithAllDefaultsAsLayer(ctx context.Context) App {

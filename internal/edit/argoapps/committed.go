@@ -45,16 +45,17 @@ func (x *Index) committedPlaces(in Input) map[string][]byte {
 		if len(a.Uncommitted()) == 0 {
 			continue
 		}
-		for _, place := range a.uncommittedPlaces() {
+		for _, place := range a.uncommittedPlaces(in.File) {
 			if place.Obstacle != "" {
 				continue
 			}
 			inHead, isCommitted, errHead := in.Committed(place.File)
 			onDisk, errDisk := in.Read(place.File)
-			isValueFile := a.IsChart() && place.kind == valueFile
+			hasValues := a.IsChart() && !a.HasTemplate(place.File)
+			isValueFile := hasValues && place.kind == valueFile
 			mayBeCreated := isValueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
 			switch {
-			case errHead != nil, errDisk != nil, a.IsChart() && (!isYAML(inHead) || !isYAML(onDisk)):
+			case errHead != nil, errDisk != nil, hasValues && (!isYAML(inHead) || !isYAML(onDisk)):
 			case isCommitted, mayBeCreated:
 				texts[place.File] = inHead
 			}
@@ -63,8 +64,12 @@ func (x *Index) committedPlaces(in Input) map[string][]byte {
 	return texts
 }
 
-func (a *App) uncommittedPlaces() (places []Place) {
+// uncommittedPlaces returns the app's places that differ from HEAD. A template counts only if it is the named file.
+func (a *App) uncommittedPlaces(named string) (places []Place) {
 	isUncommitted := func(file string) bool { return slices.Contains(a.index.uncommitted, file) }
+	if isUncommitted(named) && a.HasTemplate(named) {
+		return []Place{{File: named, Obstacle: a.ObstacleOfTemplate(named)}}
+	}
 	if a.IsChart() {
 		return group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })
 	}

@@ -195,6 +195,9 @@ func leaveOutRefused(apps []*appChange, edits *appedit.Edits) (hasDropped bool) 
 // describeChange joins what the search has found in each app.
 func describeChange(apps []*appChange, edits *appedit.Edits, missed []appedit.MissedField) *appedit.ObjectChange {
 	all := &appedit.ObjectChange{Changed: []appedit.ObjectName{}, Missed: missed}
+	if len(missed) == 0 {
+		all.Template = commonTemplate(apps)
+	}
 	for _, a := range apps {
 		for _, w := range a.reached {
 			all.Changed = append(all.Changed, w.objectName())

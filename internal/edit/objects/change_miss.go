@@ -19,7 +19,11 @@ import (
 // describeMiss explains to the user why the search found no edit for a field.
 func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.MissedField {
 	missed := w.missed(miss.Field, "")
+	const isConstant = "the template prints this field as a constant, at "
 	switch {
+	case a.templateOf(miss.Object, miss.Field) != "":
+		missed.Reason = isConstant + miss.Place.String()
+		missed.Next = a.templateCommand(w, miss.Field)
 	case miss.Switch != nil:
 		missed.Reason, missed.Next = a.describeSwitch(miss)
 	case miss.Key != nil && miss.Err != nil:
@@ -29,7 +33,7 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 	case miss.Stopped:
 		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
 	case miss.Place.IsConstant:
-		missed.Reason = "the template prints this field as a constant, at " + miss.Place.String()
+		missed.Reason = isConstant + miss.Place.String()
 	default:
 		missed.Reason = "no key was found; " + a.describePlace(miss.Place)
 		missed.Next = a.searchCommand(miss.Field)

@@ -23,14 +23,20 @@ type appChange struct {
 	// reached holds the objects that get their wanted fields from the edits.
 	reached []wantedObject
 	edits   []valuesedit.ItemEdit
-	// files takes the place of edits for an app without a chart.
+	// files takes the place of edits for an app without a chart, and for a template.
 	files   appedit.FileEdit
 	outcome appedit.ObjectChange
 	// built holds the objects of the kustomization around the app's chart after the edits, or is nil.
 	built []manifest.Text
 	// atMirrors holds the objects of a platform's app that have an image at its mirror already. Its override may not follow yet.
 	atMirrors []wantedObject
+	// searchedFields counts the fields that are to change. constants holds those of them that only their template can take.
+	searchedFields int
+	constants      []constantImage
 }
+
+// editsFiles reports whether the app's edit goes to the texts of files, and not to keys.
+func (a *appChange) editsFiles() bool { return a.Chart == nil || a.namesTemplate() }
 
 // mayChange reports whether the app has something to edit.
 func (a *appChange) mayChange() bool { return len(a.reached)+len(a.atMirrors) > 0 }
@@ -50,8 +56,8 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 		}
 		byApp[w.app] = append(byApp[w.app], w)
 	}
-	withChart := group.Where(apps, func(a *appChange) bool { return a.Chart != nil })
-	withFiles := group.Where(apps, func(a *appChange) bool { return a.Chart == nil })
+	withChart := group.Where(apps, func(a *appChange) bool { return !a.editsFiles() })
+	withFiles := group.Where(apps, (*appChange).editsFiles)
 	shared := &sharedFiles{scope: scope, texts: linesearch.Texts{}}
 	for _, a := range withFiles { // Each starts from the edits of the earlier ones.
 		if err := a.search(ctx, byApp[a.renderedApp], shared); err != nil {
@@ -93,6 +99,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *s
 			a.outcome.Unchanged = append(a.outcome.Unchanged, w.objectName())
 		} else {
 			changing = append(changing, w)
+			a.searchedFields += len(w.want.Fields())
 		}
 	}
 	if changing == nil {
@@ -111,6 +118,10 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *s
 	result, err := searcher.Find(ctx, wantsOf(allowed))
 	if err != nil {
 		return err
+	}
+	a.constants = a.constantImages(changing, result.Misses)
+	if a.namesTemplate() && a.constants != nil {
+		return a.searchTemplate(ctx, changing, shared)
 	}
 	a.record(result, changing)
 	return nil
