@@ -102,8 +102,9 @@ func maskedLines(path string, text []byte, hidden Hider) func(number int) string
 // keyOfLine matches the plain key at the start of a line.
 var keyOfLine = regexp.MustCompile(`^[ -]*[\w./-]+:(?:\s|$)`)
 
-// plainEntry matches a line that has only a key and its value, and captures that value.
-var plainEntry = regexp.MustCompile(`^[ -]*"?[\w.-]+"?(?:: +|=)["']?(.*?)["']?,?\r?$`)
+// plainEntry matches a line that has only a key, its value and perhaps a comment. It captures the line without the comment, and
+// the value.
+var plainEntry = regexp.MustCompile(`^([ -]*"?[\w.-]+"?(?:: +|=)["']?(.*?)["']?,?)(?: +#.*)?\r?$`)
 
 // maskedLinesOfDocuments is like maskedLines for a file of several YAML documents, each of which is scanned by itself.
 func maskedLinesOfDocuments(path string, text []byte, hidden Hider) func(number int) string {
@@ -116,15 +117,18 @@ func maskedLinesOfDocuments(path string, text []byte, hidden Hider) func(number 
 	}
 	written := strings.Split(string(text), "\n")
 	return func(number int) string {
-		// The scan reads neither a JSON patch nor a file of variables, and would mask all their values.
-		if entry := plainEntry.FindStringSubmatch(written[number-1]); entry != nil && slices.Contains(hidden.shown, entry[1]) {
-			return hidden.Text(strings.TrimSuffix(entry[0], "\r"))
-		}
+		line := urlmask.Mask
 		for i, first := range slices.Backward(firstLines) {
 			if first <= number {
-				return lines[i](number - first + 1)
+				line = lines[i](number - first + 1)
+				break
 			}
 		}
-		return urlmask.Mask
+		// The scan reads no JSON patch, no file of variables and no template, and masks all their values.
+		entry := plainEntry.FindStringSubmatch(written[number-1])
+		if entry != nil && slices.Contains(hidden.shown, entry[2]) && !strings.Contains(line, entry[1]) {
+			return hidden.Text(entry[1])
+		}
+		return line
 	}
 }
