@@ -7,6 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // adviseOnFlags gives advice for a value from a flag where a finding has that for a file. Helm's --set keeps quotes as
@@ -49,6 +51,9 @@ func (o *valuesOptions) adviseOnTemplate(edits *appedit.Edits) {
 		return
 	}
 	if edits.Objects == nil || edits.Objects.Template == "" {
+		return
+	}
+	if move.HasSecret(secret.New(), o.message) { // No app has been edited, so no check has refused that message.
 		return
 	}
 	step := "to change the template, for all apps that read it, " + o.runWithFile(edits.Objects.Template, edits)
