@@ -62,9 +62,21 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 	manual := func(application string) string {
 		return strings.Replace(application, "prune: true", "enabled: false", 1)
 	}
-	rollingSet := `{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: set, namespace: argocd}, spec: {strategy: {type: RollingSync},
-  generators: [list: {elements: [name: shop]}], template: {metadata: {name: '{{name}}'}, spec: {project: default,
-  destination: {name: in-cluster, namespace: shop}, source: ` + folderSource("shop") + "}}}}"
+	rollingSet := func(steps, syncPolicy string) files {
+		return files{"apps/shop.yaml": `{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: set, namespace: argocd}, spec: {
+  strategy: {type: RollingSync, rollingSync: {steps: [` + steps + `]}},
+  generators: [list: {elements: [name: shop]}], template: {metadata: {name: '{{name}}'}, spec: {project: default, syncPolicy: {` + syncPolicy + `},
+  destination: {name: in-cluster, namespace: shop}, source: ` + folderSource("shop") + "}}}}"}
+	}
+	skippedCluster := func(name, server string) files {
+		return files{"cluster.yaml": `{apiVersion: v1, kind: Secret, stringData: {name: ` + name + `, server: "` + server + `"}, metadata: {name: own,
+  labels: {argocd.argoproj.io/secret-type: cluster}, annotations: {argocd.argoproj.io/skip-reconcile: "true"}}}`}
+	}
+	partitioned := func(replicas string) files {
+		return files{more: `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {updateStrategy: {rollingUpdate: {partition: 2}},
+  replicas: ` + replicas + `, selector: {matchLabels: {app: db} }, template: {metadata: {labels: {app: db} },
+  spec: {containers: [{name: main, image: "{{ .Values.dbImage }}"}]} } } }`}
+	}
 	withField := func(old, field string) files {
 		return files{"shop/templates/web.yaml": strings.Replace(shopDeployment("web", container), old, old+"\n  "+field, 1)}
 	}
@@ -94,16 +106,24 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 			files{"apps/shop.yaml": manual(inline), "zoo.yaml": manual(teamApplication("zoo", folderSource("apps"))), "root.yaml": ""},
 			replicas, "^OK: this changes 1 object of shop.*argocd app sync zoo shop", "argocd app sync zoo shop",
 		},
-		"a set that syncs its apps": {files{"apps/shop.yaml": rollingSet}, replicas, quiet, ""},
-		"an assumed app":            {files{"apps/shop.yaml": ""}, replicas, "^Warning: no known Application.*status$", ""},
-		"a skipped app":             {annotated(plain, "argocd.argoproj.io/skip-reconcile: 'true'"), replicas, "^Warning: this change starts no sync.*skips the app", "sync-not-started"},
-		"an unwatched file":         {annotated(plain, paths+"templates"), replicas, "^Warning: this change starts no sync.*--hard-refresh", "sync-not-started"},
-		"a watched one":             {annotated(plain, paths+"."), replicas, quiet, ""},
-		"or inline values":          {annotated(inline, paths+"templates"), replicas, quiet, ""},
+		"a set that syncs its apps": {rollingSet("{}", ""), replicas, quiet, ""},
+		"one that holds them":       {rollingSet("{maxUpdate: 0}", "automated: {}"), replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
+		"one without steps":         {rollingSet("", ""), replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
+		"a skipped cluster": {
+			skippedCluster("in-cluster", "https://kubernetes.default.svc"), replicas, "^Warning: this change starts no sync.*from the Secret own", "sync-not-started",
+		},
+		"another one":       {skippedCluster("edge", "https://edge.example.test"), replicas, quiet, ""},
+		"a partition":       {partitioned("2"), "set image statefulset/db main=db:2", "^Warning: running pods.*partition: 2, so its pods stay", "rollout-held"},
+		"one of some pods":  {partitioned("3"), "set image statefulset/db main=db:2", "^Warning: running pods.*does not reach 2 pods", "rollout-held"},
+		"an assumed app":    {files{"apps/shop.yaml": ""}, replicas, "^Warning: no known Application.*status$", ""},
+		"a skipped app":     {annotated(plain, "argocd.argoproj.io/skip-reconcile: 'true'"), replicas, "^Warning: this change starts no sync.*skips the app", "sync-not-started"},
+		"an unwatched file": {annotated(plain, paths+"templates"), replicas, "^Warning: this change starts no sync.*--hard-refresh", "sync-not-started"},
+		"a watched one":     {annotated(plain, paths+"."), replicas, quiet, ""},
+		"or inline values":  {annotated(inline, paths+"templates"), replicas, quiet, ""},
 		"only a hook": {
 			withField("name: web", "annotations: {helm.sh/hook: pre-upgrade}"), replicas, "^Warning: this change starts no sync.*only hooks", "sync-not-started",
 		},
-		"a paused workload":  {withField("\nspec:", "paused: true"), "set image deployment/web main=web:2", "^Warning: the running pods.*paused: true", "rollout-held"},
+		"a paused workload":  {withField("\nspec:", "paused: true"), "set image deployment/web main=web:2", "^Warning: running pods.*paused: true", "rollout-held"},
 		"which still scales": {withField("\nspec:", "paused: true"), replicas, quiet, ""},
 		"envFrom":            {files{more: settings}, "set env deployment/web LEVEL=debug", `^Warning: .*rollout restart deployment/web.*\+ level: debug`, "variables-await-restart"},
 		"with a reference":   {files{more: settings}, "set env deployment/web LEVEL=$(HOST) HOST=db", `^OK.*\+ env`, ""},
@@ -125,7 +145,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := shopRepo(t, container, "replicas: 1\nlevel: info\nenv: []\nimage: web:1"+digest, tc.files)
+			r := shopRepo(t, container, "replicas: 1\nlevel: info\nenv: []\ndbImage: db:1\nimage: web:1"+digest, tc.files)
 			r.expect(t, tc.command+" --write --no-commit", 0, tc.want)
 			r.expect(t, "diff --base HEAD --fail-on failed", 0, tc.rule)
 		})

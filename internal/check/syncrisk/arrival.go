@@ -127,7 +127,7 @@ func (s *syncing) unreadVariables(e Edit, edits []Edit) (notes []Note) {
 		if keepsRunning && workload.TakesVariablesFrom(o, e.ID.Name) {
 			message := "the pods of " + workload.NameOf(id) + " read it only when they start, and nothing restarts them"
 			next := "after the sync, run kubectl rollout restart " + workload.NameOf(id) + " -n " + cmp.Or(id.Namespace, "default")
-			if workload.HoldOf(o).Setting != "" { // A restart would replace none of its pods.
+			if workload.HoldOf(o).Setting != "" { // A restart would leave the held pods alone.
 				next = deletePods
 			}
 			notes = append(notes, e.note(RuleNoRestart, finding.Info, message, next))

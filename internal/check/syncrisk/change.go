@@ -70,6 +70,10 @@ type Change struct {
 	Files []string
 	// IsAssumed is true if git does not show the Application, and IsSyncedBySet if its ApplicationSet starts its syncs.
 	IsAssumed, IsSyncedBySet bool
+	// SetHold says why the app's ApplicationSet lets only a person sync it, or is "".
+	SetHold string
+	// SkippingSecret names the Secret of the app's cluster if that has the annotation appspec.SkipReconcile.
+	SkippingSecret string
 	// MovesCluster is true if the app gets another cluster, and MayMoveCluster if git does not show whether it does.
 	MovesCluster, MayMoveCluster bool
 	// Deletion returns the fate of an object if the change deletes the app. It is nil otherwise.

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -32,21 +33,35 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 	if s.policy.IsSkipped && app.Annotation(appspec.AwaitsOperator) == "" { // That pause is ours, and ends by itself.
 		add(RuleNoSync, "Argo CD skips the app, because it has the annotation "+appspec.SkipReconcile, "remove that annotation from the Application")
 	}
+	if s.SkippingSecret != "" && s.ArgoCD.Has(argoversion.SkipsClusters) {
+		message := "Argo CD skips the app, because the Secret of its cluster has the annotation " + appspec.SkipReconcile
+		add(RuleNoSync, message, "remove that annotation from the Secret "+s.SkippingSecret)
+	}
 	sync := SyncCommand(syncName(app))
-	isSyncedByHand := !s.policy.Automated && !s.IsAssumed && !s.IsSyncedBySet
 	switch {
 	case s.missesFiles():
 		message := "Argo CD can miss the change, because no changed file is in the app's annotation " + argocd.RefreshPaths
 		add(RuleNoSync, message, "add the path there, or after the push run argocd app get "+syncName(app)+" --hard-refresh && "+sync)
 	case changesOnlyHooks(assessed.Objects):
 		add(RuleNoSync, "only hooks change, and those run with the next sync", "to run them now, push and run "+sync)
-	case isSyncedByHand && assessed.Starts():
-		add(RuleManualSync, "the app has no automated sync", sync)
+	case s.whySyncedByHand() != "" && assessed.Starts():
+		add(RuleManualSync, s.whySyncedByHand(), sync)
 	}
 	for _, e := range assessed.Edits {
 		notes = append(notes, s.heldRollout(e)...)
 	}
 	return notes
+}
+
+// whySyncedByHand returns "" if Argo CD syncs the app by itself, or if git does not show that.
+func (s *syncing) whySyncedByHand() string {
+	switch {
+	case s.SetHold != "": // The set switches automated sync off, whatever its template says.
+		return s.SetHold
+	case s.policy.Automated, s.IsAssumed, s.IsSyncedBySet:
+		return ""
+	}
+	return "the app has no automated sync"
 }
 
 // SyncCommand returns the command that syncs some apps. It takes their names as words of a shell, or such commands themselves.
@@ -108,5 +123,9 @@ func (s *syncing) heldRollout(e Edit) []Note {
 	if hold.EndsWithPod {
 		next = deletePods
 	}
-	return []Note{e.note(RuleRolloutHeld, finding.Info, "it has "+hold.Setting+", so its pods stay as they are", next)}
+	effect := "its pods stay as they are"
+	if hold.OnlyFirst > 0 {
+		effect = "the change does not reach " + finding.Count(hold.OnlyFirst, "pod")
+	}
+	return []Note{e.note(RuleRolloutHeld, finding.Info, "it has "+hold.Setting+", so "+effect, next)}
 }

@@ -50,6 +50,7 @@ func TestRules(t *testing.T) {
 	immutable := dryrun.Answer{Immutable: []dryrun.Problem{dryrun.ImmutableField(field)}}
 	corrected := immutable
 	corrected.Corrects = true
+	const partition = "updateStrategy: {rollingUpdate: {partition: 3}}"
 	const scaledAway = "data-loss: the claims of the pods that go (whenScaled: Delete)"
 	for name, c := range map[string]ruleCase{
 		"replicas restart nothing":   {object: deployment, edits: edits{"replicas: 3", "replicas: 2"}},
@@ -64,6 +65,8 @@ func TestRules(t *testing.T) {
 		"a new one in front of them":       {object: catalog, edits: edits{"[{", "[{image: 'pg:13'}, {"}, want: []string{"image: pg:13"}},
 		"a paused workload stays":          {object: deployment, edits: edits{"name: a,", "name: c,", "replicas: 3", "paused: true"}, want: []string{"image: a:1"}},
 		"OnDelete waits too":               {object: database, edits: edits{"name: a,", "name: a, tty: true,", "replicas: 3", "replicas: 3, updateStrategy: {type: OnDelete}"}},
+		"and a partition of all pods":      {object: database, edits: edits{"name: a,", "name: a, tty: true,", "replicas: 3", "replicas: 3, " + partition}},
+		"one of fewer restarts some":       {object: database, edits: edits{"name: a,", "name: a, tty: true,", "replicas: 3", "replicas: 4, " + partition}, want: []string{"restart"}},
 		"a refused workload stays":         {object: deployment, edits: edits{"name: a,", "name: a, tty: 1,"}, answer: invalid, want: []string{"refused: 2 × wrong", "refused: 1 × worse"}},
 		"an immutable field":               {object: claim, edits: edits{"slow", "fast"}, answer: immutable, want: []string{"immutable: 1 × field is immutable"}},
 		"of an object that never synced":   {object: claim, edits: edits{"slow", "fast"}, answer: corrected, want: []string{"immutable: 1 × field is immutable: if it exists, though it is invalid in the base"}},

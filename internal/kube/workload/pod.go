@@ -137,7 +137,7 @@ func (p *Pod) addVolumes(list, source, nameField string) {
 // RestartingFields returns the fields of an object whose change replaces its pods. It returns none if the pods stay, as
 // those of a Job or of a paused Deployment do.
 func RestartingFields(o manifest.Object) []values.Path {
-	if HoldOf(o).Setting != "" {
+	if hold := HoldOf(o); hold.Setting != "" && hold.OnlyFirst == 0 {
 		return nil
 	}
 	return PodFields(o)
@@ -171,6 +171,8 @@ type Hold struct {
 	Setting string
 	// EndsWithPod is true if a pod that is deleted comes back with the change.
 	EndsWithPod bool
+	// OnlyFirst is the number of pods that stay if the others are replaced. It is 0 if all stay.
+	OnlyFirst int
 }
 
 // HoldOf returns the hold of a workload.
@@ -187,5 +189,19 @@ func HoldOf(o manifest.Object) Hold {
 			return Hold{Setting: strategy + ".type: OnDelete", EndsWithPod: true}
 		}
 	}
-	return Hold{}
+	return partitionOf(spec)
+}
+
+// partitionOf returns the hold of a StatefulSet that keeps its first pods. One without replicas can have an autoscaler, and
+// so more pods than its partition.
+func partitionOf(spec map[string]any) Hold {
+	partition := replicaCount(kubefields.NestedMap(spec, "updateStrategy", "rollingUpdate")["partition"])
+	if partition == nil || *partition == 0 {
+		return Hold{}
+	}
+	hold := Hold{Setting: fmt.Sprint("updateStrategy.rollingUpdate.partition: ", *partition)}
+	if replicas := replicaCount(spec["replicas"]); replicas == nil || *partition < *replicas {
+		hold.OnlyFirst = *partition
+	}
+	return hold
 }

@@ -8,7 +8,7 @@ const (
 	// Refreshed is the annotation that keeps the result of a refresh. Package synced defines its value.
 	Refreshed = "apl.io/refreshed"
 	// SkipReconcile is the annotation that makes Argo CD leave an Application alone: it neither compares, syncs, heals nor
-	// deletes it.
+	// deletes it. On the Secret of a cluster, it does that for all apps of the cluster.
 	SkipReconcile = "argocd.argoproj.io/skip-reconcile"
 	// Paused is the annotation that marks a SkipReconcile as ours. Package pause defines its value.
 	Paused = "apl.io/paused"

@@ -56,6 +56,8 @@ const (
 	ExtensionFilterOption
 	// SkipsEmptyComponents means that kustomize.ignoreMissingComponents also skips a folder without a kustomization.
 	SkipsEmptyComponents
+	// SkipsClusters means that appspec.SkipReconcile also counts on the Secret of a cluster.
+	SkipsClusters
 )
 
 // since returns the first version with a feature. The first patches of older minor versions that have got it too follow.

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -43,7 +44,12 @@ func changeOf(ctx context.Context, c *rendered.Comparison) syncrisk.Change {
 		set = p.Owner
 	}
 	change.IsAssumed = p.Node().Guessed && set == nil // What stands for the apps of a set has the set's own template.
-	change.IsSyncedBySet = set != nil && kubefields.NestedString(set.Node().Tree, "spec", "strategy", "type") == "RollingSync"
+	if app := change.After.App; set != nil && app != nil {
+		change.IsSyncedBySet, change.SetHold = appset.RollingSync(set.Node().Tree, app.Labels())
+	}
+	if len(c.Differences) > 0 && !change.IsAssumed { // The destination of an assumed app is made up.
+		change.SkippingSecret = p.After.SkippingSecret()
+	}
 	if p.After == nil {
 		change.Deletion = func(tree object) syncrisk.Fate { return p.FateOfDeployed(ctx, tree) }
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -49,12 +51,12 @@ func (g *Graph) findClusters() clusters {
 	return found
 }
 
-// clustersOf returns the clusters that the generators of a set see. A Secret of -f replaces its namesake in the repo,
+// clustersOf returns the clusters that the Argo CD of an app or set knows. A Secret of -f replaces its namesake in the repo,
 // unless the change edits that.
-func (g *Graph) clustersOf(set *Node) clusters {
+func (g *Graph) clustersOf(n *Node) clusters {
 	namespace := g.ArgoNamespace
-	if namespace == "" && render.IsUsualNamespace(set.namespace) {
-		namespace = set.namespace
+	if namespace == "" && render.IsUsualNamespace(n.namespace) {
+		namespace = n.namespace
 	}
 	visible := func(list []clustersecret.Cluster) (kept []clustersecret.Cluster) {
 		for _, c := range list {
@@ -152,16 +154,37 @@ func (p *Pair) losesCluster() bool {
 		return false
 	}
 	g := p.Before.Side.Graph
-	destination := p.Before.Destination()
-	isDestination := func(c clustersecret.Cluster) bool {
-		if name := kubefields.NestedString(destination, "name"); name != "" {
-			return c.Name == name
-		}
-		return strings.TrimRight(c.Server, "/") == strings.TrimRight(kubefields.NestedString(destination, "server"), "/")
-	}
 	known := p.Owner.After.Clusters
-	wasKnown := p.Before.Cluster() != "" && slices.ContainsFunc(known[g.Base], isDestination)
-	return wasKnown && !slices.ContainsFunc(known[g.Work], isDestination)
+	wasKnown := p.Before.Cluster() != "" && slices.ContainsFunc(known[g.Base], p.Before.deploysTo)
+	return wasKnown && !slices.ContainsFunc(known[g.Work], p.Before.deploysTo)
+}
+
+// deploysTo reports whether a cluster is the destination of an app.
+func (n *Node) deploysTo(c clustersecret.Cluster) bool {
+	if name := kubefields.NestedString(n.Destination(), "name"); name != "" {
+		return c.Name == name
+	}
+	return strings.TrimRight(c.Server, "/") == strings.TrimRight(kubefields.NestedString(n.Destination(), "server"), "/")
+}
+
+// SkippingSecret returns the name of the Secret that tells Argo CD to skip all apps of the node's cluster, or "". The node may be
+// nil. A repo can hold several installations, so all Secrets of that cluster have to agree.
+func (n *Node) SkippingSecret() (name string) {
+	if n == nil || n.Destination() == nil {
+		return ""
+	}
+	g := n.Side.Graph
+	isSkipped := func(c clustersecret.Cluster) bool { return appspec.Skips(c.Annotations[appspec.SkipReconcile]) }
+	if !slices.ContainsFunc(g.ClustersInFiles()[n.Side], isSkipped) && !slices.ContainsFunc(g.Clusters, isSkipped) {
+		return "" // This spares most repos the comparison of all Secrets, for each app.
+	}
+	for _, c := range group.Where(g.clustersOf(n)[n.Side], n.deploysTo) {
+		if !isSkipped(c) {
+			return ""
+		}
+		name = c.Secret
+	}
+	return name
 }
 
 // fateWithoutCluster returns the fate of the objects of an app that loses its cluster. If the change also edits the set

@@ -19,7 +19,7 @@ import (
 // after the step of its report.
 func TestStepsAfterAnEdit(t *testing.T) {
 	inParallel(t)
-	f := startSets(t)
+	f := startSets(t, "ARGOCD_APPLICATIONSET_CONTROLLER_ENABLE_PROGRESSIVE_SYNCS=true")
 	f.serveAPI()
 	f.serve(`kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0` +
 		" --controllers deployment-controller,statefulset-controller,serviceaccount-controller")
@@ -35,12 +35,15 @@ func TestStepsAfterAnEdit(t *testing.T) {
 		"manual": f.hasImage("apps", "replicasets", "manual"), "skipped": f.hasImage("apps", "replicasets", "skipped"),
 		"unwatched": f.hasImage("apps", "replicasets", "unwatched"), "hook": f.hasImage("", "configmaps", "hook"),
 		"paused": f.hasImage("apps", "replicasets", "paused"), "vault": f.hasImage("", "pods", "vault"),
+		"staged": f.hasImage("apps", "replicasets", "staged"), "queue": f.hasImage("", "pods", "queue"),
 	}
-	for _, name := range []string{"unwatched", "hook", "vault"} {
+	for _, name := range []string{"unwatched", "hook", "vault", "queue"} {
 		f.eventually(func() error { return arrived[name]("web:1") })
 	}
 	reports := map[string]string{}
-	for name, verdict := range map[string]string{"manual": "OK", "skipped": "Warning", "unwatched": "Warning", "paused": "Warning", "vault": "Warning"} {
+	for name, verdict := range map[string]string{
+		"manual": "OK", "staged": "OK", "skipped": "Warning", "unwatched": "Warning", "paused": "Warning", "vault": "Warning", "queue": "Warning",
+	} {
 		command := "cd deploy; kubectl-apl set image " + name + " web=web:2 -f root.txt --write"
 		if name == "unwatched" { // Its manifest-generate-paths has the overlay, which would take the edit.
 			command += " --file base/web.yaml"
@@ -49,8 +52,10 @@ func TestStepsAfterAnEdit(t *testing.T) {
 		f.check(contains(reports[name][:len(verdict)], verdict))
 	}
 	reports["hook"] = f.run("cd deploy; KUBE_EDITOR='sed -i s/web:1/web:2/' kubectl-apl edit configmap/hook -f root.txt --push")
-	f.awaitComparison("manual", "unwatched", "hooks", "held")
-	f.eventually(func() error { return f.hasImage("apps", "statefulsets", "vault")("web:2") })
+	f.awaitComparison("manual", "staged", "unwatched", "hooks", "held")
+	for _, name := range []string{"vault", "queue"} {
+		f.eventually(func() error { return f.hasImage("apps", "statefulsets", name)("web:2") })
+	}
 	for name, has := range arrived {
 		if has("web:2") == nil {
 			t.Errorf("the edit of %s has arrived by itself", name)
@@ -64,7 +69,7 @@ func TestStepsAfterAnEdit(t *testing.T) {
 		}
 		return found
 	}
-	for _, name := range []string{"manual", "unwatched", "hook"} {
+	for _, name := range []string{"manual", "staged", "unwatched", "hook"} {
 		f.run(step(name, "argocd app .*"))
 	}
 	step("vault", "delete its pods")
@@ -72,8 +77,11 @@ func TestStepsAfterAnEdit(t *testing.T) {
 		Delete(t.Context(), "vault-0", metav1.DeleteOptions{}))
 	step("skipped", "remove that annotation")
 	f.run("cd deploy; sed -i 's/, annotations: {.*}}/}/' apps/skipped.yaml; git commit -qam Resume")
-	resume := strings.Replace(step("paused", "kubectl apl edit .*"), "kubectl apl", "kubectl-apl", 1)
-	f.run("cd deploy; KUBE_EDITOR='sed -i /paused:.true/d' " + resume + "; git push -q")
+	for name, setting := range map[string]string{"paused": "paused:.true", "queue": "partition:"} {
+		resume := strings.Replace(step(name, "kubectl apl edit .*"), "kubectl apl", "kubectl-apl", 1)
+		f.run("cd deploy; KUBE_EDITOR='sed -i /" + setting + "/d' " + resume)
+	}
+	f.run("cd deploy; git push -q")
 	for _, has := range arrived {
 		f.eventually(func() error { return has("web:2") })
 	}

@@ -255,11 +255,11 @@ rules:
   meaning: this change starts no sync
   cause: >-
     Only hooks change, and Argo CD does not compare those. Or no changed file is in the Application's
-    `manifest-generate-paths`, so Argo CD can keep its cached manifests. Or the Application has `skip-reconcile`. In an
-    edit, this is a warning.
+    `manifest-generate-paths`, so Argo CD can keep its cached manifests. Or the Application has `skip-reconcile`, or
+    the Secret of its cluster has it. In an edit, this is a warning.
   fix: >-
-    Sync the app. For a file outside of the paths, do a hard refresh first, and add the path. An app that Argo CD skips
-    has to lose that annotation.
+    Sync the app. For a file outside of the paths, do a hard refresh first, and add the path. If Argo CD skips the app,
+    remove that annotation.
   example: |-
     argocd app get shop --hard-refresh && argocd app sync shop
 
@@ -267,7 +267,8 @@ rules:
   severity: info
   meaning: the app has to be synced by hand
   cause: >-
-    The objects of an app change, and its Application has no `syncPolicy.automated`, or has it switched off.
+    The objects of an app change, and its Application has no `syncPolicy.automated`, or has it switched off. Or
+    its ApplicationSet has the strategy `RollingSync`, and the app is in no step, or in one with `maxUpdate` 0 or 0%.
   fix: >-
     Sync the app once its branch has the change.
   example: |-
@@ -275,12 +276,13 @@ rules:
 
 - id: rollout-held
   severity: info
-  meaning: the running pods do not get this change
+  meaning: running pods do not get this change
   cause: >-
-    The pod template of a workload changes, but the workload is paused, or has the update strategy `OnDelete`. In an
-    edit, this is a warning.
+    The pod template of a workload changes, but the workload is paused, or has the update strategy `OnDelete`. Or a
+    StatefulSet has a `partition`, which keeps that many pods as they are. In an edit, this is a warning.
   fix: >-
-    Remove `paused` in git. With `OnDelete`, delete the pods after the sync, and wait for each to be ready again.
+    Remove `paused` in git, or lower the `partition`. With `OnDelete`, delete the pods after the sync, and wait for
+    each to be ready again.
   example: |-
     kubectl delete pod vault-0 -n shop
 
