@@ -101,6 +101,10 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		"an ignored field": {
 			files{"apps/shop.yaml": plain + "  ignoreDifferences: [{group: apps, kind: Deployment, jsonPointers: [/spec/replicas]}]\n"}, replicas, "^Warning: ignoreDifferences", "",
 		},
+		"one that an annotation may ignore": {
+			withField("name: web", "annotations: {argocd.argoproj.io/ignore-differences: 'jsonPointers: [/spec/replicas]'}"), replicas,
+			"^Warning: this change starts no sync.*Argo CD 3.6 or later", "sync-not-started",
+		},
 		"no automated sync": {files{"apps/shop.yaml": manual(plain)}, replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
 		"nor in its owner": {
 			files{"apps/shop.yaml": manual(inline), "zoo.yaml": manual(teamApplication("zoo", folderSource("apps"))), "root.yaml": ""},

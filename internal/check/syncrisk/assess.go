@@ -217,7 +217,7 @@ func (s *syncing) changed(e Edit) Object {
 	out.Fields = asFields(c.differences)
 	out.Risks = risksOf(c)
 	if len(out.Fields) > 0 {
-		s.ignored.mark(&out, e)
+		s.ignoringOf(e).mark(&out, e)
 	}
 	return out
 }

@@ -137,7 +137,7 @@ func (s *syncing) ask(ctx context.Context, e Edit) dryrun.Answer {
 	replacesBinding := change.Before != nil && change.Object["roleRef"] != nil && change.Sync.Replaces(change.Object)
 	change.Sync.ReconcilesReplace = replacesBinding && !s.ArgoCD.Has(argoversion.PlainReplaceOfRBAC)
 	if s.ignored.respected {
-		change.Kept = s.ignored.rules
+		change.Kept = s.ignoringOf(e).rules
 	}
 	answer := dryrun.Ask(ctx, s.server(), change, earlier)
 	if slices.ContainsFunc(slices.Concat(answer.Invalid, answer.Inherited), isAboutVersion) && s.After.asksForAPI(e.ID.Kind) {

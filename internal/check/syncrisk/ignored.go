@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -40,6 +42,52 @@ func findIgnoring(c Change) ignoring {
 		}
 	}
 	return found
+}
+
+// ignoringOf returns the rules for the object of an edit.
+func (s *syncing) ignoringOf(e Edit) ignoring {
+	if annotated, found := s.ignored.withAnnotationOf(e); found && s.ArgoCD.Has(argoversion.IgnoreAnnotation) {
+		return annotated
+	}
+	return s.ignored
+}
+
+// withAnnotationOf adds the rule that an object has in its annotation, and reports whether there is one. Argo CD reads it from
+// the new manifest, so it already counts for the change that adds it.
+func (g ignoring) withAnnotationOf(e Edit) (_ ignoring, found bool) {
+	pointers := syncrules.IgnoredPointers(e.After.Tree)
+	if len(pointers) == 0 {
+		return g, false
+	}
+	rule, _ := manifest.NewIgnore("*", "*", "", "", pointers, nil) // Only a pattern or an expression can be invalid.
+	g.rules = append(slices.Clip(g.rules), rule)
+	return g, true
+}
+
+// mayBeIgnored reports whether the version of Argo CD is not known, and annotations keep a change from arriving in a newer one.
+// They do so if they cover all that would start a sync, or if the sync respects them.
+func (s *syncing) mayBeIgnored(assessed Assessment) bool {
+	if s.ArgoCD.IsKnown() {
+		return false
+	}
+	coversField := false
+	compared := slices.Clone(assessed.Objects)
+	for _, e := range assessed.Edits {
+		annotated, found := s.ignored.withAnnotationOf(e)
+		if !found {
+			continue
+		}
+		left := annotated.compared(e).differences
+		if len(left) == len(s.ignored.compared(e).differences) {
+			continue
+		}
+		coversField = true
+		if len(left) == 0 {
+			compared = slices.DeleteFunc(compared, func(o Object) bool { return o.ID == e.ID })
+		}
+	}
+	compared = slices.DeleteFunc(compared, func(o Object) bool { return o.onlyIgnored })
+	return coversField && (s.ignored.respected || !startsSync(compared))
 }
 
 // compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are applied whole.

@@ -58,6 +58,8 @@ const (
 	SkipsEmptyComponents
 	// SkipsClusters means that appspec.SkipReconcile also counts on the Secret of a cluster.
 	SkipsClusters
+	// IgnoreAnnotation means that an object can name its own ignored fields, in the annotation syncrules.IgnoreAnnotation.
+	IgnoreAnnotation
 )
 
 // since returns the first version with a feature. The first patches of older minor versions that have got it too follow.
@@ -76,6 +78,8 @@ func (f Feature) since() []string {
 	case ClaimTemplateOption:
 		return []string{"3.6", "3.5.12", "3.4.18"}
 	case DurationFunctions, ExtensionFilterOption, SkipsEmptyComponents:
+		return []string{"3.6"}
+	case IgnoreAnnotation:
 		return []string{"3.6"}
 	case RefusesExternalSchemas:
 		return []string{"3.6.5"}

@@ -29,6 +29,19 @@ func HasOption(tree object, option string) bool {
 // KeptByHelm reports whether an object has Helm's annotation against deletion.
 func KeptByHelm(tree object) bool { return annotated(tree, "helm.sh/resource-policy", "keep") }
 
+// IgnoreAnnotation is the annotation in which an object lists the fields that Argo CD does not compare.
+const IgnoreAnnotation = "argocd.argoproj.io/ignore-differences"
+
+// IgnoredPointers returns the JSON pointers in an object's IgnoreAnnotation.
+func IgnoredPointers(tree object) []string {
+	text := kubefields.NestedString(tree, "metadata", "annotations", IgnoreAnnotation)
+	if text == "" {
+		return nil
+	}
+	rule, _ := values.DecodeObject("", []byte(text)) // Argo CD passes over an invalid text too.
+	return kubefields.NestedStrings(rule, "jsonPointers")
+}
+
 // annotated reports whether an annotation's comma-separated list has an option.
 func annotated(tree object, key, option string) bool {
 	return hasAny(kubefields.NestedString(tree, "metadata", "annotations", key), option)
