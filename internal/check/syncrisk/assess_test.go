@@ -145,6 +145,16 @@ func TestSpelledOutNamespaceIsNoEdit(t *testing.T) {
 	}
 }
 
+func TestServerSideApplyImpliesDiff(t *testing.T) {
+	const spec = "syncPolicy: {syncOptions: [ServerSideApply=true]}"
+	for version, want := range map[string]bool{"": false, "3.5": false, "3.6": true} {
+		assessed := assessFor(t, version, spec, validClaim, strings.Replace(validClaim, "disk", "other", 1))
+		if got := assessed.Edits[0].Answer.DiffFails; got != want {
+			t.Errorf("with the version %q, the comparison fails: %t, want %t", version, got, want)
+		}
+	}
+}
+
 func stateOf(t *testing.T, spec string, texts documents) State {
 	t.Helper()
 	const application = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {%s}}"

@@ -19,7 +19,8 @@ import (
 
 // optionsOf returns how Argo CD sends the objects of an Application, which may be nil.
 func (j Judge) optionsOf(app *argocd.Application) syncrules.Options {
-	options := syncrules.OptionsWith(app, j.Cluster.ServerSideDiff)
+	impliesDiff := syncrules.OptionsOf(app).ServerSideApply && j.ArgoCD.Has(argoversion.ApplyImpliesServerSideDiff)
+	options := syncrules.OptionsWith(app, j.Cluster.ServerSideDiff || impliesDiff)
 	options.ServerSideRBAC = j.ArgoCD.Has(argoversion.ServerSideRBAC)
 	return options
 }

@@ -50,7 +50,7 @@ func (p Project) refusal(at values.Path, format string, args ...any) Refusal {
 
 // RefusesApp returns what the project has against the spec of an Application. With any refusal, Argo CD does not even
 // compare the app.
-func (p Project) RefusesApp(a *argocd.Application) (refusals []Refusal) {
+func (p Project) RefusesApp(a *argocd.Application, version argoversion.Version) (refusals []Refusal) {
 	spec := values.Path{}.Key("spec")
 	sources, _, _ := a.Sources() // Rendering reports invalid sources.
 	for _, source := range sources {
@@ -59,7 +59,7 @@ func (p Project) RefusesApp(a *argocd.Application) (refusals []Refusal) {
 			refusals = append(refusals, p.refusal(at.Key("repoURL"), "the repo %s", argocd.RedactURL(source.RepoURL)))
 		}
 	}
-	if namespace := a.DestinationNamespace(); !p.permitsDestination(a, namespace) {
+	if namespace := a.DestinationNamespace(); !p.permitsDestination(a, namespace, version) {
 		refusals = append(refusals, p.refusal(spec.Key("destination"), "the namespace %q on this cluster", namespace))
 	}
 	if namespace := kubefields.NestedString(a.Object(), "metadata", "namespace"); !p.permitsAppsIn(namespace) {
@@ -81,7 +81,7 @@ func (p Project) RefusesObject(a *argocd.Application, id manifest.ID, namespaced
 	if isListed("ResourceBlacklist") || (!permitsAll && !isListed("ResourceWhitelist")) {
 		return new(p.refusal(values.Path{}.Key("kind"), "the kind %s", strings.TrimSuffix(id.Kind+"."+id.Group, ".")))
 	}
-	if namespaced && id.Namespace != "" && !p.permitsDestination(a, id.Namespace) {
+	if namespaced && id.Namespace != "" && !p.permitsDestination(a, id.Namespace, version) {
 		return new(p.refusal(values.Path{}.Key("metadata").Key("namespace"), "the namespace %q on this cluster", id.Namespace))
 	}
 	return nil
@@ -108,7 +108,7 @@ func covers(entry any, id manifest.ID, namespaced bool, version argoversion.Vers
 
 // permitsDestination reports whether an Application may deploy to a namespace. Git gives a cluster by its name or by its
 // URL, so an entry that uses the other one is taken to mean this cluster, unless it denies.
-func (p Project) permitsDestination(a *argocd.Application, namespace string) (permitted bool) {
+func (p Project) permitsDestination(a *argocd.Application, namespace string, version argoversion.Version) (permitted bool) {
 	name := kubefields.NestedString(a.Object(), "spec", "destination", "name")
 	server := strings.TrimRight(kubefields.NestedString(a.Object(), "spec", "destination", "server"), "/")
 	if name == argocd.InClusterName {
@@ -117,8 +117,15 @@ func (p Project) permitsDestination(a *argocd.Application, namespace string) (pe
 	for _, entry := range kubefields.Nested[[]any](p.Spec, "destinations") {
 		names, servers, namespaces := kubefields.NestedString(entry, "name"), kubefields.NestedString(entry, "server"), kubefields.NestedString(entry, "namespace")
 		isName, isServer, isNamespace := mayMatch(names, name), mayMatch(servers, server), matches(namespaces, namespace)
-		deniesCluster := (!isName && denies(names)) || (!isServer && denies(servers) && isNamespace)
-		deniesNamespace := !isNamespace && denies(namespaces) && server != "" && isServer
+		deniesName, deniesServer := !isName && denies(names), !isServer && denies(servers)
+		deniesCluster := (deniesName || deniesServer) && isNamespace
+		isSurelyCluster := server != "" && isServer
+		if version.Has(argoversion.DeniesNamesLikeServers) {
+			isSurelyCluster = isSurelyCluster || (name != "" && isName)
+		} else {
+			deniesCluster = deniesCluster || deniesName
+		}
+		deniesNamespace := !isNamespace && denies(namespaces) && isSurelyCluster
 		switch {
 		case (isName || isServer) && isNamespace:
 			permitted = true

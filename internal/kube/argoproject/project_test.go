@@ -34,11 +34,30 @@ func TestRefusesApp(t *testing.T) {
 		{anyRepo + "sourceNamespaces: ['te*'], " + anywhere, "team", local, ""},
 	} {
 		var got []string
-		for _, r := range (Project{Namespace: "argocd", Spec: fixture.Tree(t, "{"+c.spec+"}")}).RefusesApp(application(t, c.namespace, c.destination)) {
+		for _, r := range (Project{Namespace: "argocd", Spec: fixture.Tree(t, "{"+c.spec+"}")}).RefusesApp(application(t, c.namespace, c.destination), argoversion.Version{}) {
 			got = append(got, r.At.String())
 		}
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+func TestDenialByName(t *testing.T) {
+	for _, c := range []struct {
+		denial                 string
+		refusedOld, refusedNew bool
+	}{
+		{"{name: '!east', namespace: db}", true, false},
+		{"{name: '!east', namespace: shop}", true, true},
+		{"{name: east, namespace: '!shop'}", false, true},
+	} {
+		p := Project{Spec: fixture.Tree(t, "{"+anyRepo+"destinations: [{name: '*', namespace: '*'}, "+c.denial+"]}")}
+		for version, want := range map[string]bool{"3.5": c.refusedOld, "3.6": c.refusedNew} {
+			refusals := p.RefusesApp(application(t, "argocd", "name: east"), argoversion.MustParse(version))
+			if (refusals != nil) != want {
+				t.Errorf("%s with Argo CD %s: got %v, want a refusal: %t", c.denial, version, refusals, want)
+			}
 		}
 	}
 }

@@ -51,7 +51,7 @@ func application() fields {
 			}},
 			"sourceHydrator": fields{
 				"drySource!":  withTools(fields{"path! repoURL! targetRevision!": text}),
-				"syncSource!": fields{"path! targetBranch!": text},
+				"syncSource!": fields{"path! repoURL targetBranch!": text},
 				"hydrateTo":   fields{"targetBranch!": text},
 			},
 			"syncPolicy": fields{
@@ -72,7 +72,9 @@ func metadata() fields {
 	return fields{"name namespace": text, "annotations labels": mapOf{text}, "finalizers": listOf{text}}
 }
 
-func source() fields { return withTools(fields{"chart name path ref repoURL! targetRevision": text}) }
+func source() fields {
+	return withTools(fields{"chart name path ref repoURL! tagPrefix targetRevision": text})
+}
 
 // withTools adds the options of the tools to the fields of a source.
 func withTools(own fields) fields {

@@ -47,7 +47,7 @@ func generators(template fields) fields {
 		"plugin":                  polling(fields{"configMapRef!": fields{"name!": text}, "input": fields{"parameters": anyMap}}),
 		"pullRequest":             polling(pullRequest()),
 		"scmProvider":             polling(scmProvider()),
-		"git": polling(fields{
+		"git oci": polling(fields{
 			"pathParamPrefix repoURL! revision!": text,
 			"directories files":                  listOf{fields{"path!": text, "exclude": boolean}},
 		}),
@@ -85,10 +85,10 @@ func scmProvider() fields {
 		"azureDevOps":     fields{"api organization! teamProject!": text, "allBranches": boolean, "accessTokenRef!": secret},
 		"bitbucket":       fields{"owner! user!": text, "allBranches": boolean, "appPasswordRef!": secret},
 		"bitbucketServer": withLogin(fields{"api! project!": text, "allBranches insecure": boolean, "caRef": configMapRef()}),
-		"gitea":           fields{"api! owner!": text, "allBranches insecure": boolean, "tokenRef": secret},
-		"github":          fields{"api appSecretName organization!": text, "allBranches": boolean, "tokenRef": secret},
+		"gitea":           fields{"api! owner!": text, "allBranches excludeArchivedRepos insecure": boolean, "tokenRef": secret},
+		"github":          fields{"api appSecretName organization!": text, "allBranches excludeArchivedRepos": boolean, "tokenRef": secret},
 		"gitlab": fields{
-			"allBranches includeSharedProjects includeSubgroups insecure": boolean,
+			"allBranches includeArchivedRepos includeSharedProjects includeSubgroups insecure": boolean,
 
 			"api group! topic": text,
 			"caRef":            configMapRef(),

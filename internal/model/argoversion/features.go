@@ -60,6 +60,13 @@ const (
 	SkipsClusters
 	// IgnoreAnnotation means that an object can name its own ignored fields, in the annotation syncrules.IgnoreAnnotation.
 	IgnoreAnnotation
+	// ApplyImpliesServerSideDiff means that an Application with ServerSideApply=true gets server-side diff, unless it opts out.
+	ApplyImpliesServerSideDiff
+	// TplInSets means that the template of an ApplicationSet can call the function tpl.
+	TplInSets
+	// DeniesNamesLikeServers means that a destination of an AppProject that denies by a cluster's name does so only together with
+	// its namespace, as one with a server always has.
+	DeniesNamesLikeServers
 )
 
 // since returns the first version with a feature. The first patches of older minor versions that have got it too follow.
@@ -79,7 +86,7 @@ func (f Feature) since() []string {
 		return []string{"3.6", "3.5.12", "3.4.18"}
 	case DurationFunctions, ExtensionFilterOption, SkipsEmptyComponents:
 		return []string{"3.6"}
-	case IgnoreAnnotation:
+	case IgnoreAnnotation, ApplyImpliesServerSideDiff, TplInSets, DeniesNamesLikeServers:
 		return []string{"3.6"}
 	case RefusesExternalSchemas:
 		return []string{"3.6.5"}

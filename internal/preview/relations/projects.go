@@ -160,7 +160,7 @@ func (x *index) refusedBy(ctx context.Context, p *graph.Pair, n *graph.Node, rul
 		risk := newRisk(syncrisk.Refused, refusal.At, refusal.Message, "", condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk, Blocks: "once the project " + rules.Name + " permits the sync"})
 	}
-	for _, refusal := range rules.RefusesApp(n.App) {
+	for _, refusal := range rules.RefusesApp(n.App, x.Judge.ArgoCD) {
 		add(manifest.Object{}, refusal, "")
 	}
 	if problems != nil { // Argo CD does not get to the objects.

@@ -13,6 +13,7 @@ import (
 	yamlv2 "go.yaml.in/yaml/v2"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 )
 
@@ -30,7 +31,7 @@ const allowed = `abbrev add add1 addf adler32sum all any append atoi b32dec b32e
 	upper urlJoin urlParse values without wrap`
 
 // functions returns the template functions that may run, and stand-ins that refuse the others.
-func functions() (funcs, refused template.FuncMap) {
+func functions(version argoversion.Version) (funcs, refused template.FuncMap) {
 	funcs = sprig.TxtFuncMap()
 	for _, name := range []string{"env", "expandenv", "getHostByName"} { // Argo CD lacks them too
 		delete(funcs, name)
@@ -43,6 +44,11 @@ func functions() (funcs, refused template.FuncMap) {
 	for name := range funcs {
 		if !slices.Contains(names, strings.TrimPrefix(strings.ToLower(name), "must")) {
 			refused[name] = func(...any) (any, error) { return nil, unsupported("the function " + name) }
+		}
+	}
+	if version.MayHave(argoversion.TplInSets) {
+		refused["tpl"] = func(...any) (any, error) {
+			return nil, unsupported("the function tpl, which needs " + argoversion.TplInSets.Versions() + ",")
 		}
 	}
 	return funcs, refused

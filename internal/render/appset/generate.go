@@ -77,7 +77,7 @@ func GenerateForClusters(ctx context.Context, version argoversion.Version, set m
 // newGeneration returns a generation whose timer runs. The caller must stop it.
 func newGeneration(ctx context.Context, version argoversion.Version, set object, files Files, clusters Clusters) *generation {
 	spec := kubefields.NestedMap(set, "spec")
-	return &generation{renderer: newRenderer(ctx, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
+	return &generation{renderer: newRenderer(ctx, version, spec), version: version, spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
 }
 
 // templateFor returns the template for an item of spec.generators.

@@ -63,6 +63,8 @@ func TestGenerateRefuses(t *testing.T) {
 		"Submodule":    {`generators: [{git: {directories: [{path: "v*/x/*"}]}}]`, "submodules"},
 		"Directive":    {withTemplate("") + `, templatePatch: "spec: {$patch: replace}"`, "$patch"},
 		"Random":       {withTemplate(`{{ randAlpha 3 }}`), "the function randAlpha"},
+		"Tpl":          {withTemplate(`{{ tpl .secret . }}`), "the function tpl, which needs Argo CD 3.6 or later, is not"},
+		"OCI":          {`generators: [{oci: {repoURL: u, revision: v1}}]`, "oci is"},
 		"Cycle":        {withTemplate(`{{ set . "a" . }}`), "32 MiB"},
 		"GrowsInside":  {withTemplate(`{{ $a := dict }}{{ $top := list $a }}{{ range 64 }}{{ $b := dict }}{{ $_ := set $a "x" (list $b $b) }}{{ $a = $b }}{{ end }}{{ $top }}`), "32 MiB"},
 		"CycleInPatch": {withTemplate("") + `, templatePatch: '{{ $_ := set . "a" . }}'`, "2 MiB"},

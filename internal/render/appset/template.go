@@ -13,6 +13,7 @@ import (
 	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
@@ -29,10 +30,10 @@ type renderer struct {
 	parsed map[string]*template.Template // by text
 }
 
-func newRenderer(ctx context.Context, spec object) *renderer {
+func newRenderer(ctx context.Context, version argoversion.Version, spec object) *renderer {
 	b := newBudget(ctx)
 	start := func() *helmengine.Single {
-		funcs, refused := functions()
+		funcs, refused := functions(version)
 		return helmengine.NewSingle(b.ctx, funcs, refused)
 	}
 	return &renderer{budget: b, goTemplate: spec["goTemplate"] == true, options: kubefields.Nested[[]any](spec, "goTemplateOptions"),
