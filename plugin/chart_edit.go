@@ -110,7 +110,7 @@ Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.
 	f.StringVar(&source.Path, "path", "", "the chart's folder in a git repo")
 	f.StringVar(&source.Chart, "chart", "", "the chart's name in a Helm or OCI registry")
 	f.BoolVar(&unset, "unset", false, "remove the override")
-	return o.addFlags(f, true)
+	return o.needsEnvironments(o.addFlags(f, true))
 }
 
 func (o *chartOptions) newSync() *cobra.Command {
@@ -209,5 +209,5 @@ or if validate or the API server would refuse the result.`,
 	o.charts.addCache(f)
 	cmd := o.addFlags(f, true)
 	o.charts.addNetwork(f, true)
-	return cmd
+	return o.needsEnvironments(cmd)
 }

@@ -157,7 +157,7 @@ func setUpHelp(root *cobra.Command) {
 		if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() == "" {
 			var known []string
 			cmd.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, "--"+f.Name) })
-			next = phrase.Suggest("--"+unknown.GetSpecifiedName(), known)
+			next = cmp.Or(flagElsewhere(cmd, unknown.GetSpecifiedName()), phrase.Suggest("--"+unknown.GetSpecifiedName(), known))
 		}
 		return fmt.Errorf("%w%s", err, cmp.Or(next, "; see "+cmd.CommandPath()+" --help"))
 	})

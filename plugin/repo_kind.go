@@ -99,10 +99,12 @@ func (c *command) explainMissingRepo(ctx context.Context, err error) error {
 		return c.withOtherRepos(err)
 	}
 	feature := strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()+" ")
+	instead := ""
 	if feature == "diff" {
 		feature = "diff without --base"
+		instead = insteadOfDiff(c.cmd.Flags().Args())
 	}
-	return fmt.Errorf("%w\n%w", errForPlatform(feature, ""), err)
+	return fmt.Errorf("%w\n%w", errForPlatform(feature, instead), err)
 }
 
 // withOtherRepos rewords errNoRepo for a command that would also take another Argo CD repository.

@@ -73,7 +73,10 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)
-	err := root.ExecuteContext(context.WithValue(ctx, commandLine{}, args))
+	err := insteadOfCommand(ctx, args)
+	if err == nil {
+		err = root.ExecuteContext(context.WithValue(ctx, commandLine{}, args))
+	}
 	switch code, isJobCode := errors.AsType[exitCodeError](err); {
 	case isJobCode:
 		return int(code)

@@ -90,8 +90,21 @@ func Named(apps []*App, name string) ([]*App, error) {
 	if err := namedLikeUnknown(apps, name); err != nil {
 		return nil, err
 	}
-	hint := phrase.Suggest(name, ApplicationNames(apps))
+	hint := cmp.Or(listFor(name), phrase.Suggest(name, ApplicationNames(apps)))
 	return nil, fmt.Errorf("no app is named %q%s", name, cmp.Or(hint, firstUnparsed(apps), "; list the apps with kubectl apl get"))
+}
+
+// listFor returns the end of the error for a word that kubectl get takes as a kind, or "".
+func listFor(word string) string {
+	switch strings.TrimSuffix(strings.ToLower(word), "s") {
+	case "app", "application":
+		return "; kubectl apl get lists the apps, and kubectl apl get NAME shows one"
+	case "workload", "deployment":
+		return "; list the workloads with kubectl apl get --workloads"
+	case "image":
+		return "; list the images with kubectl apl get --images"
+	}
+	return ""
 }
 
 // namedLikeUnknown returns an error if a set may give a name to an app for a cluster or a pull request that git does not show.
