@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -47,5 +48,16 @@ func TestLoadLinks(t *testing.T) {
 				t.Errorf("the error is %v", err)
 			}
 		})
+	}
+}
+
+func TestLoadNamesAPointerOfGitLFS(t *testing.T) {
+	dir := write(t, map[string]string{
+		"web/Chart.yaml":             "{apiVersion: v2, name: web, version: 1.0.0}",
+		"web/charts/redis-1.0.0.tgz": "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n",
+	})
+	_, err := chart.NewFolder(dir).Load("web")
+	if err == nil || !strings.Contains(err.Error(), "charts/redis-1.0.0.tgz is a pointer of Git LFS") {
+		t.Errorf("got %v", err)
 	}
 }
