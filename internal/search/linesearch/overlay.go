@@ -1,9 +1,12 @@
 package linesearch
 
 import (
+	"encoding/json"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
@@ -64,6 +67,23 @@ func (a attempt) sharedOverlay() *Place {
 		}
 	}
 	return &Place{File: own.file, Line: 1}
+}
+
+// checkKustomizationForm returns an error if the app's kustomization would take a field of a shared base, but is saved in a form to
+// which no entry or patch is added.
+func (a attempt) checkKustomizationForm() error {
+	blocked := a.miss.Blocked
+	isInSharedBase := blocked != nil && a.access(blocked.File) == Shared && !a.isInOverlay(blocked.File)
+	if !isInSharedBase || a.Kustomization == "" || a.access(a.Kustomization) >= Shared {
+		return nil
+	}
+	switch text := a.text(a.Kustomization); {
+	case !utf8.Valid(text):
+		return fmt.Errorf("%s would take this, but it is not UTF-8; save it as UTF-8, or edit it by hand", a.Kustomization)
+	case json.Valid(text):
+		return fmt.Errorf("%s would take this, but it is JSON, where only existing values are changed; save it as YAML, or edit it by hand", a.Kustomization)
+	}
+	return nil
 }
 
 // isInOverlay reports whether a file lies in or below the folder of the app's kustomization.

@@ -103,6 +103,9 @@ func (s state) reachInWritable(ctx context.Context, want keysearch.Want, c treed
 	if edited != nil {
 		return edited.withSource(option, false), nil
 	}
+	if err := a.checkKustomizationForm(); err != nil {
+		return s, &Miss{Object: a.miss.Object, Field: a.miss.Field, OverlayErr: err}
+	}
 	a.miss.Blocked = cmp.Or(a.sharedOverlay(), a.miss.Blocked)
 	return s, a.miss
 }
