@@ -113,6 +113,9 @@ func (s *loading) loadHelm(ctx context.Context) {
 	if !s.IsToolUnknown {
 		s.fail(s.checkHelmOptions())
 	}
+	if s.asksForHelm4() && s.loader.MayUseHelm4 {
+		s.warnOfHelm4("helm.version asks for Helm 4")
+	}
 	s.Charts = append(s.Charts, s.chartInput())
 	s.valueParsers = append(s.valueParsers, func() error {
 		_, _, err := s.layers(s.loader.Helm)

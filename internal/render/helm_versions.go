@@ -98,8 +98,14 @@ func (c *helmChoice) tryHelm4(helm3 *Release) {
 			return
 		}
 	}
-	c.source.warnings.add(fmt.Sprintf("chart %s needs Helm 4, and is rendered with it; that works only in %s", helm4.Chart.Title(), argoversion.HelmVersion4.Versions()))
+	if errHelm3 != nil {
+		c.source.warnOfHelm4("chart " + helm4.Chart.Title() + " needs Helm 4, and is rendered with it")
+	}
 	c.helm4.Store(helm4)
+}
+
+func (s *loading) warnOfHelm4(cause string) {
+	s.warnings.add(cause + "; that works only in " + argoversion.HelmVersion4.Versions())
 }
 
 func (s *loading) asksForHelm4() bool { return s.options.Helm != nil && s.options.Helm.Version == "v4" }

@@ -156,7 +156,7 @@ func TestVersionsOfArgoCD(t *testing.T) {
 		"that function in helmCharts":     {inKustomization, "", "a=default. " + needsHelm4},
 		"a chart that checks for Helm 4":  {guarded, "", "a=. " + needsHelm4},
 		"a chart that neither renders":    {chartPrinting(`fail "never"`, nil), "", "run helm template for details []"},
-		"helm.version":                    {with(chartPrinting(".Capabilities.HelmVersion.Version | trunc 2", nil), "helm: {version: v4}"), "", "a=v4. " + needsHelm4},
+		"helm.version":                    {with(chartPrinting(".Capabilities.HelmVersion.Version | trunc 2", nil), "helm: {version: v4}"), "", "a=v4. [helm.version asks for Helm 4; that works only in Argo CD 3.5 or later]"},
 		"helm.version with Helm 3":        {with(chartPrinting("1", nil), "helm: {version: v4}"), "3.4.3", "helm.version must be v3"},
 		"durations":                       {durations, "", "which Helm has only in Argo CD 3.6 or later"},
 		"durations with Helm 4.2":         {durations, "3.5.13", "function durationSeconds needs Helm 4.3, which comes with Argo CD 3.6 or later"},
