@@ -33,21 +33,6 @@ func (f fit) hasClusterName() bool { return strings.Contains(f.pattern, appset.U
 
 func isUnknown(text string) bool { return appset.UnknownPart.MatchString(text) }
 
-// sourcesOf returns the sources of an Application as its manifest has them.
-func sourcesOf(app object) (sources []object) {
-	spec := kubefields.NestedMap(app, "spec")
-	items := kubefields.Nested[[]any](spec, "sources")
-	if len(items) == 0 {
-		items = []any{spec["source"], kubefields.NestedMap(spec, "sourceHydrator", "drySource")}
-	}
-	for _, item := range items {
-		if s := kubefields.NestedMap(item); s != nil {
-			sources = append(sources, s)
-		}
-	}
-	return sources
-}
-
 // mayBeHere reports whether a source is in this repo, or in one whose URL is unknown.
 func (f fitter) mayBeHere(s object) bool {
 	url := kubefields.NestedString(s, "repoURL")
@@ -55,14 +40,14 @@ func (f fitter) mayBeHere(s object) bool {
 }
 
 func (f fitter) ignoresMissing() bool {
-	return slices.ContainsFunc(sourcesOf(f.app), func(s object) bool { return kubefields.Nested[bool](s, "helm", "ignoreMissingValueFiles") })
+	return slices.ContainsFunc(appspec.Sources(f.app), func(s object) bool { return kubefields.Nested[bool](s, "helm", "ignoreMissingValueFiles") })
 }
 
 // valueFile splits an entry of a source's valueFiles into a prefix and a path from the top of this repo. The path is "" for a file
 // of another repo.
 func (f fitter) valueFile(s object, entry string) (prefix, name string) {
 	ref, rest, _ := strings.Cut(entry, "/")
-	for _, other := range sourcesOf(f.app) {
+	for _, other := range appspec.Sources(f.app) {
 		if "$"+kubefields.NestedString(other, "ref") == ref && f.mayBeHere(other) {
 			return ref + "/", path.Clean(rest)
 		}
@@ -77,7 +62,7 @@ func (f fitter) valueFile(s object, entry string) (prefix, name string) {
 func (f fitter) fits() (found []fit) {
 	var files []fit
 	isNamed := changeset.Paths{}
-	for _, s := range sourcesOf(f.app) {
+	for _, s := range appspec.Sources(f.app) {
 		if f.mayBeHere(s) {
 			found = append(found, f.matches(kubefields.NestedString(s, "path"), true)...)
 		}
@@ -123,10 +108,14 @@ func (f fitter) matches(pattern string, wantsFolders bool) (found []fit) {
 // same word, and a value file that is missing then is left out.
 func (f fitter) guess(set *graph.Pair, chosen fit) *guess {
 	g := &guess{set: set, fit: chosen, manifest: deepcopy.Of(f.app)}
-	if spec := kubefields.NestedMap(g.manifest, "spec"); spec != nil && spec["destination"] == nil { // A generator can bring its own template.
+	spec := kubefields.NestedMap(g.manifest, "spec")
+	if spec != nil && spec["destination"] == nil { // A generator can bring its own template.
 		spec["destination"] = object{"name": appset.UnknownCluster}
 	}
-	sources := sourcesOf(g.manifest)
+	if len(kubefields.Nested[[]any](spec, "sources")) > 0 { // Argo CD then passes over the single source, so no folder has to fit it.
+		delete(spec, "source")
+	}
+	sources := appspec.Sources(g.manifest)
 	for _, s := range sources {
 		if helm := kubefields.NestedMap(s, "helm"); helm["valueFiles"] != nil {
 			helm["valueFiles"] = f.valueFilesWith(s, chosen)

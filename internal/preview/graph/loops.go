@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
@@ -42,17 +43,8 @@ func (n *Node) repeatsOwner() bool {
 	return false
 }
 
-// sourcesOf returns the sources of an Application, or those of a set's template.
-func sourcesOf(tree object) []any {
-	single := []any{kubefields.NestedMap(tree, "spec", "source")}
-	if dry := kubefields.NestedMap(tree, "spec", "sourceHydrator", "drySource"); dry != nil {
-		single = []any{dry}
-	}
-	return slices.Concat(templateSources(tree), single, kubefields.Nested[[]any](tree, "spec", "sources"))
-}
-
 func (d *Declaration) locations() (locations []string) {
-	for _, s := range sourcesOf(d.Tree) {
+	for _, s := range appspec.Sources(d.Tree) {
 		locations = append(locations, phrase.Join(" ", kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "path"), kubefields.NestedString(s, "chart")))
 	}
 	return locations

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -125,7 +126,7 @@ func (s *Side) folderApps(inFiles []*Node) (apps []*Declaration) {
 // followedBranches returns the branches of this repo that Applications and the templates of sets name.
 func (g *Graph) followedBranches(nodes []*Node) (branches []string) {
 	for _, n := range nodes {
-		for _, s := range sourcesOf(n.Tree) {
+		for _, s := range appspec.Sources(n.Tree) {
 			branch := g.Repo.Branch(kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "targetRevision"))
 			if strings.Contains(branch, "{{") { // Its apps can follow any branch, so also the one that the change is for.
 				branch = source.Head

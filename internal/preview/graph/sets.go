@@ -10,6 +10,7 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -97,18 +98,9 @@ func (n *Node) UnknownApps(ctx context.Context) (apps []map[string]any, read []s
 	return slices.DeleteFunc(apps, isKnown), reader.Paths
 }
 
-// templateSources returns the sources of a set's template, which can have placeholders.
-func templateSources(set object) []any {
-	spec := kubefields.NestedMap(set, "spec", "template", "spec")
-	if sources := kubefields.Nested[[]any](spec, "sources"); len(sources) > 0 || spec["source"] == nil {
-		return sources
-	}
-	return []any{spec["source"]}
-}
-
 // findScope finds the paths that a set and its Applications can read, whatever its generators yield.
 func (n *Node) findScope() {
-	sources := templateSources(n.Tree)
+	sources := appspec.Sources(n.Tree)
 	generators := kubefields.Nested[[]any](n.Tree, "spec", "generators")
 	elsewhere := phrase.JSON(generators) + kubefields.NestedString(n.Tree, "spec", "templatePatch")
 	setsSource := strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:")
@@ -184,7 +176,7 @@ func (n *Node) mayBeThisRepo(url string) bool {
 }
 
 // urlOfRef returns the repo of the source with a ref, or "".
-func urlOfRef(sources []any, ref string) string {
+func urlOfRef(sources []object, ref string) string {
 	for _, s := range sources {
 		if kubefields.NestedString(s, "ref") == ref {
 			return kubefields.NestedString(s, "repoURL")

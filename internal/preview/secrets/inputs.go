@@ -5,21 +5,12 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// sourcesOf returns the sources of an Application, or of the template of a set.
-func sourcesOf(n *graph.Node) []any {
-	spec := kubefields.NestedMap(n.Tree, "spec")
-	if template := kubefields.NestedMap(spec, "template", "spec"); template != nil {
-		spec = template
-	}
-	single := []any{spec["source"], kubefields.Nested[any](spec, "sourceHydrator", "drySource")}
-	return append(single, kubefields.Nested[[]any](spec, "sources")...)
-}
 
 // renderInputs returns the texts that an Application passes to a tool other than Helm: patches, variables and
 // parameters. The node may be nil.
@@ -27,7 +18,7 @@ func renderInputs(n *graph.Node) (texts []string) {
 	if n == nil {
 		return nil
 	}
-	for _, s := range sourcesOf(n) {
+	for _, s := range appspec.Sources(n.Tree) {
 		inputs := object{
 			"patches": kubefields.Nested[any](s, "kustomize", "patches"),
 			"extVars": kubefields.Nested[any](s, "directory", "jsonnet", "extVars"), "tlas": kubefields.Nested[any](s, "directory", "jsonnet", "tlas"),
@@ -75,7 +66,7 @@ func unreadInputs(n *graph.Node) []string {
 	}
 	spec := kubefields.NestedMap(n.Tree, "spec")
 	passed := []any{spec["generators"], spec["templatePatch"]}
-	for _, s := range sourcesOf(n) {
+	for _, s := range appspec.Sources(n.Tree) {
 		passed = append(passed, kubefields.Nested[any](s, "helm"))
 	}
 	texts := renderInputs(n)
