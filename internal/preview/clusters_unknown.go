@@ -64,8 +64,11 @@ func hasUnread(apps *graph.Graph, s *graph.Side, objects, others []manifest.Obje
 // have such an app, so those are only listed if the report would otherwise say that nothing happens.
 func reportClusters(apps *graph.Graph, report *result.Report, pairs []*graph.Pair, comparisons []*rendered.Comparison) {
 	sets := slices.DeleteFunc(slices.Clone(pairs), func(p *graph.Pair) bool {
-		readsClusters := p.After != nil && p.After.Clusters != nil && p.After.Broken == nil
-		return p.Interest == graph.Unselected || !readsClusters
+		if p.Interest == graph.Unselected || p.After == nil {
+			return true
+		}
+		generatesApps := p.After.Broken == nil || p.After.Duplicates != nil
+		return p.After.Clusters == nil || !generatesApps
 	})
 	if len(sets) == 0 {
 		return

@@ -220,8 +220,9 @@ func (a *App) Err() error { return a.withoutSecrets(a.failure()) }
 
 // ErrOfSet returns why Argo CD fails on the ApplicationSet whose unknown apps this app stands for, or nil.
 func (a *App) ErrOfSet() error {
-	set := a.Pair.Root().StandsFor
-	if set == nil || !set.After.Fails() {
+	root := a.Pair.Root()
+	set := root.StandsFor
+	if set == nil || !set.After.FailsOn(kubefields.NestedString(root.After.Tree, "metadata", "name")) {
 		return nil
 	}
 	return a.index.appsOf(set)[0].Err()

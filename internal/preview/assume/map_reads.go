@@ -83,9 +83,7 @@ func (m *Map) recordUnpaired(g *guess) {
 			continue
 		}
 		m.madeFrom[n.File] = append(m.madeFrom[n.File], g.pair)
-		for _, in := range n.Inputs {
-			files = append(files, reached(in.Source, in.Reads)...)
-		}
+		files = append(files, reachedBy(n)...)
 	}
 	m.addReader(Reader{Pair: g.pair}, files)
 }
@@ -97,6 +95,14 @@ func (m *Map) addReader(reader Reader, files []string) {
 			m.readers[file] = append(known, reader)
 		}
 	}
+}
+
+// reachedBy returns what reached does for all sources of a node.
+func reachedBy(n *graph.Node) (files []string) {
+	for _, in := range n.Inputs {
+		files = append(files, reached(in.Source, in.Reads)...)
+	}
+	return files
 }
 
 // reached returns the files from which a source takes objects or values, also those that do not exist yet.

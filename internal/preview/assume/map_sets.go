@@ -2,6 +2,7 @@ package assume
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -64,12 +65,16 @@ func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 		m.opaque.Add(read...)
 		m.read.Add(read...)
 		for _, app := range apps {
+			if g := guessOfDuplicates(set, n, app); g != nil {
+				guesses = append(guesses, g)
+				continue
+			}
 			for _, g := range m.guessesOfApp(set, side, app) {
 				spec := kubefields.NestedMap(g.manifest, "spec")
 				key := phrase.JSON([]any{spec["source"], spec["sources"], kubefields.NestedString(spec, "destination", "namespace")})
 				if !isSeen[key] {
 					isSeen[key] = true
-					g.isUnlisted = set.After.Fails() // The apps that it has generated before go on syncing.
+					g.isUnlisted = g.isOfFailedSet() // The apps that it has generated before go on syncing.
 					guesses = append(guesses, g)
 				}
 			}
@@ -80,6 +85,29 @@ func (m *Map) guessesOfSet(set *graph.Pair) (guesses []*guess) {
 	}
 	nameVariants(group.Where(guesses, func(g *guess) bool { return !g.isUnlisted }))
 	return guesses
+}
+
+// guessOfDuplicates returns the guess for an Application whose name a set generates twice with different files, or else nil. The
+// set's node is that of one side. Git does not show which of the two still runs, if any. So the guess only reads the files that
+// both have, and leaves the others to their own apps.
+func guessOfDuplicates(set *graph.Pair, node *graph.Node, app object) *guess {
+	duplicates := node.Duplicates[kubefields.NestedString(app, "metadata", "name")]
+	readers := map[string]int{}
+	for _, n := range duplicates {
+		for _, file := range group.Once(reachedBy(n)) {
+			readers[file]++
+		}
+	}
+	common := group.Where(slices.Sorted(maps.Keys(readers)), func(file string) bool { return readers[file] == len(duplicates) })
+	if len(common) == len(readers) {
+		return nil
+	}
+	return &guess{set: set, manifest: app, cannotRender: node.Broken, alsoReads: common, isUnlisted: true}
+}
+
+// isOfFailedSet reports whether a guess stands for an app that its set fails to make or update.
+func (g *guess) isOfFailedSet() bool {
+	return g.set != nil && g.set.After.FailsOn(kubefields.NestedString(g.manifest, "metadata", "name"))
 }
 
 // guessesOfApp returns the guesses for one Application of a set, whose paths can have unknown parts.

@@ -69,8 +69,7 @@ func (m *Map) concernedBy(name string, covered coverage) []*guess {
 	}
 	isValueFile := m.naming[name] != nil && path.Base(name) != render.DefaultsFile
 	concerned := group.Where(m.guesses, func(g *guess) bool {
-		isOfFailedSet := g.set != nil && g.set.After.Fails()
-		hasNoObjects := g.cannotRender != nil || isOfFailedSet
+		hasNoObjects := g.cannotRender != nil || g.isOfFailedSet()
 		if hasNoObjects || covered.OnOtherBranch[g.dir] || m.isShownByKnownApp(g, name) {
 			return false
 		}

@@ -17,6 +17,7 @@ func IsSkipped(err error) bool {
 
 // CauseOf classifies the error for which something was not compared.
 func CauseOf(err error) result.Cause {
+	_, hasDuplicates := errors.AsType[*appset.DuplicateError](err)
 	switch {
 	case errors.Is(err, limit.ErrLimit):
 		return result.CauseLimit
@@ -24,7 +25,7 @@ func CauseOf(err error) result.Cause {
 		return result.CauseUnavailable
 	case errors.Is(err, render.ErrPlugin):
 		return result.CausePlugin
-	case errors.Is(err, appset.ErrUnsupported):
+	case errors.Is(err, appset.ErrUnsupported), hasDuplicates:
 		return result.CauseGenerator
 	}
 	return result.CauseOther

@@ -53,8 +53,10 @@ type Node struct {
 	loading, loadingSources sync.Once
 	// The fields below are set by load.
 	Inputs []*Input
-	// Broken is why the node yields nothing at all.
+	// Broken is why the node yields nothing at all. Only a set with Duplicates still has its other Children.
 	Broken error
+	// Duplicates holds the Applications of each name that a set generates twice. Their sources are loaded.
+	Duplicates map[string][]*Node
 	// Children holds the Applications and sets that the node owns. If Hidden is set, there can be more.
 	Children []*Node
 	Hidden   error

@@ -126,19 +126,21 @@ func (w *Pairing) pairChildren(ctx context.Context, owner *Pair) []*Pair {
 	}
 	errBefore, errAfter := owner.hiddenBy(ctx, owner.Before), owner.hiddenBy(ctx, owner.After)
 	if errAfter != nil && !IsSkipped(errAfter) {
-		after = nil
+		after = group.Where(after, func(child *Node) bool { return owner.After.spares(child.Name) })
 	}
 	pairs := match(before, after, func(n *Node) string { return n.ID() })
 	if moves, _ := owner.MovesCluster(); moves {
 		pairs = match(before, after)
 	}
 	for _, p := range pairs {
+		isHiddenBefore := errBefore != nil && !owner.Before.spares(p.Node().Name)
+		isHiddenAfter := errAfter != nil && !owner.After.spares(p.Node().Name)
 		switch {
-		case p.After == nil && errAfter != nil:
+		case p.After == nil && isHiddenAfter:
 			p.After = w.Work.Node(p.Before.Declaration, owner.Before)
-		case p.Before == nil && errBefore != nil:
+		case p.Before == nil && isHiddenBefore:
 			p.Before = w.Base.unknown(p.After, render.Unsupported("the objects that %s has in the base are unknown", owner.Node().Name))
-		case p.Before != nil && p.After != nil && errAfter == nil:
+		case p.Before != nil && p.After != nil && !isHiddenAfter:
 			if f, isDeleted := owner.fateInPlace(p); isDeleted {
 				pairs = append(pairs, &Pair{After: p.After})
 				p.After = nil

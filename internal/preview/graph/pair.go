@@ -117,7 +117,7 @@ func (p *Pair) SameInput() bool {
 	}
 	ranGenerators := a.reads != nil && b.reads != nil // Only a set has such a reader.
 	switch {
-	case ranGenerators && a.Broken != nil:
+	case ranGenerators && a.Broken != nil && a.Duplicates == nil:
 		return p.SameSpec() && a.reads.Content() == b.reads.Content()
 	case p.SameSpec():
 		return true

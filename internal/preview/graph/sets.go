@@ -2,6 +2,7 @@ package graph
 
 import (
 	"context"
+	"errors"
 	"io/fs"
 	"maps"
 	"path"
@@ -37,6 +38,10 @@ func (n *Node) loadSet(ctx context.Context) {
 	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
 		err = ClustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
 	}
+	duplicate, hasDuplicates := errors.AsType[*appset.DuplicateError](err)
+	if hasDuplicates {
+		apps, err = duplicate.Valid, nil
+	}
 	if err == nil && n.Side.count.Load()+int64(len(apps)) > maxNodes {
 		err = errTooMany
 	}
@@ -48,7 +53,31 @@ func (n *Node) loadSet(ctx context.Context) {
 	for _, a := range apps {
 		n.Children = append(n.Children, n.Side.Node(g.Generate(a.Object(), n.Declaration), n))
 	}
+	if hasDuplicates {
+		n.failOnDuplicates(ctx, duplicate)
+	}
 }
+
+// failOnDuplicates marks a set as broken for the names that it generates twice. An Application that had such a name before goes on
+// syncing, so all that one of them would read is in the scope of the set.
+func (n *Node) failOnDuplicates(ctx context.Context, duplicate *appset.DuplicateError) {
+	n.Broken = duplicate
+	n.Duplicates = map[string][]*Node{}
+	for _, a := range duplicate.Duplicates {
+		app := n.Side.Node(n.Side.Graph.Generate(a.Object(), n.Declaration), n)
+		app.loadSourcesOnce(ctx)
+		n.Duplicates[app.Name] = append(n.Duplicates[app.Name], app)
+		for _, reader := range app.Readers() {
+			n.scope = append(n.scope, reader.Paths...)
+		}
+	}
+}
+
+// FailsOn reports whether Argo CD fails on a set in a way that keeps it from making or updating the Application of a name.
+func (n *Node) FailsOn(name string) bool { return n.Fails() && !n.spares(name) }
+
+// spares reports whether the node is a set that fails only on other names than the given one.
+func (n *Node) spares(name string) bool { return n.Duplicates != nil && n.Duplicates[name] == nil }
 
 // setTwin returns the set of the base that generates the same as this one of the work tree, or nil. It has the same declaration
 // and clusters, and reads no repo.
@@ -80,7 +109,7 @@ func (n *Node) LacksApps() bool {
 	return n.AssumesClusters() && len(n.Children) == 0
 }
 
-// Fails reports whether the node yields nothing, and Argo CD fails on it too.
+// Fails reports whether the node is Broken, and Argo CD fails on it too.
 func (n *Node) Fails() bool { return n.Broken != nil && !IsSkipped(n.Broken) }
 
 // UnknownApps returns the manifests of the Applications that a loaded set can have besides its Children, with the words of

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -28,6 +29,22 @@ type Files func(ctx context.Context, url, revision string) (fs.FS, error)
 
 // ErrUnsupported reports that a set needs a cluster, a service or a feature that Generate lacks, or exceeds a limit.
 var ErrUnsupported = errors.New("not supported")
+
+// DuplicateError reports that a set generates some names more than once. The controller neither creates, updates nor deletes an
+// Application of such a name, and handles all others as usual (validateGeneratedApplications in Argo CD 3.2 and later).
+type DuplicateError struct {
+	// Duplicates holds all Applications of those names, and Valid the others. Both are sorted by name.
+	Duplicates, Valid []*argocd.Application
+}
+
+func (e *DuplicateError) Error() string {
+	const few = 3
+	var names []string
+	for _, a := range e.Duplicates {
+		names = append(names, a.Name())
+	}
+	return "it generates " + phrase.List(slices.Compact(names), few) + " twice"
+}
 
 // generation holds the state of one call of Generate.
 type generation struct {
@@ -52,7 +69,7 @@ func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.A
 func GenerateForClusters(ctx context.Context, version argoversion.Version, set map[string]any, files Files, clusters Clusters) ([]*argocd.Application, error) {
 	g := newGeneration(ctx, version, set, files, clusters)
 	defer g.timer.Stop()
-	apps := map[string]*argocd.Application{}
+	var apps []*argocd.Application
 	for i, item := range kubefields.Nested[[]any](g.spec, "generators") {
 		list, err := g.parameters(item, nil, 0)
 		if err = cmp.Or(err, checkCount(len(apps)+len(list))); err != nil {
@@ -64,14 +81,30 @@ func GenerateForClusters(ctx context.Context, version argoversion.Version, set m
 			if err != nil {
 				return nil, err
 			}
-			if apps[a.Name()] != nil {
-				return nil, fmt.Errorf("it generates %s twice", a.Name())
-			}
-			apps[a.Name()] = a
+			apps = append(apps, a)
 		}
 	}
-	byName := func(a, b *argocd.Application) int { return cmp.Compare(a.Name(), b.Name()) }
-	return slices.SortedFunc(maps.Values(apps), byName), nil
+	slices.SortStableFunc(apps, func(a, b *argocd.Application) int { return cmp.Compare(a.Name(), b.Name()) })
+	if err := checkNames(apps); err != nil {
+		return nil, err
+	}
+	return apps, nil
+}
+
+// checkNames returns a DuplicateError if some of the sorted Applications of a set have the same name.
+func checkNames(apps []*argocd.Application) error {
+	found := &DuplicateError{}
+	for _, same := range group.By(apps, (*argocd.Application).Name) {
+		if len(same) > 1 {
+			found.Duplicates = append(found.Duplicates, same...)
+		} else {
+			found.Valid = append(found.Valid, same...)
+		}
+	}
+	if found.Duplicates == nil {
+		return nil
+	}
+	return found
 }
 
 // newGeneration returns a generation whose timer runs. The caller must stop it.
