@@ -95,7 +95,7 @@ func (a *App) reads(file string) bool {
 // Others returns the apps that are not known, and that may have an object of a name: each of its words is in the app's name or
 // files, or the app does not load.
 func (x *Index) Others(object string) []*App {
-	return group.Where(x.load(x.found.Map.Others()), func(a *App) bool {
+	return group.Where(x.load(x.found.Map.Searched()), func(a *App) bool {
 		if a.failure() != nil {
 			return true
 		}

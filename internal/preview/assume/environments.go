@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"context"
 	"path"
-	"regexp"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
-
-// environmentFile matches the names of the value files that a chart has for its environments, such as values-prod.yaml.
-var environmentFile = regexp.MustCompile(`^(values[-_.].+|.+[-_.]values)\.ya?ml$`)
 
 // byEnvironment replaces each root chart that does not work with its default values by a guess for each of its
 // environments. It keeps the chart if none of those yields an Application. The guesses must have been loaded.
@@ -62,26 +59,24 @@ func dropFailingOwners(guesses []*guess) {
 }
 
 // environmentsOf returns a loaded guess for each value file of a chart with which it renders Applications.
-func (r guesser) environmentsOf(ctx context.Context, chart *guess) (guesses []*guess) {
+func (r guesser) environmentsOf(ctx context.Context, chart *guess) []*guess {
 	var names []string
 	for _, s := range []*graph.Side{r.Base, r.Work} {
 		entries, _ := s.Tree.ReadDir(chart.dir) // One side can lack the chart.
 		for _, entry := range entries {
 			if environmentFile.MatchString(entry.Name()) {
-				names = append(names, entry.Name())
+				names = append(names, path.Join(chart.dir, entry.Name()))
 			}
 		}
 	}
 	slices.Sort(names)
-	for _, name := range slices.Compact(names) {
-		g := guessChart(chart.dir, path.Join(chart.dir, name))
+	guesses := group.Where(r.guessesFor(ctx, slices.Compact(names)), func(g *guess) bool { return g.valueFile != "" })
+	for _, g := range guesses {
 		g.what = "the chart " + chart.dir + " for each environment that it has a value file for"
 		g.files = chart.files
 		g.isEnvironment = true
-		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
-		g.place(r, d, d)
-		guesses = append(guesses, g)
 	}
+	r.placeRoots(guesses, cmp.Or(r.ArgoNamespace, argocd.Namespace))
 	loadGuesses(ctx, guesses)
 	return slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.Children)+len(g.after.Children) == 0 })
 }

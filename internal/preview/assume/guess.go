@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gobwas/glob"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -51,6 +53,8 @@ type guess struct {
 	alsoReads []string
 	// isUnlisted is true if the guess only counts as a reader, as when a known app has its folder on another branch.
 	isUnlisted bool
+	// lacksChart is true for a value file that no chart is known to take. It is no app, and only explains why none was found.
+	lacksChart bool
 
 	before, after *graph.Node
 	// failed is why the guess is of no use, once isTried is set.
@@ -59,14 +63,6 @@ type guess struct {
 	// pair is set once the guess is on a map, and pairs once it is loaded there. pairs also has all that the guess owns.
 	pair  *graph.Pair
 	pairs []*graph.Pair
-}
-
-func guessKustomization(dir string) *guess {
-	return &guess{dir: dir, what: "the kustomization " + dir, isKustomization: true}
-}
-
-func guessFolder(dir string) *guess {
-	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
 }
 
 // notInName matches what a release name cannot have.
@@ -106,6 +102,20 @@ func (g *guess) declare(namespace string) *graph.Declaration {
 		d.File = d.Name
 	}
 	return d
+}
+
+// includePattern returns the directory.include for some changed files. It leaves out the other files of the folder,
+// which change nothing and need not render. Any Jsonnet file can import a library.
+func includePattern(files []string) string {
+	var patterns []string
+	for _, name := range files {
+		if path.Ext(name) == ".libsonnet" {
+			patterns = append(patterns, "*.jsonnet")
+			continue
+		}
+		patterns = append(patterns, strings.ReplaceAll(glob.QuoteMeta(path.Base(name)), ",", `\,`))
+	}
+	return "{" + strings.Join(patterns, ",") + "}"
 }
 
 // placeOnDemand gives the guess the nodes that it has on a map.
@@ -198,7 +208,7 @@ func (g *guess) failure(ctx context.Context) error {
 	_, after := failure(ctx, g.after, valid, parsed)
 	worse := graph.Worse(before, after)
 	switch {
-	case worse != nil && g.isComponent():
+	case g.isComponent() && (worse != nil || g.isNeverIncluded()):
 		return errors.New("it is a component, and no kustomization that builds here includes it")
 	case g.isKustomization: // It takes no values, so the report can say of each side whether it builds.
 		return nil
@@ -238,6 +248,11 @@ func failure(ctx context.Context, n *graph.Node, known []manifest.Text, parsed *
 // isComponent reports whether the guess is a Kustomize component, which need not build by itself.
 func (g *guess) isComponent() bool {
 	return g.after.Side.Kustomizations().ByFolder[g.dir].IsComponent || g.before.Side.Kustomizations().ByFolder[g.dir].IsComponent
+}
+
+// isNeverIncluded reports whether neither side has a kustomization or a set that names the folder of the guess.
+func (g *guess) isNeverIncluded() bool {
+	return g.set == nil && g.after.Side.Kustomizations().NamedBy[g.dir] == nil && g.before.Side.Kustomizations().NamedBy[g.dir] == nil
 }
 
 // showsChange reports whether the report can tell what the change does to a guess: it renders on both sides, or starts to fail.

@@ -15,7 +15,7 @@ import (
 // assumeRootKustomizations adds a root for each kustomization that no known app reads, and that patches, renames or
 // drops a root. The file of such a root is not what Argo CD gets. The roots must have been found, and are found again.
 func (r guesser) assumeRootKustomizations(ctx context.Context, base, work *graph.Forest) {
-	guesses := r.rootKustomizations(base, work)
+	guesses := r.rootKustomizations(ctx, base, work)
 	loadGuesses(ctx, guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
 		return !altersRoot(g.before, base) && !altersRoot(g.after, work)
@@ -30,7 +30,7 @@ func (r guesser) assumeRootKustomizations(ctx context.Context, base, work *graph
 
 // rootKustomizations returns a guess for each kustomization that includes the file of a root and can change it, unless a known
 // app or another such kustomization reads it. It builds none.
-func (r guesser) rootKustomizations(base, work *graph.Forest) (guesses []*guess) {
+func (r guesser) rootKustomizations(ctx context.Context, base, work *graph.Forest) []*guess {
 	found := map[string]graph.Kustomization{}
 	included, mayAlter := changeset.Paths{}, changeset.Paths{}
 	read := reachOf(base, work)
@@ -56,16 +56,14 @@ func (r guesser) rootKustomizations(base, work *graph.Forest) (guesses []*guess)
 			}
 		}
 	}
+	var files []string
 	for _, dir := range slices.Sorted(maps.Keys(found)) {
-		if included[dir] || !mayAlter[dir] {
-			continue
+		if mayAlter[dir] && !included[dir] {
+			files = append(files, found[dir].File)
 		}
-		g := guessKustomization(dir)
-		g.files = []string{found[dir].File}
-		d := g.declare(defaultNamespace)
-		g.place(r, d, d)
-		guesses = append(guesses, g)
 	}
+	guesses := r.guessesFor(ctx, files)
+	r.placeRoots(guesses, defaultNamespace)
 	return guesses
 }
 

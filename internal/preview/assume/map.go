@@ -89,7 +89,7 @@ func (m *Map) Others() []*graph.Pair {
 	m.findFolders()
 	others := group.Where(m.Deployed(), func(p *graph.Pair) bool { return p.After.Guessed })
 	for _, g := range m.guesses {
-		if g.isUnlisted || !g.existsOn(m.Work) {
+		if g.isUnlisted || g.lacksChart || !g.existsOn(m.Work) {
 			continue
 		}
 		others = append(others, g.pair)
@@ -99,10 +99,24 @@ func (m *Map) Others() []*graph.Pair {
 	return others
 }
 
-// Named returns the Others that a name or a pattern fits. The name of a set fits all that stand for its apps.
+// Searched returns the Others, and then the value files that no chart is known to take. Those are no apps, but their errors say that
+// an Application is missing.
+func (m *Map) Searched() []*graph.Pair {
+	pairs := m.Others()
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	for _, g := range m.guesses {
+		if g.lacksChart && !g.isUnlisted {
+			pairs = append(pairs, g.pair)
+		}
+	}
+	return pairs
+}
+
+// Named returns those of Searched that a name or a pattern fits. The name of a set fits all that stand for its apps.
 func (m *Map) Named(name string) []*graph.Pair {
 	fits := appname.Matcher(path.Clean(name))
-	return group.Where(m.Others(), func(p *graph.Pair) bool { return fits(p.ListedNames()...) })
+	return group.Where(m.Searched(), func(p *graph.Pair) bool { return fits(p.ListedNames()...) })
 }
 
 // Load loads some of the Others. It returns those that are assumed on demand, with their owners and all that these own.

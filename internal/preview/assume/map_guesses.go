@@ -4,7 +4,6 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -24,7 +23,8 @@ func (m *Map) findGuesses() {
 	m.record(slices.Concat(m.Deployed(), removed))
 	m.addSets(m.Deployed())
 	m.addKustomizations()
-	m.addValueFiles(m.addCharts())
+	m.addCharts()
+	m.addValueFiles()
 	m.links = m.findLinks()
 }
 
@@ -90,11 +90,9 @@ func (m *Map) isDeployed(g *guess) bool { return m.read[g.files[0]] }
 
 // outermost returns a guess for each kustomization that no other one includes. The base decides that if it has the folder, because
 // an Application that has applied it so far goes on doing so when it gets its first overlay.
-func (m *Map) outermost() (guesses []*guess) {
-	base, work := m.Work.Kustomizations(), m.Work.Kustomizations()
-	if slices.ContainsFunc(m.Changes.Paths, func(name string) bool { return render.IsKustomization(path.Base(name)) }) {
-		base = m.Base.Kustomizations()
-	}
+func (m *Map) outermost() []*guess {
+	base, work := m.sidesWithKustomizations()[0].Kustomizations(), m.Work.Kustomizations()
+	var files []string
 	all := maps.Clone(base.ByFolder)
 	maps.Copy(all, work.ByFolder)
 	for _, dir := range slices.Sorted(maps.Keys(all)) {
@@ -103,32 +101,29 @@ func (m *Map) outermost() (guesses []*guess) {
 		}
 		_, isInBase := base.ByFolder[dir]
 		isIncluded := isIncludedIn(base) || (!isInBase && isIncludedIn(work))
-		if k := all[dir]; !isIncluded && !k.IsComponent && !m.Ignores(k.File) {
-			g := guessKustomization(dir)
-			g.files = []string{k.File}
-			guesses = append(guesses, g)
+		if k := all[dir]; !isIncluded && !k.IsComponent {
+			files = append(files, k.File)
 		}
 	}
-	return guesses
+	return m.guessesFor(m.ctx, files)
 }
 
-// addCharts adds the charts that nothing installs or depends on, and returns the folders of all that can be installed.
-func (m *Map) addCharts() (installable changeset.Paths) {
-	installable = changeset.Paths{}
-	var guesses []*guess
+// isBuilt reports whether Kustomize renders the chart of a folder, and so chooses its values.
+func (m *Map) isBuilt(chart string) bool {
+	return m.Work.Kustomizations().NamedBy[chart] != nil || changeset.HasKustomization(m.Work.Tree, chart)
+}
+
+// addCharts adds the charts that nothing installs or depends on.
+func (m *Map) addCharts() {
+	var unread []string
 	for _, dir := range changeset.TopCharts(m.Work.Tree) {
-		chart := path.Join(dir, render.ChartFile)
-		isBuilt := m.Work.Kustomizations().NamedBy[dir] != nil || changeset.HasKustomization(m.Work.Tree, dir)
-		if isBuilt || m.Ignores(chart) || render.IsLibrary(m.Work.Tree, dir) {
-			continue
+		if chart := path.Join(dir, render.ChartFile); !m.isBuilt(dir) && !m.read.Covers(chart) {
+			unread = append(unread, chart)
 		}
-		installable.Add(dir)
-		if !m.read.Covers(chart) {
-			g := guessChart(dir, chart)
-			g.placeOnDemand(m.guesser)
-			g.files = []string{chart}
-			guesses = append(guesses, g)
-		}
+	}
+	guesses := m.guessesFor(m.ctx, unread)
+	for _, g := range guesses {
+		g.placeOnDemand(m.guesser)
 	}
 	loadGuesses(m.ctx, guesses)
 	dependencies := changeset.Paths{}
@@ -140,7 +135,6 @@ func (m *Map) addCharts() (installable changeset.Paths) {
 	guesses = withoutOwned(slices.DeleteFunc(guesses, func(g *guess) bool { return dependencies[g.dir] }))
 	m.add(guesses...)
 	m.load(guesses)
-	return installable
 }
 
 // findFolders is like findGuesses, and also adds each folder with manifests that nothing reads.
@@ -150,28 +144,37 @@ func (m *Map) findFolders() {
 		return
 	}
 	m.hasFolders = true
-	isTaken := maps.Clone(m.listed)
+	isTaken := changeset.Paths{}
 	for _, g := range m.guesses {
 		isTaken.Add(g.after.Name)
 	}
+	known := newCoverage(m.Graph, m.Known).Ledger
 	isLoose := func(name string) bool {
-		isClaimed := isTaken[path.Dir(name)] || m.read.Covers(name) || m.Work.Kustomizations().NamedBy[name] != nil
-		if isClaimed || !m.mayBeDeployed(name) {
-			return false
-		}
-		return !changeset.IsInChart(m.Work.Tree, name) && m.isLooseManifest(m.Work, name, graph.Ledger{})
+		isSource := changeset.IsData(name) || path.Ext(name) == ".jsonnet"
+		isClaimed := m.read.Covers(name) || m.Work.Kustomizations().NamedBy[name] != nil
+		return isSource && !isClaimed && !m.isPassedOver(path.Dir(name), name, known)
 	}
-	for _, files := range group.By(group.Where(m.Work.Tree.Paths(), isLoose), path.Dir) {
-		g := guessFolder(path.Dir(files[0]))
-		g.files = files
-		g.isUnlisted = m.elsewhere.Covers(g.dir)
-		m.add(g)
+	for _, g := range m.guessesFor(m.ctx, group.Where(m.paths(), isLoose)) {
+		if g.isFolder && !isTaken[g.dir] {
+			g.isUnlisted = m.elsewhere.Covers(g.dir)
+			m.add(g)
+		}
 	}
 }
 
-// mayBeDeployed reports whether a file can be a manifest or a value file, judged by its name. Hidden ones belong to other tools.
-func (m *Map) mayBeDeployed(name string) bool {
-	isHidden := strings.Contains("/"+name, "/.")
-	isOfTool := isHidden || render.IsKustomization(path.Base(name))
-	return changeset.IsData(name) && !isOfTool && !m.Ignores(name)
+// isPassedOver reports whether an unread file of a folder is left out on purpose. An app applies the folder, a known kustomization
+// lists others like it, or it has an Application that was not compared, such as one in apps/disabled.
+func (m *Map) isPassedOver(dir, name string, known graph.Ledger) bool {
+	if m.listed[dir] || known.Listed[dir] {
+		return true
+	}
+	if _, isOmitted := m.Omits(name, known); isOmitted {
+		return true
+	}
+	for _, s := range []*graph.Side{m.Base, m.Work} {
+		if slices.ContainsFunc(s.ParseFile(name).Declared, func(d *graph.Declaration) bool { return !known.Declarations[s][d] }) {
+			return true
+		}
+	}
+	return false
 }

@@ -74,7 +74,7 @@ func TestMap(t *testing.T) {
 			readers: map[string]string{base: "envs/prod test"},
 		},
 		"a comment is no reference": {
-			files: join(overlays, test, files{"envs/prod/kustomization.yaml": "resources: [] # ../../base"}), others: "envs/prod",
+			files: join(overlays, test, files{"envs/prod/kustomization.yaml": "resources: [a.yaml] # ../../base"}), others: "envs/prod",
 			readers: map[string]string{base: "test"},
 		},
 		"a reference by the URL of this repo": {
@@ -137,7 +137,7 @@ func TestMap(t *testing.T) {
 			others: "fleet@others fleet@others-2", readers: map[string]string{"envs/prod/kustomization.yaml": "fleet@others-2"},
 		},
 		"an overlay that cannot be parsed": {
-			files:  join(overlays, test, files{"envs/prod/kustomization.yaml": "resources:\n\t- ../test # ../../other\n", "other/kustomization.yaml": "resources: []"}),
+			files:  join(overlays, test, files{"envs/prod/kustomization.yaml": "resources:\n\t- ../test # ../../other\n", "other/kustomization.yaml": "resources: [a.yaml]"}),
 			others: "envs/prod other", readers: map[string]string{"envs/test/kustomization.yaml": "envs/prod test", "other/kustomization.yaml": "other"},
 		},
 		"one with a misspelt list": {
@@ -181,7 +181,7 @@ func TestMap(t *testing.T) {
 				files{"web/Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0, dependencies: [{name: db, version: 1.0.0, repository: file://../db}]}"}),
 			others: "web", readers: map[string]string{"db/values.yaml": "web"},
 		},
-		"manifests that nothing lists": {files: join(overlays, test, files{"base/job.yaml": configMap("b", "1")}), others: "base envs/prod"},
+		"manifests that nothing lists": {files: join(overlays, test, files{"jobs/a.yaml": configMap("b", "1")}), others: "envs/prod jobs"},
 		"the apps of an overlay without an Application": {
 			files: join(overlays, files{
 				"apps/base/web.yaml": app("web", "path: envs/test"), "apps/base/kustomization.yaml": "resources: [web.yaml]",

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // This file takes a value file that no app reads for the sign of an environment whose Application is not in git.
@@ -20,22 +19,21 @@ var commonFile = regexp.MustCompile(`(^|[-_.])(common|base|shared|global|default
 
 var errNoApplication = render.Unsupported("no known Application reads this value file; pass the one that does with -f")
 
-// addValueFiles adds an app for each unread value file. One in the folder of an installable chart gets that chart. Any other
-// cannot be rendered, and only keeps an edit out of the files that it probably shares.
-func (m *Map) addValueFiles(charts changeset.Paths) {
+// addValueFiles adds an app for each unread value file that a chart takes. One in the folder of that chart gets the chart. One beside
+// the value file of another app cannot be rendered, and only keeps an edit out of the files that it probably shares.
+func (m *Map) addValueFiles() {
 	unread := group.Where(m.Work.Tree.Paths(), m.isUnreadValueFile)
 	shared := m.sharedWith(unread)
 	var guesses []*guess
 	for _, name := range unread {
-		dir, isInChart := changeset.Nearest(name, func(dir string) bool { return charts[dir] })
-		g := guessChart(dir, name)
 		_, isBesideOne := shared[name]
-		isBesideChart := path.Dir(name) == dir && environmentFile.MatchString(path.Base(name))
-		isForChart := isInChart && g.valueFile != ""
+		hasTellingName := strings.Contains(path.Base(name), "values") && !changeset.IsInChart(m.Work.Tree, name)
+		g := m.guessFor(name)
 		switch {
-		case isForChart && (isBesideOne || isBesideChart):
-		case isBesideOne, strings.Contains(path.Base(name), "values") && !changeset.IsInChart(m.Work.Tree, name):
+		case g != nil && g.valueFile != "" && !m.isBuilt(g.dir):
+		case isBesideOne, hasTellingName:
 			g = &guess{dir: path.Dir(name), what: "a chart with " + name, valueFile: path.Base(name), cannotRender: errNoApplication}
+			g.lacksChart = !isBesideOne
 		default:
 			continue
 		}
@@ -48,17 +46,8 @@ func (m *Map) addValueFiles(charts changeset.Paths) {
 }
 
 func (m *Map) isUnreadValueFile(name string) bool {
-	tree := m.Work.Tree
 	isRead := m.readers[name] != nil || m.opaque.Covers(name) || m.Work.Kustomizations().NamedBy[name] != nil
-	if isRead || !m.mayBeDeployed(name) || path.Ext(name) == ".json" {
-		return false
-	}
-	isDefaults := path.Base(name) == render.DefaultsFile && changeset.Has(tree, path.Join(path.Dir(name), render.ChartFile))
-	if isDefaults || changeset.TemplatesOf(tree, name) != "" {
-		return false
-	}
-	text, _ := tree.ReadFile(name) // A file that cannot be read has no values either way.
-	return !changeset.IsManifest(render.AsUTF8(text)) && path.Base(name) != render.ChartFile && path.Base(name) != "requirements.yaml"
+	return !isRead && mayHoldValues(m.Work.Tree, name) && !m.Ignores(name)
 }
 
 // sharedWith returns the layers that an unread value file probably has below it, by that file. If its path differs in one part
@@ -143,11 +132,7 @@ func (m *Map) shareKey(a, b string) bool {
 	})
 }
 
-// topKeysOf returns the keys at the top of a file, sorted.
+// topKeysOf is topKeys for the work tree, with a cache.
 func (m *Map) topKeysOf(file string) []string {
-	return m.topKeys.Get(file, func() []string {
-		text, _ := m.Work.Tree.ReadFile(file) // A file that cannot be read or parsed has no keys.
-		fields, _ := values.DecodeObject(file, render.AsUTF8(text))
-		return slices.Sorted(maps.Keys(fields))
-	})
+	return m.topKeys.Get(file, func() []string { return topKeys(m.Work.Tree, file) })
 }

@@ -3,10 +3,10 @@ package assume
 import (
 	"cmp"
 	"context"
-	"maps"
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -22,25 +22,11 @@ func (r guesser) assumeRootPrograms(ctx context.Context, base, work *graph.Fores
 
 // rootPrograms returns a guess for each folder with Jsonnet files that are not read. It leaves out a folder that needs
 // external variables, because its apps would have placeholders for their repo, path or revision.
-func (r guesser) rootPrograms(ctx context.Context, read changeset.Paths) (guesses []*guess) {
-	files := map[string][]string{}
-	for _, name := range slices.Concat(r.Base.Tree.Paths(), r.Work.Tree.Paths()) {
-		if path.Ext(name) == ".jsonnet" && !read.Covers(name) && !r.Ignores(name) {
-			files[path.Dir(name)] = append(files[path.Dir(name)], name)
-		}
-	}
-	for _, dir := range slices.Sorted(maps.Keys(files)) {
-		slices.Sort(files[dir])
-		g := guessFolder(dir)
-		g.files = slices.Compact(files[dir])
-		r.assumeVariables(ctx, g)
-		if len(g.variables) > 0 || changeset.HasKustomization(r.Work.Tree, dir) || changeset.IsTopChart(r.Work.Tree, dir) {
-			continue
-		}
-		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
-		g.place(r, d, d)
-		guesses = append(guesses, g)
-	}
+func (r guesser) rootPrograms(ctx context.Context, read changeset.Paths) []*guess {
+	unread := group.Where(r.paths(), func(name string) bool { return path.Ext(name) == ".jsonnet" && !read.Covers(name) })
+	slices.Sort(unread)
+	guesses := group.Where(r.guessesFor(ctx, unread), func(g *guess) bool { return g.isFolder && len(g.variables) == 0 })
+	r.placeRoots(guesses, cmp.Or(r.ArgoNamespace, argocd.Namespace))
 	return guesses
 }
 

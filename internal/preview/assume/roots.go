@@ -34,7 +34,7 @@ func Roots(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) {
 // assumeRootCharts adds a root for each chart that no known app reads, and that renders Applications with its default
 // values. The forests must have been expanded.
 func (r guesser) assumeRootCharts(ctx context.Context, base, work *graph.Forest) {
-	guesses := r.rootCharts(base, work)
+	guesses := r.rootCharts(ctx, base, work)
 	loadGuesses(ctx, guesses)
 	guesses = r.byEnvironment(ctx, guesses)
 	dropFailingOwners(guesses)
@@ -71,25 +71,32 @@ func reachOf(base, work *graph.Forest) changeset.Paths {
 }
 
 // rootCharts returns a guess for each chart of either side that is written for Applications, and that nothing reads.
-func (r guesser) rootCharts(base, work *graph.Forest) (guesses []*guess) {
+func (r guesser) rootCharts(ctx context.Context, base, work *graph.Forest) []*guess {
 	read := reachOf(base, work)
 	dirs := slices.Concat(changeset.TopCharts(r.Base.Tree), changeset.TopCharts(r.Work.Tree))
 	slices.Sort(dirs)
+	var charts []string
 	for _, dir := range slices.Compact(dirs) {
 		chart := path.Join(dir, render.ChartFile)
-		if read.Covers(chart) || r.Ignores(chart) {
+		if read.Covers(chart) {
 			continue
 		}
 		isChanged := r.Changes.Touch(dir)
-		if !mayBeRootChart(r.Work, dir) && (!isChanged || !mayBeRootChart(r.Base, dir)) {
-			continue
+		if mayBeRootChart(r.Work, dir) || (isChanged && mayBeRootChart(r.Base, dir)) {
+			charts = append(charts, chart)
 		}
-		g := &guess{dir: dir, what: chartWithDefaults(dir), files: []string{chart}}
-		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
-		g.place(r, d, d)
-		guesses = append(guesses, g)
 	}
+	guesses := r.guessesFor(ctx, charts)
+	r.placeRoots(guesses, cmp.Or(r.ArgoNamespace, argocd.Namespace))
 	return guesses
+}
+
+// placeRoots gives some guesses the nodes of roots that deploy to a namespace.
+func (r guesser) placeRoots(guesses []*guess, namespace string) {
+	for _, g := range guesses {
+		d := g.declare(namespace)
+		g.place(r, d, d)
+	}
 }
 
 // mayBeRootChart reports whether a chart has Applications in its templates, or whole ones in its default values.
@@ -97,8 +104,6 @@ func mayBeRootChart(s *graph.Side, dir string) bool {
 	defaults, _ := s.Tree.ReadFile(path.Join(dir, render.DefaultsFile)) // A chart need not have any.
 	return graph.Declares(defaults) || render.DeclaresApps(s.Tree, dir)
 }
-
-func chartWithDefaults(dir string) string { return "the chart " + dir + " with its default values" }
 
 // takeOwnRoot replaces the guessed Application with the one that the chart renders for itself, if it does.
 func (g *guess) takeOwnRoot(r guesser) {
