@@ -2,6 +2,7 @@ package preview
 
 import (
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 
@@ -43,6 +44,16 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 			entry.MayHideApps = !apps.Changes.Touch(dir)
 			entries = append(entries, entry)
 		}
+	}
+	return entries
+}
+
+// unrenderedGuesses returns an entry for each assumed app that does not render without its Application.
+func unrenderedGuesses(failed map[string]error) (entries []result.App) {
+	for _, name := range slices.Sorted(maps.Keys(failed)) {
+		entry := unowned(name, fmt.Sprintf("its Application is not in git; pass that with -f (%v)", failed[name]))
+		entry.IsAssumed = true
+		entries = append(entries, entry)
 	}
 	return entries
 }

@@ -85,6 +85,8 @@ type Request struct {
 	isNew func(p *graph.Pair, changedProjects map[string]bool) bool
 	// checksChange is true if Validate selects by the changed files.
 	checksChange bool
+	// mayCheckAssumed is true if Validate takes the assumed apps where it finds no other.
+	mayCheckAssumed bool
 	// followsProjects is true if isNew needs the names of the changed projects.
 	followsProjects bool
 	// described is called with the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.

@@ -93,6 +93,11 @@ func (r Request) selectPairs(ctx context.Context, found *assume.Map) (pairs []*g
 		others = withFurther(others, affected)
 		unread = accountForFiles(found.Graph, slices.Concat(found.Known, others), failedGuesses)
 	}
+	if r.mayCheckAssumed && len(known)+len(others) == 0 {
+		var failed map[string]error
+		others, failed = found.LoadAll()
+		unread = unrenderedGuesses(failed)
+	}
 	if r.isNew != nil {
 		others = group.Where(others, (*graph.Pair).IsCurrent)
 	}

@@ -53,7 +53,7 @@ type Validation struct {
 	// Checked lacks the apps that could not be rendered here, which Unchecked counts.
 	Checked   []finding.Unit
 	Unchecked int
-	// Others counts the apps of the map that are not known, if the whole repo was checked.
+	// Others counts the apps of the map that are not known, if the whole repo was checked. It is 0 if those were checked in place of known ones.
 	Others  int
 	Objects gate.Counts
 }
@@ -87,6 +87,7 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	request.followsProjects = selection.OnlyChanged && selection.WithProjects
 	if !selection.OnlyChanged {
 		request.Assumed = slices.Concat(selection.Paths, selection.Names)
+		request.mayCheckAssumed = len(request.Apps)+len(selection.Names) == 0
 	}
 	isSelected := map[string]bool{}
 	request.isNew = func(p *graph.Pair, changedProjects map[string]bool) bool {
@@ -111,7 +112,8 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		v.Close()
 		return nil, err
 	}
-	if !selection.OnlyChanged && len(request.FetchFor) == 0 {
+	isWhole := !selection.OnlyChanged && len(request.FetchFor) == 0
+	if isWhole && len(v.Map.Deployed()) > 0 {
 		v.Others = len(v.Map.Others())
 	}
 	for _, a := range report.Apps {
@@ -134,7 +136,8 @@ func (r Request) selectAsNew(ctx context.Context, found *assume.Map, pairs []*gr
 	graph.SelectAsNew(pairs, func(p *graph.Pair) bool { return r.isNew(p, changedProjects) })
 }
 
-// addUnread warns of a changed file that an app may deploy, and that no app of the map reads.
+// addUnread warns of a changed file that an app may deploy, and that no app of the map reads. It does the same for an assumed app that
+// does not render without its Application.
 func (v *Validation) addUnread(a result.App, selection Selection) {
 	named := changeset.Paths{}
 	named.Add(selection.Paths...)
@@ -143,6 +146,9 @@ func (v *Validation) addUnread(a result.App, selection Selection) {
 	}
 	f := notChecked(a, true)
 	f.File = a.File
+	if a.IsAssumed {
+		v.Unchecked++
+	}
 	v.Entries = append(v.Entries, Entry{Findings: []Finding{{Finding: f}}})
 }
 

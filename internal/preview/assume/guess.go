@@ -218,14 +218,22 @@ func (g *guess) failure(ctx context.Context) error {
 	if isNew || !startsToFail {
 		return worse
 	}
-	isChart := !g.isFolder
-	takesVariables := g.isFolder && changeset.HasJsonnet(g.after.Side.Tree, g.dir)
-	_, isSyntax := errors.AsType[*values.Error](after)
-	mayLackValue := isChart && !isSyntax && !strings.Contains(after.Error(), "parse error")
-	if takesVariables || mayLackValue {
+	if g.mayLackInput(after) {
 		return after
 	}
 	return nil
+}
+
+// mayLackInput reports whether the real Application could mend a failure of the guess, with a value or a variable.
+func (g *guess) mayLackInput(err error) bool {
+	switch {
+	case g.isKustomization:
+		return false
+	case g.isFolder:
+		return changeset.HasJsonnet(g.after.Side.Tree, g.dir)
+	}
+	_, isSyntax := errors.AsType[*values.Error](err)
+	return !isSyntax && !strings.Contains(err.Error(), "parse error")
 }
 
 // failure returns why a node of a guess is of no use. The real Application may well render, so that is no failure of

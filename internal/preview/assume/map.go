@@ -88,16 +88,16 @@ func (m *Map) Others() []*graph.Pair {
 	defer m.lock.Unlock()
 	m.findFolders()
 	others := group.Where(m.Deployed(), func(p *graph.Pair) bool { return p.After.Guessed })
-	for _, g := range m.guesses {
-		if g.isUnlisted || g.lacksChart || !g.existsOn(m.Work) {
-			continue
-		}
+	for _, g := range group.Where(m.guesses, m.isListed) {
 		others = append(others, g.pair)
 		others = append(others, group.Where(g.pairs, func(p *graph.Pair) bool { return p.Owner != nil && p.IsCurrent() && !p.IsSet() })...)
 	}
 	slices.SortStableFunc(others, func(a, b *graph.Pair) int { return strings.Compare(a.LongName(), b.LongName()) })
 	return others
 }
+
+// isListed reports whether a guess is one of the Others.
+func (m *Map) isListed(g *guess) bool { return !g.isUnlisted && !g.lacksChart && g.existsOn(m.Work) }
 
 // Searched returns the Others, and then the value files that no chart is known to take. Those are no apps, but their errors say that
 // an Application is missing.
