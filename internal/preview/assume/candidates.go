@@ -72,7 +72,7 @@ func (r guesser) guessOn(s *graph.Side, name string) *guess {
 	switch {
 	case !found:
 		return guessFolder(s, name)
-	case reading[dir]:
+	case changeset.HasKustomization(s.Tree, dir):
 		return guessKustomization(s, dir)
 	}
 	return guessChart(s, dir, name)

@@ -18,7 +18,8 @@ func TestAppOfAFile(t *testing.T) {
 		asJSON       = `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}`
 	)
 	dump := strings.Replace(asJSON, `"name"`, `"uid": "7c1e", "name"`, 1)
-	repo := join(chart("web", "size: 1", configMap("a", "{{ .Values.size }}{{ .Values.unit }}")), files{
+	repo := join(chart("web", "size: 1", configMap("a", "{{ .Values.size }}{{ .Values.unit }}")), chart("web/charts/db", "size: 1", configMap("db", "{{ .Values.size }}")), files{
+		"web/Chart.yaml":           "{apiVersion: v2, name: web, version: 1.0.0, dependencies: [{name: db, alias: store, version: 1.0.0}]}",
 		"apps.yaml":                app("web", "path: web") + "---\n" + app("shop", "path: shop") + "---\n" + app("mail", "path: web, helm: {valueFiles: [/envs/test.yaml]}"),
 		"envs/test.yaml":           "size: 2",
 		"shop/kustomization.yaml":  "resources: [maps/a.yaml]",
@@ -28,6 +29,7 @@ func TestAppOfAFile(t *testing.T) {
 	for name, tc := range map[string]struct{ file, text, want string }{
 		"values in a folder of the chart":        {"web/values/prod.yaml", "size: 2\nother: 1", "web/values/prod.yaml"},
 		"values that only a template names":      {"web/values/prod.yaml", "unit: Gi", "web/values/prod.yaml"},
+		"values for a dependency":                {"web/values/prod.yaml", "store: {size: 2}", "web/values/prod.yaml"},
 		"values that have objects":               {"web/values-prod.yaml", extraObjects, "web/values-prod.yaml"},
 		"values under any name":                  {"web/envs/prod.yaml", "size: 2\nunit: Gi", "web/envs/prod.yaml"},
 		"values for another chart":               {"web/files/db-values.yaml", "engine: pg", ""},

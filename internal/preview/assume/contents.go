@@ -2,6 +2,7 @@ package assume
 
 import (
 	"bytes"
+	"cmp"
 	"io/fs"
 	"maps"
 	"path"
@@ -105,24 +106,23 @@ func mayHoldValues(tree *source.Tree, name string) bool {
 	case listAtTop.Match(text):
 		return false
 	case changeset.IsManifest(text):
-		return !versionAtTop.Match(text) && lacksKey(topKeys(tree, name), "apiVersion")
+		return !versionAtTop.Match(text) && isMapWithoutVersion(tree, name)
 	}
 	return true
 }
 
-// lacksKey reports whether a file has keys, but not a given one.
-func lacksKey(keys []string, key string) bool { return len(keys) > 0 && !slices.Contains(keys, key) }
+// isMapWithoutVersion reports whether a file has keys at its top, and apiVersion is none of them.
+func isMapWithoutVersion(tree *source.Tree, name string) bool {
+	keys := topKeys(tree, name)
+	return len(keys) > 0 && !slices.Contains(keys, "apiVersion")
+}
 
 // isReadByName reports whether Helm or Kustomize finds a file by itself.
 func isReadByName(tree *source.Tree, name string) bool {
-	switch base := path.Base(name); base {
-	case render.ChartFile, "requirements.yaml":
-		return true
-	case render.DefaultsFile:
-		return changeset.Has(tree, path.Join(path.Dir(name), render.ChartFile)) || changeset.TemplatesOf(tree, name) != ""
-	default:
-		return render.IsKustomization(base) || changeset.TemplatesOf(tree, name) != ""
-	}
+	base := path.Base(name)
+	isMetadata := base == render.ChartFile || base == "requirements.yaml" || render.IsKustomization(base)
+	isDefaults := base == render.DefaultsFile && changeset.Has(tree, path.Join(path.Dir(name), render.ChartFile))
+	return isMetadata || isDefaults || changeset.TemplatesOf(tree, name) != ""
 }
 
 // isValueFileOf reports whether the chart in a folder takes its values from a file, whose path starts at that folder. The name of
@@ -146,11 +146,14 @@ func isValueFileOf(tree *source.Tree, dir, file string) bool {
 	return slices.ContainsFunc(keys, hasDefault) && len(group.Where(keys, isRead)) == len(keys)
 }
 
-// namesKey reports whether the chart in a folder has a dependency of a name, or a template that reads a top key of that name.
+// namesKey reports whether the chart in a folder passes a top key to a dependency, or has a template that reads it.
 func namesKey(tree *source.Tree, dir, key string) (found bool) {
-	dependency := regexp.MustCompile(`[-\s{,](name|alias): *["']?` + regexp.QuoteMeta(key) + `\b`)
-	if key == "global" || dependency.Match(textOf(tree, path.Join(dir, render.ChartFile))) {
-		return true
+	metadata, _ := values.DecodeObject("", textOf(tree, path.Join(dir, render.ChartFile))) // Loading the chart reports this error.
+	for _, dependency := range kubefields.Nested[[]any](metadata, "dependencies") {
+		ownKey := cmp.Or(kubefields.NestedString(dependency, "alias"), kubefields.NestedString(dependency, "name"))
+		if key == ownKey || key == "global" {
+			return true
+		}
 	}
 	_ = fs.WalkDir(tree, path.Join(dir, "templates"), func(name string, _ fs.DirEntry, _ error) error { // A chart need not have templates.
 		found = found || bytes.Contains(textOf(tree, name), []byte("Values."+key))

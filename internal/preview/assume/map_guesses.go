@@ -137,7 +137,7 @@ func (m *Map) addCharts() {
 	m.load(guesses)
 }
 
-// findFolders is like findGuesses, and also adds each folder with manifests that nothing reads.
+// findFolders is like findGuesses, and also adds each folder with manifests or Jsonnet that nothing reads.
 func (m *Map) findFolders() {
 	m.findGuesses()
 	if m.hasFolders {
