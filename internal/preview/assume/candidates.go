@@ -122,8 +122,7 @@ func guessChart(s *graph.Side, dir, name string) *guess {
 	return &guess{dir: dir, what: "the chart " + dir + " with its default values"}
 }
 
-// guessFolder returns the folder of a manifest or a Jsonnet file, or nil. A file that the kustomization of its folder does not list
-// is a leftover.
+// guessFolder returns the folder of a manifest or a Jsonnet file, or nil.
 func guessFolder(s *graph.Side, name string) *guess {
 	dir, isSource := path.Dir(name), true
 	switch path.Ext(name) {
@@ -133,10 +132,23 @@ func guessFolder(s *graph.Side, name string) *guess {
 	default:
 		isSource = hasObjects(s, name)
 	}
-	if !isSource || changeset.HasKustomization(s.Tree, dir) || changeset.IsInChart(s.Tree, name) {
+	if !isSource || hasOnlyLeftovers(s, dir) || changeset.IsInChart(s.Tree, name) {
 		return nil
 	}
 	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
+}
+
+// hasOnlyLeftovers reports whether a folder has a kustomization, which would list all that is deployed. A base that only lists
+// Applications says nothing about the other manifests, such as Jobs that are applied by hand.
+func hasOnlyLeftovers(s *graph.Side, dir string) bool {
+	if !changeset.HasKustomization(s.Tree, dir) {
+		return false
+	}
+	all := s.Kustomizations()
+	resources := all.ByFolder[dir].Resources
+	isBase := all.NamedBy[dir] != nil && len(resources) > 0
+	lacksApps := func(name string) bool { return !changeset.IsData(name) || len(s.ParseFile(name).Declared) == 0 }
+	return !isBase || slices.ContainsFunc(resources, lacksApps)
 }
 
 func isJsonnet(name string) bool {

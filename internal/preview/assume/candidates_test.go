@@ -65,6 +65,16 @@ func TestAppOfAFile(t *testing.T) {
 	}
 }
 
+func TestManifestBesideABaseOfApplications(t *testing.T) {
+	repo := files{
+		"prod/kustomization.yaml": "{resources: [../base], nameSuffix: -prod}", "base/kustomization.yaml": "resources: [web.yaml]",
+		"base/web.yaml": app("web", "path: web"), "web/a.yaml": configMap("a", "1"), "base/job.yaml": configMap("job", "1"),
+	}
+	fixture.Same(t, "the listed apps", namesOf(previewtest.Map(t, graphOf(t, repo, nil)).Others()), "base prod")
+	affected, _ := previewtest.Map(t, graphOf(t, repo, files{"base/job.yaml": configMap("job", "2")})).Affected()
+	fixture.Same(t, "the compared apps", namesOf(affected), "base")
+}
+
 func TestChangedDependencyIsShownByItsChart(t *testing.T) {
 	repo := join(chart("web", "", ""), chart("db", "size: 1", configMap("db", "{{ .Values.size }}")),
 		files{"web/Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0, dependencies: [{name: db, version: 1.0.0, repository: file://../db}]}"})
