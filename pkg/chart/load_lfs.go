@@ -32,7 +32,7 @@ func isLFSPointer(files fs.FS, name string) bool {
 	if err != nil {
 		return false
 	}
-	defer file.Close()                                                        //nolint:errcheck // Nothing was written.
+	defer file.Close()
 	start, _ := io.ReadAll(io.LimitReader(file, int64(len(lfsPointerStart)))) // A folder has no text.
 	return strings.HasPrefix(string(start), lfsPointerStart)
 }

@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/resid"
 	"sigs.k8s.io/kustomize/kyaml/utils"
-	"sigs.k8s.io/yaml"
 )
 
 // AsOlder returns a snapshot of which the library, which acts as Kustomize 5.8.3, makes what 5.8.1 makes of the given one. Where it
@@ -169,16 +168,11 @@ func (s Snapshot) hasImageVolumeInCronJob() bool {
 	return false
 }
 
-// replacements returns those of a kustomization, also from files. A file has one of them, or a list.
+// replacements returns those of a kustomization, also from files.
 func (s Snapshot) replacements(dir string, k *types.Kustomization) (all []types.Replacement) {
 	for _, entry := range k.Replacements {
-		text := s.Files[path.Join(dir, entry.Path)]
-		one := entry.Replacement
-		var list []types.Replacement
-		if yaml.Unmarshal(text, &list) != nil {
-			_ = yaml.Unmarshal(text, &one) // The build reports an invalid file.
-		}
-		all = slices.Concat(all, list, []types.Replacement{one})
+		all = append(all, entry.Replacement)
+		all = append(all, parseReplacements(s.Files[path.Join(dir, entry.Path)])...)
 	}
 	return all
 }

@@ -51,6 +51,19 @@ func explainInvalid(name string, text []byte, cause error) error {
 	return &values.Error{Name: name, Line: 1, Message: message}
 }
 
+// parseReplacements decodes a file that has one replacement, or a list of them. An invalid file has none: the build reports it.
+func parseReplacements(text []byte) []types.Replacement {
+	var list []types.Replacement
+	if yaml.Unmarshal(text, &list) == nil {
+		return list
+	}
+	var one types.Replacement
+	if yaml.Unmarshal(text, &one) == nil {
+		return []types.Replacement{one}
+	}
+	return nil
+}
+
 // Plugin is the configuration of a generator, a transformer or a validator.
 type Plugin struct {
 	APIVersion, Kind, Name string
