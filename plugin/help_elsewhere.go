@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -52,9 +53,10 @@ func insteadOfDiff(args []string) string {
 // its other errors, which would only lead to further ones.
 func (o *chartOptions) needsEnvironments(cmd *cobra.Command) *cobra.Command {
 	refusal := func() error {
+		ctx := cmp.Or(cmd.Context(), context.Background()) // A program can check the arguments without running the command.
 		file, err := o.readInputs()
 		hasEnvironments := !o.inputs.Empty() || file.Inputs["defaults"].Value != ""
-		if err != nil || hasEnvironments || o.findArgoRepo(cmd.Context()) == "" {
+		if err != nil || hasEnvironments || o.findArgoRepo(ctx) == "" {
 			return nil //nolint:nilerr // The command reports an invalid .apl.yaml.
 		}
 		return fmt.Errorf("chart %s is for the environments of --defaults, --apps and --tenants, and none is set; %s", cmd.Name(), changeChartVersion)
