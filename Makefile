@@ -259,12 +259,14 @@ argocd: build controlplane $(ARGOCD)/argocd
 # Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
 .PHONY: test-argocd
 test-argocd: argocd ## Run the move, the controller and a short judge on a real Argo CD, which is installed on first use
+	$(E2E_TEST) -tags e2e -run '^TestKustomizeProgram' ./internal/render
 	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m ./internal/test/e2e
 
 .PHONY: test-e2e
 test-e2e: argocd $(KUBECTL) ## Run all tests on a real Argo CD and its Helm
 	KUBECTL='$(CURDIR)/$(KUBECTL)' $(E2E_TEST) -tags e2e,long -parallel 16 -timeout 35m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(E2E_TEST) -tags e2e,long -run '^TestHelmProgram' ./pkg/chart
+	$(E2E_TEST) -tags e2e -run '^TestKustomizeProgram' ./internal/render
 
 .PHONY: test-judge
 test-judge: argocd ## Hold diff --base to a real Argo CD on generated changes (JUDGE_CHANGES=300, JUDGE_SEED=1, JUDGE_DIR=DIR)

@@ -2,9 +2,6 @@ package render_test
 
 import (
 	"maps"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -70,32 +67,6 @@ func TestKustomizeVersions(t *testing.T) {
 			if got := built(t, d.app(argoCD)); !strings.Contains(got, want) {
 				t.Errorf("%s, with Argo CD %s: got %q, want %q in it", name, argoCD, got, want)
 			}
-		}
-	}
-}
-
-// The program can have either version. What is not supported has no result to compare.
-func TestKustomizeVersionsMatchTheProgram(t *testing.T) {
-	version, _ := exec.CommandContext(t.Context(), "kustomize", "version").Output()
-	argoCD := map[string]string{"v5.8.1": "3.4.3", "v5.8.3": "3.4.18"}[strings.TrimSpace(string(version))]
-	if argoCD == "" {
-		t.Skip("it needs kustomize 5.8.1 or 5.8.3")
-	}
-	for name, d := range kustomizeDifferences() {
-		a := d.app(argoCD)
-		dir := t.TempDir()
-		_, repo, _ := a.load(t)
-		if err := os.CopyFS(dir, repo.MapFS); err != nil {
-			t.Fatal(err)
-		}
-		output, err := exec.CommandContext(t.Context(), "kustomize", "build", filepath.Join(dir, "web")).Output()
-		want := strings.Join(strings.Fields(strings.ReplaceAll(string(output), "---\n", "")), " ")
-		switch result := a.result(t); {
-		case strings.HasPrefix(result, "unsupported: "):
-		case strings.HasPrefix(result, "fails: ") != (err != nil):
-			t.Errorf("%s: got %q, and the program's error is %v", name, result, err)
-		case err == nil && built(t, a) != want:
-			t.Errorf("%s: got %q, want %q", name, built(t, a), want)
 		}
 	}
 }
