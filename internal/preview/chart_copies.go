@@ -63,7 +63,7 @@ func staleCopiesIn(n *graph.Node, folder string, subcharts []chart.Part) (found 
 	for _, name := range []string{render.ChartFile, "requirements.yaml", "Chart.lock", "requirements.lock"} {
 		file := path.Join(folder, name)
 		doc, err := values.Parse(file, n.Side.Tree.Peek(file))
-		if err != nil || len(found) > 0 { // Helm reports an invalid file.
+		if err != nil { // Helm reports an invalid file.
 			continue
 		}
 		for i, dependency := range kubefields.Nested[[]any](doc.Values, "dependencies") {
@@ -77,8 +77,11 @@ func staleCopiesIn(n *graph.Node, folder string, subcharts []chart.Part) (found 
 				Next: "run helm dependency update " + phrase.ShellQuote(folder) + ", and commit the new copy in place of the old one",
 			})
 		}
+		if len(found) > 0 {
+			return found
+		}
 	}
-	return found
+	return nil
 }
 
 // describeStaleCopy returns the message for an entry of a file's dependencies, or "" if a subchart matches it. A copy that is

@@ -99,5 +99,6 @@ func looksSecret(s string) bool {
 
 // looksGenerated reports whether s looks like a generated secret, even without a secret-like name.
 func looksGenerated(s string) bool {
-	return isRandom(s, minText) && looksSecret(s) && !strings.ContainsAny(s, " \t\n") && !isGeneratedID(s)
+	isRandomWord := isRandom(s, minText) && !strings.ContainsAny(s, " \t\n")
+	return isRandomWord && looksSecret(s) && !isGeneratedID(s)
 }

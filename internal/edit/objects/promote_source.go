@@ -31,7 +31,8 @@ func readImageSource(ctx context.Context, repo appedit.Repo, name string) (*imag
 	for _, ref := range refs {
 		applications = append(applications, ref.Application)
 	}
-	if applications = group.Once(applications); len(applications) > 1 {
+	applications = group.Once(applications)
+	if len(applications) > 1 {
 		return nil, fmt.Errorf("%q fits %d apps; name one of %s", name, len(applications), phrase.List(applications, maxChoices))
 	}
 	source := &imageSource{name: applications[0]}

@@ -19,7 +19,7 @@ func (p Pair) IsDowngrade() bool {
 		return false
 	}
 	a, b := numbersOf(present[1]), numbersOf(promoted[1])
-	common := min(len(a), len(b)) // The tag 1.2 moves with each 1.2.x, so it is no older than 1.2.3.
+	common := min(len(a), len(b)) // The tag 1.2 follows the newest 1.2.x, so it counts as equal to 1.2.3.
 	if order := slices.Compare(a[:common], b[:common]); order != 0 {
 		return order > 0
 	}

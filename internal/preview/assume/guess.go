@@ -53,7 +53,7 @@ type guess struct {
 	alsoReads []string
 	// isUnlisted is true if the guess only counts as a reader, as when a known app has its folder on another branch.
 	isUnlisted bool
-	// lacksChart is true for a value file that no chart is known to take. It is no app, and only explains why none was found.
+	// lacksChart is true for a value file that no chart is known to take. It is not listed as an app, but a search shows its error.
 	lacksChart bool
 
 	before, after *graph.Node

@@ -41,7 +41,9 @@ func selects(step any, labels map[string]string) (isSelected, isSure bool) {
 		operator := kubefields.NestedString(expression, "operator")
 		value, hasLabel := labels[kubefields.NestedString(expression, "key")]
 		isListed := slices.Contains(kubefields.NestedStrings(expression, "values"), value)
-		matches := (operator == "In" && isListed) || (operator == "NotIn" && !isListed)
+		matchesIn := operator == "In" && isListed
+		matchesNotIn := operator == "NotIn" && !isListed
+		matches := matchesIn || matchesNotIn
 		switch {
 		case UnknownPart.MatchString(value):
 			isSure = false

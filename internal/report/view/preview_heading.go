@@ -24,7 +24,7 @@ func worstEffect(apps []result.App) string {
 	if slices.ContainsFunc(apps, isPassedBy) {
 		noEffect += " that was compared"
 	}
-	apps = group.Where(apps, func(a result.App) bool { return !a.Untouched || a.Findings != nil })
+	apps = group.Where(apps, concernsChange)
 	isNewFailure := func(a result.App) bool { return a.Result == result.Failed && !a.FailsInBase }
 	isFailure := func(a result.App) bool { return a.Result == result.Failed }
 	return cmp.Or(

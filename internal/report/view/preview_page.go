@@ -75,10 +75,13 @@ func stateOf(a result.App) string {
 	return string(a.Result)
 }
 
+// concernsChange reports whether the change touches an app, or the app has a finding.
+func concernsChange(a result.App) bool { return !a.Untouched || a.Findings != nil }
+
 // withoutUntouched returns a report without the apps that the change cannot touch. A comment is about its change.
 func withoutUntouched(p *result.Report) *result.Report {
 	touched := *p
-	touched.Apps = group.Where(p.Apps, func(a result.App) bool { return !a.Untouched || a.Findings != nil })
+	touched.Apps = group.Where(p.Apps, concernsChange)
 	return &touched
 }
 
