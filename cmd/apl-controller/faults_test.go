@@ -218,9 +218,12 @@ func testLeaderDies(p platform, want outcome) {
 }
 
 // testTwoLeaders shows that git does not depend on the Lease, which a stalled leader can lose without noticing.
+// One leader can publish the copy of a custom file from a clone that lacks the other's last commit. Its next poll mends that.
 func testTwoLeaders(p platform, want outcome) {
 	one, other := p.run(nil), p.run(nil)
 	p.awaitSuccess(one)
+	p.awaitSuccess(other)
+	await.Until(p.t, "the ConfigMaps of the last commit", func() bool { return maps.Equal(p.outcome().ConfigMaps, want.ConfigMaps) })
 	p.finish(other, want)
 }
 
