@@ -47,6 +47,7 @@ func (e entry) assumesApplication() bool {
 const (
 	added    = "added"
 	removed  = "removed"
+	same     = "same"
 	dataLoss = "data-loss"
 	prune    = "prune"
 )

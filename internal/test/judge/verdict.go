@@ -144,12 +144,25 @@ func (c *comparison) excuse(key string) *entry {
 			}
 			// The entry of an app also has a file, but it speaks for that app alone.
 			isFile := !c.exists(e) && slices.ContainsFunc(changed, func(file string) bool { return isIn(file, e.File) })
-			if e.isAbout(owner) || isFile && c.isReadBy(e.File, owner) {
+			readsChangedFile := isFile && c.isReadBy(e.File, owner)
+			if e.isAbout(owner) || readsChangedFile || c.standsInFor(e, owner, key) {
 				return &e
 			}
 		}
 	}
 	return nil
+}
+
+// standsInFor reports whether an entry speaks for an object in place of a root that git does not show. The report then
+// assumes an app for the root's folder, and cannot know the root's own settings, such as spec.source.kustomize. That entry
+// speaks only for the root and for the root's own objects, and only if the entry says that the change affects it.
+func (c *comparison) standsInFor(e entry, root, object string) bool {
+	if c.Change.rootIsKnown() || !e.assumesApplication() || e.Result == same {
+		return false
+	}
+	isRootOfFolder := len(c.Before[root].Owners) == 0 && slices.Contains(c.Before[root].Reads, e.File)
+	isOwned := slices.ContainsFunc(c.states(object), func(state State) bool { return slices.Contains(state.Owners, root) })
+	return isRootOfFolder && (object == root || isOwned)
 }
 
 // exists reports whether an entry is about an Application or a set that was in the cluster at some time.

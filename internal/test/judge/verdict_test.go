@@ -13,6 +13,7 @@ func TestVerdict(t *testing.T) {
 		root     = "Application argocd/root"
 		app      = "Application argocd/web"
 		settings = "ConfigMap shop/settings"
+		quota    = "ResourceQuota shop/quota"
 		claim    = "PersistentVolumeClaim shop/data"
 		database = "StatefulSet shop/db"
 		volume   = "PersistentVolumeClaim shop/data-db-0"
@@ -27,6 +28,7 @@ func TestVerdict(t *testing.T) {
 		root:     {UID: "1", Reads: []string{"apps"}},
 		app:      {UID: "2", Owners: []string{root}, Reads: []string{"web"}},
 		settings: {UID: "3", Owners: []string{app}},
+		quota:    {UID: "7", Owners: []string{root}},
 		claim:    {UID: "4", Owners: []string{app}},
 		database: {UID: "5", Owners: []string{app}},
 		volume:   {UID: "6", Owners: []string{database}},
@@ -34,16 +36,21 @@ func TestVerdict(t *testing.T) {
 	listed := func(object string) string {
 		return `{"name": "web", "result": "changed", "objects": [{` + object + `}]}`
 	}
+	assumedRoot := func(result string) string {
+		return `{"name": "apps", "file": "apps", "result": "` + result + `", "assumptions": [{"kind": "application"}]}`
+	}
+	editedQuota := Snapshot{quota: {UID: "7", Digest: "new"}}
 	edited := Snapshot{settings: {UID: "3", Digest: "new"}}
 	failed := Snapshot{app: {UID: "2", Fails: true}}
 	rehashed := Snapshot{settings: {}, settings + "-2": {UID: "9"}}
 
 	for name, test := range map[string]struct {
-		after    Snapshot // a zero State deletes the object
-		apps     string
-		exitZero bool
-		want     []Fault
-		excused  int
+		after       Snapshot // a zero State deletes the object
+		apps        string
+		exitZero    bool
+		unknownRoot bool
+		want        []Fault
+		excused     int
 	}{
 		"a predicted change":  {after: edited, apps: listed(aboutSettings + `, "change": "changed"`)},
 		"exit 0 for a change": {after: edited, exitZero: true, want: []Fault{{faultExitZero, settings}, {"missed change", settings}}},
@@ -64,6 +71,21 @@ func TestVerdict(t *testing.T) {
 		"an unowned file that the app reads":  {after: edited, apps: `{"file": "web/a.yaml", "reason": "unowned"}`, excused: 1},
 		"an unowned chart that the app reads": {after: edited, apps: `{"file": "web", "reason": "unowned"}`, excused: 1},
 		"an assumed app of its folder":        {after: edited, apps: `{"file": "web", "assumptions": [{"kind": "application"}]}`, excused: 1},
+		"an assumed app speaks for the objects of an unknown root": {
+			unknownRoot: true, after: editedQuota, apps: assumedRoot("changed"), excused: 1,
+		},
+		"an assumed app speaks for the failure of an unknown root": {
+			unknownRoot: true, after: Snapshot{root: {UID: "1", Fails: true}}, apps: assumedRoot("failed"),
+		},
+		"an assumed app does not speak for a known root": {
+			after: editedQuota, apps: assumedRoot("changed"), want: []Fault{{"missed change", quota}},
+		},
+		"an assumed app does not speak for the root's apps": {
+			unknownRoot: true, after: edited, apps: assumedRoot("changed"), want: []Fault{{"missed change", settings}},
+		},
+		"an assumed app that is called unchanged is no excuse": {
+			unknownRoot: true, after: editedQuota, apps: assumedRoot("same"), want: []Fault{{"missed change", quota}},
+		},
 		"a file that nobody has applied counts as a root": {
 			apps: `{"name": "old", "file": "drafts/old.yaml", "objects": [{"kind": "Secret", "name": "old", "change": "removed"}]}`, excused: 1,
 		},
@@ -96,7 +118,7 @@ func TestVerdict(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			change := &Change{PassRoot: true, Before: Files{"apps/old.yaml": "", "drafts/old.yaml": ""}, After: Files{"web/a.yaml": "a", "website/a.yaml": "a"}}
+			change := &Change{PassRoot: !test.unknownRoot, Before: Files{"apps/old.yaml": "", "drafts/old.yaml": ""}, After: Files{"web/a.yaml": "a", "website/a.yaml": "a"}}
 			record := &Record{Change: change, Before: before, After: maps.Clone(before)}
 			maps.Copy(record.After, test.after)
 			exitCode := 1
