@@ -112,9 +112,7 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	case o.format == formatName:
 		data = printNames(list)
 	case o.output.noHeaders:
-		table := o.view().AppTable(list)
-		table.Header = nil
-		r = &report.Report{Groups: []report.Group{table}}
+		r = rowsOnly(o.view().AppTable(list))
 	}
 	findings := list.Findings()
 	if !o.humanReadable() || o.output.noHeaders {

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
-	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 )
 
@@ -33,9 +32,7 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 	case template != nil:
 		data = printWith(template, data)
 	case o.output.noHeaders:
-		table := o.view().ImageTable(list)
-		table.Header = nil
-		r = &report.Report{Groups: []report.Group{table}}
+		r = rowsOnly(o.view().ImageTable(list))
 	}
 	if err := o.finish(r, data, false, outcome{}); err != nil {
 		return err

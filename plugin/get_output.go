@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -39,6 +40,11 @@ func (g *getOutput) add(f flags) {
 		"format: table, wide, json, yaml, name, jsonpath=..., custom-columns=..., go-template=...")
 	f.complete("output", cobra.FixedCompletions(allGetFormats(), cobra.ShellCompDirectiveNoFileComp))
 	f.BoolVar(&g.noHeaders, "no-headers", false, "print only the rows of a table")
+}
+
+// rowsOnly returns the report of --no-headers. Its rows are neither cut nor grouped below headings.
+func rowsOnly(table report.Group) *report.Report {
+	return &report.Report{Groups: []report.Group{{Rows: table.Rows}}}
 }
 
 // template returns kubectl's printer for a format that has a template or columns, and nil for a plain format.

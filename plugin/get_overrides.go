@@ -73,9 +73,7 @@ func (o *getOptions) printOverrides(list *appedit.OverrideList, template printer
 	case o.format == formatName:
 		return errors.New("-o name lists apps; for overrides, use -o custom-columns=APP:.app,KEY:.path")
 	case o.output.noHeaders:
-		table := o.view().OverrideTable(list)
-		table.Header = nil
-		r = &report.Report{Groups: []report.Group{table}}
+		r = rowsOnly(o.view().OverrideTable(list))
 	}
 	if !o.humanReadable() || o.output.noHeaders {
 		o.printStderr(&report.Report{Groups: []report.Group{{Findings: list.Findings}}})

@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
 // printSources lists the apps of an Argo CD repository that is no values repo. The template can be nil.
@@ -30,9 +29,7 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 	case o.format == formatName:
 		data = printSourceNames(list.ForScripts())
 	case o.output.noHeaders:
-		table := o.view().SourceTable(list.Items)
-		table.Header = nil
-		r = &report.Report{Groups: []report.Group{table}}
+		r = rowsOnly(o.view().SourceTable(list.Items))
 	}
 	isBroken := slices.ContainsFunc(list.Items, func(a argoapps.Listed) bool { return a.Broken })
 	return o.finish(r, data, isBroken, outcome{})

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
-	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
 // printWorkloads prints the list of --workloads. The template can be nil.
@@ -30,9 +29,7 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 	case o.format == formatName:
 		data = printWorkloadNames(list)
 	case o.output.noHeaders:
-		table := o.view().ContainerTable(list)
-		table.Header = nil
-		r = &report.Report{Groups: []report.Group{table}}
+		r = rowsOnly(o.view().ContainerTable(list))
 	}
 	if err := o.finish(r, data, false, outcome{}); err != nil {
 		return err

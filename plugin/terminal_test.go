@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -76,14 +77,18 @@ var tableRow = regexp.MustCompile(`^.{4,}\S  +[^\s\[]`)
 // of a name that is grouped by its prefix, or the start of a JSON value with "…".
 func fits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) > 0, "fits ARG...")
-	whole := map[string]bool{`\`: true, "…": true}
-	for _, run := range [][]string{args, {"explain"}} { // a rule's title can replace a long message
+	whole := map[string]bool{`\`: true, "…": true, "LINE": true}
+	// A file's whole path can stand above its rows, and a rule's title can replace a long message.
+	for _, run := range [][]string{args, append(slices.Clone(args), "-o", "wide"), {"explain"}} {
 		_ = ts.Exec("kubectl-apl", run...) // onTerminal checks the exit code
 		for word := range strings.FieldsSeq(ts.ReadFile("stdout")) {
 			whole[strings.Trim(word, "():")] = true
 			for i, r := range word {
 				if strings.ContainsRune("./-", r) {
 					whole[word[:i+1]], whole[word[i+1:]] = true, true
+				}
+				if r == ':' { // A file and its line can stand apart.
+					whole[word[:i]], whole[strings.TrimSuffix(word[i+1:], ",")] = true, true
 				}
 				if strings.ContainsAny(word[:1], `"[{`) {
 					whole[word[:i+1]+"…"] = true

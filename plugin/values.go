@@ -250,7 +250,7 @@ func (o *valuesOptions) show(ctx context.Context, repo appedit.Repo, selected ap
 	if err != nil {
 		return err
 	}
-	r := o.view().ValuesWith(list.Report, list.Findings)
+	r := o.view().ValuesWith(list.Report, list.Findings, o.renderer(o.streams.Out).Width)
 	if o.format != printer.YAML {
 		return o.finish(r, list, false, outcome{})
 	}

@@ -56,7 +56,7 @@ type Group struct {
 	Listings []Listing
 	Header   []string
 	Rows     [][]string
-	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
+	Columns  map[int]Column // keyed by column index; a table may have one Key, or one File, or Headings
 	Findings []finding.Finding
 	Answers  []Answer // only text shows them
 	Commands []string // commands to paste; only text shows them

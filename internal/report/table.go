@@ -1,45 +1,38 @@
 package report
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 // Column selects how a column is narrowed when its table is wider than the terminal.
 type Column int
 
-// The kinds of column. Only Prose cells are cut. If a row is still too wide, its line is longer than the terminal,
+// The kinds of column. Only Prose and Value cells are cut. If a row is still too wide, its line is longer than the terminal,
 // as in kubectl.
 const (
-	Name  Column = iota // the default
-	Key                 // a dotted key; rows with the same parent key are grouped
-	File                // a file path; rows with the same folder are grouped
-	Prose               // a value or a description; it is cut unless it contains a command or a flag
-)
-
-const (
-	columnGap = 3
-	narrowGap = 2
-	minProse  = 20 // a Prose cell is never cut to less than this width
-	// maxPadded limits the padding, so that one cell cannot widen every row. On a terminal, it counts from the right edge.
-	maxPadded = 64
+	Name    Column = iota // the default
+	Key                   // a dotted key; rows with the same parent key are grouped
+	File                  // a file path; rows with the same folder are grouped
+	Heading               // a name that several rows share; it is printed once, above those rows
+	Prose                 // a description; it is cut unless it contains a command or a flag
+	Value                 // data; it is cut only if narrower columns for the names are not enough
 )
 
 var (
 	parentKey = regexp.MustCompile(`^(?:(?:"(?:\\.|[^"\\])*"|[^."])+\.)+`)
 	folder    = regexp.MustCompile(`^\S*/`)
-	pasted    = regexp.MustCompile(`kubectl |[ (]--\w`)
 )
 
-// grid is the layout of a table.
-type grid struct {
+// layout is one way to print a table. The first row is the header, and a row of one cell can be a heading.
+type layout struct {
 	kinds map[int]Column
-	// widest holds the width of each column's widest cell, and widths what is left of that on a terminal.
-	widest, widths []int
-	gap            int
+	rows  [][]string
 }
 
 // table prints a group's rows as a table, each on one line.
@@ -48,46 +41,41 @@ func (t *Text) table(indent string, g Group) {
 		return
 	}
 	rows := append([][]string{g.Header}, g.Rows...)
-	t.measureRows(g.Columns, rows)
+	t.grid.measure(layout{g.Columns, rows}, t.Width)
 	if t.Width > 0 {
-		rows = t.narrow(rows, t.Width-len(indent))
+		rows = t.narrow(layout{g.Columns, rows}, t.Width-len(indent))
 	}
 	for _, row := range rows {
 		t.row(indent, row)
 	}
 }
 
-// narrow brings the grid as near to a width as it can. It returns the rows, of which the first is the header. They are
-// grouped by the prefixes of a Key or File column if it is not enough to cut the Prose columns.
-func (t *Text) narrow(rows [][]string, room int) [][]string {
-	if t.grid.shrink(room) {
+// narrow brings the grid as near to a width as it can, and returns the rows to print. It groups the rows only as far as
+// that is needed.
+func (t *Text) narrow(plain layout, room int) [][]string {
+	rows := plain.rows
+	if t.grid.fit(rows, room) {
 		return rows
 	}
-	kinds := t.grid.kinds
-	for column, kind := range kinds {
-		if prefix := (map[Column]*regexp.Regexp{Key: parentKey, File: folder})[kind]; prefix != nil {
-			rows = slices.Concat(rows[:1], byPrefix(rows[1:], column, prefix, room))
-			t.grid = grid{}
-			t.measureRows(kinds, rows)
-			t.grid.shrink(room)
+	for _, grouped := range plain.groupings(room) {
+		rows = grouped.rows
+		t.grid = grid{}
+		t.grid.measure(grouped, t.Width)
+		if t.grid.fit(rows, room) {
+			break
 		}
 	}
 	return rows
 }
 
 // row prints one row, unless it has no cells.
-func (t *Text) row(indent string, cells []string) {
-	if len(cells) == 0 {
+func (t *Text) row(indent string, row []string) {
+	if len(row) == 0 {
 		return
 	}
 	line := indent
-	for i, cell := range cells {
-		cell = oneLine(cell)
-		isProse := t.grid.kinds[i] == Prose && !pasted.MatchString(cell)
-		if isProse && t.Width > 0 && len(cells) > 1 {
-			cell = cut(cell, t.grid.widths[i])
-		}
-		line += t.paint(tone(strings.TrimSpace(cell)), cell) + spaces(t.grid.widths[i]-width(cell)) + spaces(t.grid.gap)
+	for _, c := range t.grid.line(row) {
+		line += t.paint(tone(strings.TrimSpace(c.text)), c.text) + spaces(c.padding)
 	}
 	t.line(strings.TrimRight(line, " "))
 }
@@ -95,83 +83,91 @@ func (t *Text) row(indent string, cells []string) {
 // Excess returns by how much a table without a title is wider than a terminal, even with narrow gaps. It also returns
 // the width of each column.
 func (g Group) Excess(terminal int) (excess int, widths []int) {
-	t := Text{Width: terminal}
-	t.measureRows(g.Columns, append([][]string{g.Header}, g.Rows...))
-	t.grid.gap = narrowGap
-	return t.grid.width() - terminal, t.grid.widest
+	var measured grid
+	measured.measure(layout{g.Columns, append([][]string{g.Header}, g.Rows...)}, terminal)
+	measured.gap = narrowGap
+	return measured.width() - terminal, measured.widest
+}
+
+// groupings returns the layouts that group the rows, from the widest to the narrowest. Each one moves one more Heading
+// column into the headings.
+func (l layout) groupings(room int) (layouts []layout) {
+	var headings []int
+	for _, column := range slices.Sorted(maps.Keys(l.kinds)) {
+		switch kind := l.kinds[column]; kind {
+		case Key:
+			layouts = append(layouts, l.byPrefix(column, parentKey, room))
+		case File:
+			layouts = append(layouts, l.byPrefix(column, folder, room))
+		case Heading:
+			headings = append(headings, column)
+			layouts = append(layouts, l.byHeading(headings))
+		default:
+		}
+	}
+	return layouts
 }
 
 // byPrefix groups rows by the longest prefix of one column that fits the given width. Each prefix becomes a heading.
-func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (grouped [][]string) {
+func (l layout) byPrefix(column int, prefix *regexp.Regexp, room int) layout {
 	of := func(row []string) string {
 		// A row such as "+3 more" has fewer cells than the others.
 		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, ""))
 	}
-	for _, same := range group.By(rows, of) {
+	rows := [][]string{l.rows[0]}
+	for _, same := range group.By(l.rows[1:], of) {
 		if heading := of(same[0]); heading != "" {
-			grouped = append(grouped, []string{heading})
+			rows = append(rows, []string{heading})
 			for i, row := range same {
 				same[i] = slices.Clone(row)
 				same[i][column] = row[column][len(heading):]
 				same[i][0] = "  " + same[i][0]
 			}
 		}
-		grouped = append(grouped, same...)
+		rows = append(rows, same...)
 	}
-	return grouped
+	return layout{l.kinds, rows}
 }
 
-// measureRows adds the cells of rows to the grid, and gives each column its whole width.
-func (t *Text) measureRows(kinds map[int]Column, rows [][]string) {
-	g := &t.grid
-	for _, row := range rows {
-		for i, cell := range row {
-			if i == len(g.widest) {
-				g.widest = append(g.widest, 0)
-			}
-			cellWidth := width(oneLine(cell))
-			switch {
-			case t.Width == 0 && cellWidth <= maxPadded:
-				g.widest[i] = max(g.widest[i], cellWidth)
-			case t.Width > 0 && len(row) > 1: // A row of one cell is a heading.
-				g.widest[i] = max(g.widest[i], min(cellWidth, t.Width+maxPadded))
-			}
+// byHeading takes some columns out of the table. Their cells stand once above the rows that share them, as in
+// "shop: deployment/web".
+func (l layout) byHeading(columns []int) layout {
+	var kinds []Column
+	for _, column := range slices.Sorted(maps.Keys(l.kinds)) {
+		kinds = append(kinds, l.kinds[column])
+	}
+	_, kinds = partition(kinds, columns)
+	headingOf := func(row []string) string {
+		taken, _ := partition(row, columns)
+		return phrase.Join(": ", taken...)
+	}
+	rows := [][]string{indentedRest(l.rows[0], columns)}
+	for _, same := range group.By(l.rows[1:], headingOf) {
+		rows = append(rows, []string{headingOf(same[0])})
+		for _, row := range same {
+			rows = append(rows, indentedRest(row, columns))
 		}
 	}
-	g.kinds = kinds
-	g.widths = slices.Clone(g.widest)
-	g.gap = columnGap
+	return layout{maps.Collect(slices.All(kinds)), rows}
 }
 
-// width returns the width of a row that fills each column.
-func (g *grid) width() int {
-	total := -g.gap
-	for _, w := range g.widths {
-		total += w + g.gap
+// indentedRest returns a row without some columns, indented to stand below a heading.
+func indentedRest(row []string, columns []int) []string {
+	_, rest := partition(row, columns)
+	if len(rest) > 0 {
+		rest[0] = "  " + rest[0]
 	}
-	return total
+	return rest
 }
 
-// shrink narrows the Prose columns, and reports whether the table then fits. If not, it also narrows the gaps.
-func (g *grid) shrink(room int) (fits bool) {
-	for g.width() > room {
-		column, found := g.widestProse()
-		if !found {
-			g.gap = narrowGap
-			return false
-		}
-		g.widths[column]--
-	}
-	return true
-}
-
-// widestProse returns the widest Prose column, if one can still be narrowed.
-func (g *grid) widestProse() (column int, found bool) {
-	widest := minProse
-	for i, w := range g.widths {
-		if g.kinds[i] == Prose && w > widest {
-			column, widest = i, w
+// partition returns the items at some indexes, and the other items.
+func partition[T any](items []T, indexes []int) (taken, rest []T) {
+	for i, item := range items {
+		if slices.Contains(indexes, i) {
+			taken = append(taken, item)
+		} else {
+			rest = append(rest, item)
 		}
 	}
-	return column, widest > minProse
+	return taken, rest
 }

@@ -13,23 +13,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// At any width, each row is one line, and each word outside Prose is whole: by itself, or below the heading with its prefix.
+// At any width, each row is one line, and each word that may not be cut is whole: by itself, or below the heading with its prefix.
 func TestRowsAreLinesAndKeepNames(t *testing.T) {
 	cells := map[Column]*rapid.Generator[string]{
 		Name:  rapid.StringMatching(`([a-z/.界-]{1,38}( [a-z]{1,30}){0,4}(,\n[a-z]{1,60})?)?`),
 		Key:   rapid.StringMatching(`([a-z]{1,20}\.){0,4}[a-z]{1,20}(\["[a-z./]{1,25}"\])?`),
 		File:  rapid.StringMatching(`([a-z]{1,25}/){0,4}[a-z]{1,30}\.yaml`),
 		Prose: rapid.StringMatching(`([A-Z.]{1,90} ){0,4}`),
+		Value: rapid.StringMatching(`([A-Z.]{1,90} ){0,4}`),
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		kinds := rapid.SliceOfN(rapid.SampledFrom([]Column{Name, Prose}), 2, 8).Draw(t, "kinds")
+		kinds := rapid.SliceOfN(rapid.SampledFrom([]Column{Name, Prose, Value}), 2, 8).Draw(t, "kinds")
 		kinds[rapid.IntRange(0, len(kinds)-1).Draw(t, "grouped")] = rapid.SampledFrom([]Column{Name, Key, File}).Draw(t, "kind")
 		table := Table(rapid.SampledFrom([]string{"", "TITLE"}).Draw(t, "title")).With(kinds...)
 		var names []string
 		for range rapid.IntRange(1, 8).Draw(t, "rows") {
 			var row []string
 			for _, kind := range kinds {
-				if row = append(row, cells[kind].Draw(t, "cell")); kind != Prose {
+				if row = append(row, cells[kind].Draw(t, "cell")); kind != Prose && kind != Value {
 					names = append(names, strings.Fields(row[len(row)-1])...)
 				}
 			}
@@ -67,6 +68,20 @@ func TestNarrowLayout(t *testing.T) {
 	apps.Row("shop/cart", "inline", "Synced", "it is excluded, so name it or add --all to move it")
 	apps.Row("observe/collector", "inline", "OutOfSync", "")
 
+	images := Table("", "APP", "IMAGE", "NOTE").With(Heading, Name, Heading)
+	images.Row("observability/collector", "registry.example.test/observability/collector:1.2.3")
+	images.Row("observability/collector", "registry.example.test/observability/collector/contributed/receivers:1.2.3", "indirect")
+	images.Row("shop/web", "web:1")
+
+	files := Table("", "APP", "EDITS GO TO").With(Heading)
+	files.Row("rabbitmq-topology-operator-production", "rabbitmq/production/")
+	files.Row("grafana", "infra/monitoring/grafana/overlays/production/alerting/values.yaml")
+
+	arguments := Table("", "PATH", "VALUE", "LINE").With(Key, Value)
+	arguments.Row("arguments", `"--enable-gateway-api --enable-certificate-owner-ref --leader-election-namespace=certs"`, "7")
+	arguments.Row(`annotations["ingress.example.test/proxy-body-size"]`, `"0"`, "12")
+	arguments.Row(`annotations["ingress.example.test/configuration-snippet-for-all-hosts"]`, `"return 503"`, "13")
+
 	const file = "env/values/observability/telemetry/values.custom.yaml"
 	var secrets Group
 	for i := range 2 {
@@ -93,6 +108,26 @@ APP                 STAGE           SYNC        REASON
 shop/web            files written   Synced      the root app has not synced …
 shop/cart           inline          Synced      it is excluded, so name it or add --all to move it
 observe/collector   inline          OutOfSync
+`},
+		"Headings": {images, `
+  IMAGE
+observability/collector
+  registry.example.test/observability/collector:1.2.3
+observability/collector: indirect
+  registry.example.test/observability/collector/contributed/receivers:1.2.3
+shop/web
+  web:1
+`},
+		"A long name gives up its alignment": {files, `
+APP                                     EDITS GO TO
+rabbitmq-topology-operator-production   rabbitmq/production/
+grafana        infra/monitoring/grafana/overlays/production/alerting/values.yaml
+`},
+		"A long key reaches beyond its column": {arguments, `
+PATH                                       VALUE                            LINE
+arguments                                  "--enable-gateway-api …          7
+annotations["ingress.example.test/proxy-body-size"]   "0"                   12
+annotations["ingress.example.test/configuration-snippet-for-all-hosts"]  "r…  13
 `},
 		"Places": {secrets, `
   error: password in a URL                                 [secret-url-password]

@@ -27,7 +27,7 @@ func isPassedOn(i output.Image) bool {
 
 // ImageTable returns a row for each image of each app.
 func (v View) ImageTable(list *output.ImageList) report.Group {
-	table := report.Table("", "APP", "IMAGE")
+	table := report.Table("", "APP", "IMAGE").With(report.Heading, report.Name, report.Heading)
 	if v.Wide {
 		table.Header = append(table.Header, "OBJECTS")
 	}

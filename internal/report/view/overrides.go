@@ -39,7 +39,7 @@ func attention(count int) string {
 
 // OverrideTable returns a row for each override.
 func (v View) OverrideTable(list *appedit.OverrideList) report.Group {
-	table := report.Table("", "APP", "KEY", "VALUE", "STATE", "BY", "REASON").With(report.Name, report.Key, report.Prose, report.Name, report.Name, report.Prose)
+	table := report.Table("", "APP", "KEY", "VALUE", "STATE", "BY", "REASON").With(report.Heading, report.Heading, report.Prose, report.Name, report.Name, report.Prose)
 	for _, o := range list.Items {
 		author, reason := "-", "-"
 		if c := o.LastChange; c != nil && c.Cause != history.Unknown {

@@ -16,15 +16,7 @@ import (
 // Sources lists the apps of an Argo CD repository that is no values repo. It only counts the assumed ones, unless the view is wide
 // or there are no others.
 func (v View) Sources(list *argoapps.List, width int) *report.Report {
-	editable := group.Where(list.Items, func(a argoapps.Listed) bool { return editPlace(a) != "" })
-	verdict := finding.Count(list.Applications(), "app")
-	if len(list.Items) > list.Applications() {
-		verdict += " with " + finding.Count(len(list.Items), "source")
-	}
-	r := &report.Report{Verdict: fmt.Sprintf("%s, %d with a file for edits.", verdict, len(editable))}
-	if len(list.Items) == 0 && len(list.Assumed) > 0 {
-		r.Verdict = finding.Count(len(list.Assumed), "assumed app") + ", and no known one."
-	}
+	r := sourcesHeading(list)
 	r.Add(v.narrowSources(v.SourceTable(list.Items), width))
 	listsAssumed := v.Wide || len(list.Items) == 0
 	switch {
@@ -38,9 +30,10 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 	}
 	all := slices.Concat(list.Items, list.Assumed)
 	withProblem := group.Where(all, func(a argoapps.Listed) bool { return a.Problem != "" })
-	problems := report.Table("CANNOT BE RENDERED").With(report.Name, report.Prose)
+	problems := report.Group{Title: "CANNOT BE RENDERED"}
 	for _, same := range group.By(withProblem, func(a argoapps.Listed) string { return a.Problem }) {
-		problems.Row(v.list(report.Distinct(same, func(a argoapps.Listed) string { return a.App })), same[0].Problem)
+		names := report.Distinct(same, func(a argoapps.Listed) string { return a.App })
+		problems.Items = append(problems.Items, v.list(names)+": "+same[0].Problem)
 	}
 	r.Add(problems)
 	r.Next = []string{"kubectl apl get --workloads"}
@@ -48,6 +41,34 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 		r.Next = []string{"kubectl apl values APP --search TEXT"}
 	}
 	return r
+}
+
+// sourcesHeading returns a report that counts the apps, and says which of them the user can change.
+func sourcesHeading(list *argoapps.List) *report.Report {
+	apps, noun := finding.Count(list.Applications(), "app"), "app"
+	if len(list.Items) > list.Applications() {
+		apps += " with " + finding.Count(len(list.Items), "source")
+		noun = "source"
+	}
+	editable := len(group.Where(list.Items, func(a argoapps.Listed) bool { return editPlace(a) != "" }))
+	switch {
+	case len(list.Items) == 0 && len(list.Assumed) > 0:
+		return &report.Report{Verdict: finding.Count(len(list.Assumed), "assumed app") + ", and no known one."}
+	case len(list.Items) == 0:
+		return &report.Report{Verdict: apps + "."}
+	case editable == 1 && len(list.Items) == 1:
+		return &report.Report{Verdict: apps + ". You can change it with set or edit."}
+	case editable == len(list.Items):
+		return &report.Report{Verdict: fmt.Sprintf("%s. You can change each %s separately, with set or edit.", apps, noun)}
+	}
+	changeable := finding.Count(editable, noun)
+	if editable == 0 {
+		changeable = "no " + noun
+	}
+	return &report.Report{
+		Verdict: fmt.Sprintf("%s. You can change %s separately, with set or edit.", apps, changeable),
+		Summary: `"-" means that this repository has no file for that app alone. To change a shared file, add --file.`,
+	}
 }
 
 // AssumedApps counts the apps that are not known, and says what lists them. It returns "" if there are none.
@@ -60,7 +81,7 @@ func AssumedApps(count int, listedBy string) string {
 
 // SourceTable returns a row for each app.
 func (v View) SourceTable(items []argoapps.Listed) report.Group {
-	table := report.Table("", "APP", "SOURCE", "DESTINATION", "EDITS GO TO")
+	table := report.Table("", "APP", "SOURCE", "DESTINATION", "EDITS GO TO").With(report.Heading)
 	if v.Wide {
 		table.Header = append(table.Header, "REPO", "APPLICATION")
 	}

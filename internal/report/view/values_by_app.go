@@ -10,13 +10,13 @@ import (
 
 // ValuesByApp shows what each of several apps has at one path. A map or a list has a row for each value in it.
 func (v View) ValuesByApp(list *appedit.ValuesByApp) *report.Report {
-	table := report.Table("", "APP", "KEY", "VALUE", "SET IN")
-	unknown := report.Table("UNKNOWN").With(report.Name, report.Prose)
+	table := report.Table("", "APP", "KEY", "VALUE", "SET IN").With(report.Heading, report.Heading, report.Value)
+	unknown := report.Group{Title: "UNKNOWN"}
 	withValue := 0
 	for _, item := range list.Items {
 		switch {
 		case item.Problem != "":
-			unknown.Row(item.App, item.Problem)
+			unknown.Items = append(unknown.Items, item.App+": "+item.Problem)
 		case len(item.Values) == 0:
 			table.Row(item.App, "-", "-", "-")
 		default:

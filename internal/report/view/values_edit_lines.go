@@ -24,7 +24,7 @@ func (v View) editedFiles(a *appedit.EditResult) (groups []report.Group) {
 		for _, f := range files {
 			groups = append(groups, report.Group{Title: f.File, Diff: numbered(f.Lines)})
 		}
-		return append(groups, v.valueTables(a.Report)...)
+		return append(groups, v.valueTables(a.Report, 0)...)
 	}
 	d := &fileDiff{view: v, leaves: slices.Concat(a.Values, a.Removed), isShown: map[string]bool{}}
 	for _, f := range files {

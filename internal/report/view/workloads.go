@@ -40,7 +40,7 @@ func (v View) ContainerTable(list *objects.ContainerList) report.Group {
 	if v.Wide {
 		header = append(header, "NAMESPACE", "OTHER-RESOURCES")
 	}
-	table := report.Table("", append(header, "CPU-REQ", "CPU-LIMIT", "MEM-REQ", "MEM-LIMIT")...)
+	table := report.Table("", append(header, "CPU-REQ", "CPU-LIMIT", "MEM-REQ", "MEM-LIMIT")...).With(report.Heading, report.Heading)
 	for _, c := range list.Items {
 		name := orDash(c.Container)
 		if c.Init {
