@@ -53,10 +53,14 @@ func Terms() []Term {
 		{Name: "console", Meaning: "the platform's web interface"},
 		{Name: "raw values", Meaning: "the overrides that are typed into the console"},
 		{Name: "apl-core", Meaning: "the platform's source repository, with its charts"},
+		{Name: "finding", Meaning: "an error, a warning or a note that a [rule](rules/README.md) reports"},
+		{Name: "base", Meaning: "the git revision that a preview compares the work tree with; Kustomize has its own meaning of the word"},
 		{Name: "side", Meaning: "the base or the work tree of a preview"},
 		{Name: "owner", Meaning: "the Application or ApplicationSet that applies or generates another one"},
 		{Name: "root", Meaning: "an Application that no known app owns"},
 		{Name: "assumed", Meaning: "taken for granted by a preview because git does not show it, such as the Application of a folder"},
+		{Name: "known app", Meaning: "an app whose Application is in git, is generated from git, or is passed with `-f`"},
+		{Name: "own file", Meaning: "outside a values repo, a file that [belongs to one app alone](reference/own-repository.md#own-files), and so takes its edits"},
 	}
 }
 
@@ -64,13 +68,13 @@ func Terms() []Term {
 func States() []Term {
 	return []Term{
 		{Name: "ok", Meaning: "the override applies"},
-		{Name: "following", Meaning: "your edits are made again on each new managed value"},
-		{"stale", "the managed value has changed since you wrote or kept the override; this is a warning for a list or a multi-line string, and otherwise a note", "`--follow`, `--keep` or `--unset`"},
-		{"conflict", "a followed edit no longer fits", "[`--follow`, `--keep` or another edit](../guide/override.md#answer-a-conflict)"},
+		{Name: "following", Meaning: "you edited a list or a multi-line string, and each new version from the platform gets the same edits"},
+		{"stale", "the platform has changed its value since you last wrote or confirmed the override. For a list or a multi-line string this is a warning, and otherwise a note", "`--follow`, `--keep` or `--unset`"},
+		{"conflict", "the platform has changed its value so that your edit of it cannot be made again", "[`--follow`, `--keep` or another edit](../guide/override.md#answer-a-conflict)"},
 		{"dead", "the chart does not read the key", "`--rename OLD=NEW` or `--unset`"},
-		{"idle", "the chart reads the key, but it reaches no object now, as when its feature is off", "set the switch that the report names, or `--unset`"},
+		{"idle", "the chart reads the key, but its value changes no rendered object, for example because its feature is off", "turn the feature on with the key that the report names, or `--unset`"},
 		{"redundant", "the app has the same value without the override", "`--unset` or `--keep`"},
-		{"reverted", "apl-operator [undoes the override](../rules/override-reverted.md) in every round", "use the platform's setting, and `--unset`"},
+		{"reverted", "apl-operator [undoes the override](../rules/override-reverted.md) each time it applies the platform's settings", "use the platform's setting, and `--unset`"},
 		{"invalid", "the override keeps the app from syncing", "`--set` or `--unset`"},
 		{"unknown", "the chart or the git history is missing", "`--fetch`, or `git fetch --unshallow`"},
 	}
