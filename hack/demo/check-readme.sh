@@ -1,7 +1,7 @@
 #!/bin/sh
-# Fails unless each line of the README's console blocks is a line of the demo's output. Lines "..." stand for what the
-# README leaves out.
-# Usage: hack/demo/check-readme.sh README.md < DEMO-OUTPUT
+# Fails unless each line of a page's console blocks is a line of a demo's output. Lines "..." stand for what the page
+# leaves out.
+# Usage: hack/demo/check-readme.sh PAGE < DEMO-OUTPUT
 set -eu
 
 tmp=$(mktemp -d "${TMPDIR:-/tmp}/kubectl-apl-readme.XXXXXX")

@@ -68,7 +68,8 @@ func untestedCommands(t *testing.T, files fs.FS) (untested []string) {
 		if name == "docs/guide/recipes.md" { // TestRecipes reads the page, and runs it.
 			return
 		}
-		if name == "README.md" { // make check-readme holds these blocks to make demo-cluster.
+		// make check-readme and docs_own.txtar hold these blocks to what their commands print.
+		if name == "README.md" || name == "docs/guide/own-repository.md" {
 			page = consoleBlock.ReplaceAllString(page, "")
 		}
 		page, _, _ = strings.Cut(page, "\n## Restore one database\n") // So does TestRestore.
