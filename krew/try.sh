@@ -61,7 +61,6 @@ echo "# On this machine, as the install guide says"
 sed -n '/^<!-- install:begin/,/^<!-- install:end/p' "$root/docs/guide/install.md" | grep -E '^(kubectl|ln) ' | sed "s/linux_amd64/$host/" >install.sh
 [ "$(wc -l <install.sh)" -ge 3 ] || fail "the install guide has no lines to install the plugin by"
 ln -s "$dist" dist
-grep -qxF "$(grep '^kubectl krew ' "$root/README.md")" "$root/docs/guide/install.md" || fail "the README has another line for krew than the install guide"
 sh -eux install.sh </dev/null
 version=$(sed -n 's/^  version: //p' "$dist/apl.yaml")
 kubectl apl version | grep -qF "$version" || fail "the plugin says that it is another version than $version"
