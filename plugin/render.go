@@ -32,6 +32,7 @@ func newCmdRender(streams Streams, env Env, connection *connection) *cobra.Comma
 		Use:   "render [APP...] [--show-secrets] [--output-dir DIR]",
 		Short: "Print the objects of apps as YAML",
 		Long: `Renders the work tree of any Argo CD repository, without a cluster.
+For a single object, use --output-dir, which writes each to a file of its own.
 Exits 1 if an app fails to render, and 2 if one is left out for another reason.`,
 		Example: `  # Print the objects of one app
   kubectl apl render docs/wiki --repo values --charts apl-core

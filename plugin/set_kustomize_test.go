@@ -170,7 +170,7 @@ func TestSetWithoutAChart(t *testing.T) {
 	}{
 		"a shared base":    {nil, memory, "^OK: this changes 1 object of prod,", newPatch},
 		"a copied list":    {files{"base/web.yaml": plainWeb + "      tolerations: [key: a]\n"}, taint, "^OK.*has a copy of tolerations", newPatch},
-		"a shared folder":  {sharedFolder, memory, "^Refused.*sets this for both prod and test.*--file prod/kustomization.yaml", ""},
+		"a shared folder":  {sharedFolder, memory, "^Refused.*kustomization.yaml would set this for both prod and test.*--file prod/kustomization.yaml", ""},
 		"with that file":   {sharedFolder, memory + " --file prod/kustomization.yaml", "^OK.* 2 apps", newPatch},
 		"its image":        {sharedFolder, image, `^OK: this changes 1 object.*kustomize.images.*shop:v3`, "apps/prod.yaml"},
 		"its replicas":     {sharedFolder, "set replicas prod 5", "^OK: this changes 1 object.*count: 5", "apps/prod.yaml"},

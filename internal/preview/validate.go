@@ -277,6 +277,7 @@ func notChecked(a result.App, mayLackCharts bool) finding.Finding {
 	if a.Cause == result.CauseUnavailable && !mayLackCharts {
 		f.Rule = ruleUnavailable
 		f.Severity = finding.Error
+		f.Next = phrase.Join(", or ", next, "pass only --skip-charts to check the other apps")
 	}
 	return f
 }

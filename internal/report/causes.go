@@ -64,6 +64,10 @@ func appsOf(findings []finding.Finding) []string {
 func newCause(same []finding.Finding, limit int) cause {
 	first, apps := same[0], appsOf(same)
 	c := cause{Severity: string(first.Severity), Rule: first.Rule, Apps: phrase.List(apps, limit), Message: first.Message}
+	isOutsideApps := func(f finding.Finding) bool { return f.App == "" && f.File != "" }
+	if len(apps) > 0 && slices.ContainsFunc(same, isOutsideApps) {
+		c.Apps += ", and other files"
+	}
 	if first.Severity == finding.Info {
 		c.Severity = "note"
 	}

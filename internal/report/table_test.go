@@ -146,6 +146,15 @@ Why    kubectl apl explain secret-url-password
 	}
 }
 
+func TestHeadingDoesNotGiveOtherFilesToAnApp(t *testing.T) {
+	inApp := finding.Finding{Rule: "values-secret", Severity: finding.Warning, Message: "a password", App: "shop", File: "shop/values.yaml"}
+	outside := inApp
+	outside.App, outside.File = "", "runner/secret.yaml"
+	if got, want := causes([]finding.Finding{inApp, outside}, Few)[0].Apps, "shop, and other files"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestMessagesWrapBetweenWords(t *testing.T) {
 	const message = `error: cannot read env/values/observability/telemetry/values.custom.yaml in "the values repo": permission denied` +
 		"\n  a  short line stays"

@@ -121,9 +121,13 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
 }
 
-// whyNotWritten says why the edit does not go to the line that sets the field.
+// whyNotWritten says why the edit does not go to the line that sets the field. The line is 0 if the file would get
+// a new entry.
 func (a *appChange) whyNotWritten(file string, line int) string {
 	sets := fmt.Sprintf("%s:%d sets this", file, line)
+	if line == 0 {
+		sets = file + " would set this"
+	}
 	withFile := "to change them all, add --file " + phrase.ShellQuote(file)
 	place := a.Argo.PlaceOf(file)
 	readers := phrase.List(place.Apps, maxKeysRead)

@@ -26,7 +26,9 @@ func DraftObject(ctx context.Context, repo appedit.Repo, namespace, name string)
 		return nil, err
 	}
 	check := func(ctx context.Context, repo appedit.Repo, saved []byte, request appedit.EditRequest) (*appedit.Edits, error) {
-		current, err := findObjectsToEdit(ctx, repo, namespace, name)
+		quiet := repo
+		quiet.Deps.Warn = func(string, ...any) {} // The first search has printed the same warnings.
+		current, err := findObjectsToEdit(ctx, quiet, namespace, name)
 		if err != nil {
 			return nil, err
 		}

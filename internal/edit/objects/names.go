@@ -48,7 +48,7 @@ func (f *finder) appOf(ctx context.Context, name string) (string, error) {
 		return name, nil
 	}
 	if several, isAmbiguous := errors.AsType[SeveralAppsError](err); isAmbiguous {
-		several.advice = "replace that name with" // Not every command has --app.
+		several.advice = "this command takes whole apps, so replace that name with" // Not every command has --app.
 		return "", several
 	}
 	return "", err

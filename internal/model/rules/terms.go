@@ -69,8 +69,8 @@ func States() []Term {
 	return []Term{
 		{Name: "ok", Meaning: "the override applies"},
 		{Name: "following", Meaning: "you edited a list or a multi-line string, and each new version from the platform gets the same edits"},
-		{"stale", "the platform has changed its value since you last wrote or confirmed the override. For a list or a multi-line string this is a warning, and otherwise a note", "`--follow`, `--keep` or `--unset`"},
-		{"conflict", "the platform has changed its value so that your edit of it cannot be made again", "[`--follow`, `--keep` or another edit](../guide/override.md#answer-a-conflict)"},
+		{"stale", "the platform has changed its value since you last wrote or confirmed the override. A stale list or multi-line string gets a warning, and any other stale value gets a note", "`--follow`, `--keep` or `--unset`"},
+		{"conflict", "the platform has changed its value, and your edit does not apply to the new value, for example because the item that you edited is gone", "[`--follow`, `--keep` or another edit](../guide/override.md#answer-a-conflict)"},
 		{"dead", "the chart does not read the key", "`--rename OLD=NEW` or `--unset`"},
 		{"idle", "the chart reads the key, but its value changes no rendered object, for example because its feature is off", "turn the feature on with the key that the report names, or `--unset`"},
 		{"redundant", "the app has the same value without the override", "`--unset` or `--keep`"},

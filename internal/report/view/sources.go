@@ -87,7 +87,7 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 	}
 	for _, a := range items {
 		source := phrase.Join(" ", a.Tool, cmp.Or(a.Chart, a.Path))
-		if a.RepoURL != "" {
+		if a.RepoURL != "" || v.Wide {
 			source = phrase.Join(" ", source, appspec.ShortRevision(a.Revision))
 		}
 		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(editPlace(a))}

@@ -110,7 +110,8 @@ type CopiedList struct {
 type Miss struct {
 	Object manifest.ID
 	Field  treediff.Path
-	// Blocked is a place that would give the field its value, but whose file may not be edited. It can be nil.
+	// Blocked is a place that would give the field its value, but whose file may not be edited. It can be nil. Its line
+	// is 0 if the edit would add an entry to the file.
 	Blocked *Place
 	// Err says why the likeliest place could not be edited, or is ErrStopped. It can be nil.
 	Err error

@@ -66,7 +66,7 @@ func (a attempt) sharedOverlay() *Place {
 			return new(place{document: patch, at: tree.Path("kind")}.describe())
 		}
 	}
-	return &Place{File: own.file, Line: 1}
+	return &Place{File: own.file}
 }
 
 // checkKustomizationForm returns an error if the app's kustomization would take a field of a shared base, but is saved in a form to
