@@ -147,14 +147,15 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 		NoPlace: unplaced.describe(after, hidden), before: before, After: after, files: placed.files, Hidden: hidden,
 		writtenKeys: applied.Set, clauses: applied.Clauses, Chosen: applied.Choices,
 	}
+	overrides := placed.overrides // A later use of placed would keep the parsed file in memory while check parses it again.
 	if err := edited.check(ctx, request.Request, applied); err != nil {
 		return nil, err
 	}
 	if !edited.Change.Refused && edited.changesAnyFile() {
 		edited.Changes = true
 		edited.NewSecrets = newSecrets
-		edited.Overridden = placed.overrides.Sources
-		edited.lowerFile = placed.overrides.File
+		edited.Overridden = overrides.Sources
+		edited.lowerFile = overrides.File
 	}
 	return edited, nil
 }
