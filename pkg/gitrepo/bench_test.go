@@ -9,7 +9,7 @@ import (
 )
 
 // BenchmarkSave commits 13,000 new files into a repo of 13,000. x-git is the ratio to git add and git commit of the
-// same files, which are written before git's clock starts; it should be at most 2.
+// same files, which are written before git's clock starts. The benchmark fails above 2.
 //
 //bench:bound
 func BenchmarkSave(b *testing.B) {
@@ -45,5 +45,9 @@ func BenchmarkSave(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(saving)/float64(b.N), "ns/op")
-	b.ReportMetric(float64(saving)/float64(rival), "x-git")
+	ratio := float64(saving) / float64(rival)
+	b.ReportMetric(ratio, "x-git")
+	if ratio > 2 {
+		b.Errorf("it takes %.2f x-git, want at most 2", ratio)
+	}
 }
