@@ -75,7 +75,7 @@ func (v View) valuesByFile(leaves []origin.Leaf) (tables []report.Group) {
 				note = "(overrides " + v.value(l.Overrides[0].Value) + ")"
 			}
 			if l.Origin.Line > 0 {
-				line = strconv.Itoa(l.Origin.Line)
+				line = ":" + strconv.Itoa(l.Origin.Line) // It completes the file's name above, and does not look like a value.
 			}
 			v.valueRows(&table, l, note, line)
 		}
