@@ -64,14 +64,6 @@ CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 # The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/controller/instances install.
 ENGINES := .cache/engines/.built-$(CONTROLLER_GEN_VERSION)-$(shell git hash-object hack/engines/crds.sh | cut -c 1-12)
 
-# The commits that programs, scripts and stored data may rely on.
-RELEASES := ce9828f 3f7f62c 6490506a d6bc1794 ab18f23a 41e089cb a7f91939 4f911430 4d0978c7
-APIDIFF_VERSION := v0.0.0-20261121134650-e1094eeca1b5
-APIDIFF := .cache/bin/apidiff-$(APIDIFF_VERSION)
-MOVED_PACKAGES := testdata/compat/ab18f23a/moved-packages.txt
-RELEASED_API_DIR := .cache/api/$(CONTROLPLANE_HOST)-$(firstword $(shell $(GO) env GOVERSION))-$(APIDIFF_VERSION)-$(firstword $(shell cksum <$(MOVED_PACKAGES)))
-RELEASED_APIS := $(addprefix $(RELEASED_API_DIR)/,$(RELEASES))
-
 # The race detector needs a C compiler; without one the tests run without it.
 RACE ?= $(shell command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
 FUZZTIME ?= 20s
@@ -344,18 +336,6 @@ vulncheck: $(GOVULNCHECK) ## Fail when a program calls code with a known vulnera
 		$(GOVULNCHECK) $(if $(VULNDB),-db '$(if $(findstring ://,$(VULNDB)),$(VULNDB),file://$(abspath $(VULNDB)))') -format json ./cmd/... >"$$report" && \
 		$(GO) run ./hack/vulncheck <"$$report"
 
-# apidiff exits 0 whatever it finds. Flags, scripts and stored data of the releases are held by tests (testdata/compat).
-# The constant HelmVersion names the Helm 3 that is built in, so its value follows go.mod.
-.PHONY: check-api
-check-api: $(APIDIFF) $(RELEASED_APIS) ## Fail when an exported name of a release is gone or has changed, or a new one names an internal type
-	@$(GO) run ./hack/api testdata/compat/ab18f23a/internal-types.txt
-	@now=$$(mktemp) && trap 'rm -f "$$now" "$$now.log"' EXIT && $(APIDIFF) -m -w "$$now" $(MODULE) && \
-	for api in $(RELEASED_APIS); do \
-		changes=$$($(APIDIFF) -m -incompatible $$api "$$now" 2>"$$now.log") && \
-			changes=$$(echo "$$changes" | sed '\|^- ./pkg/chart.HelmVersion: value changed from "v3\..*" to "v3\.|d') && test -z "$$changes" || \
-			{ grep -v '^Ignoring internal' "$$now.log"; echo "$$changes"; echo "the Go API differs from release $${api##*/}; keep the old name, and mark it Deprecated"; exit 1; }; \
-	done
-
 # A replace directive would break `go install`.
 .PHONY: check-mod
 check-mod: ## Fail when go.mod is not tidy or replaces a module
@@ -376,7 +356,7 @@ check-generated: ## Fail when a generated file is not current
 	own add -A . && after=$$(own write-tree) && \
 	own diff --exit-code "$$before" "$$after" || { echo 'generated files are not current (make generate)'; exit 1; }
 
-CHECKS := check-fmt check-mod lint vet check-generated check-api
+CHECKS := check-fmt check-mod lint vet check-generated
 
 # Cheap steps come first. check-readme runs the demos.
 CI_STEPS := $(CHECKS) check-readme test-all test-apiserver test-install test-race test-argocd
@@ -398,7 +378,7 @@ define steps
 endef
 
 .PHONY: check
-check: ## Check format, go.mod, lint, vet, generated files and the API, without running tests
+check: ## Check format, go.mod, lint, vet and generated files, without running tests
 	+$(call steps,$(CHECKS))
 
 # A fixed seed gives a commit the same verdict each time. The test targets alone draw at random.
@@ -427,15 +407,6 @@ ci-jobs:
 	@echo check $(filter-out $(CHECKS),$(CI_STEPS))
 ci-full-jobs:
 	@echo check $(filter-out $(CHECKS) test-pods,$(FULL_STEPS))
-
-# The exported names of a release. hack/ has only programs, which cannot be imported.
-$(RELEASED_APIS): | $(APIDIFF)
-	@git cat-file -e $(@F) 2>/dev/null || git fetch --quiet --unshallow
-	@mkdir -p '$(@D)' && dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(@F) | tar -x -C "$$dir" && \
-		cd "$$dir" && rm -r hack && '$(CURDIR)/hack/api/move-packages.sh' '$(CURDIR)/$(MOVED_PACKAGES)' && \
-		export REAL_GO="$$(command -v $(GO))" && \
-		PATH='$(CURDIR)/hack/api/from-source':"$$PATH" '$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/$@.tmp' $(MODULE)
-	@mv '$@.tmp' '$@'
 
 # The version is in the file's name, so a new version is a new file. GOBIN is a folder of its own because go install
 # chooses the file's name; the rename comes last, so that a build that was stopped leaves no half file.

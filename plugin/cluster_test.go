@@ -94,7 +94,7 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 		"../testdata/compat/6490506a/released_6490506a.txtar", "../testdata/compat/d6bc1794/released_d6bc1794.txtar",
 		"../testdata/compat/ab18f23a/released_ab18f23a.txtar", "../testdata/compat/41e089cb/released_41e089cb.txtar",
 		"../testdata/compat/a7f91939/released_a7f91939.txtar", "../testdata/compat/4f911430/released_4f911430.txtar",
-		"../testdata/compat/4d0978c7/released_4d0978c7.txtar")
+		"../testdata/compat/4d0978c7/released_4d0978c7.txtar", "../testdata/compat/b4f57be9/released_b4f57be9.txtar")
 	testscript.RunT(serial{t}, testscript.Params{
 		Files: scripts,
 		Setup: func(env *testscript.Env) error {

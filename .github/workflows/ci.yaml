@@ -53,7 +53,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # check-api builds the released commits
+          fetch-depth: 0 # test-install upgrades from the released charts
           persist-credentials: false
       - uses: ./.github/actions/setup
         with:

@@ -63,7 +63,7 @@ func brokenLinks(t *testing.T, files fs.FS) (broken []string) {
 			}
 		case path.Ext(name) == ".go":
 			links, err = commentLinks(files, name)
-		case name == "README.md", name == "CONTRIBUTING.md", strings.HasPrefix(name, "docs/") && path.Ext(name) == ".md":
+		case name == "README.md", name == "CONTRIBUTING.md", name == "CHANGELOG.md", strings.HasPrefix(name, "docs/") && path.Ext(name) == ".md":
 			links, _, err = readMarkdown(files, name)
 		}
 		for _, link := range links {
