@@ -71,6 +71,7 @@ func (o *chartOptions) addFlags(f flags, edits bool) *cobra.Command {
 	f.output(append(printer.Formats(), "markdown")...)
 	if edits {
 		f.addDryRun()
+		f.addYes("write even if that loses data or fails a sync")
 		f.BoolVar(&o.repo.noCommit, "no-commit", false, "write the files, but do not commit them")
 		f.addAllowDetached()
 	}

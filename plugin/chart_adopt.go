@@ -20,8 +20,8 @@ import (
 )
 
 type adoptFlags struct {
-	timeout           time.Duration
-	yes, acceptUnread bool
+	timeout      time.Duration
+	acceptUnread bool
 }
 
 func (o *chartOptions) newAdopt() *cobra.Command {
@@ -41,7 +41,7 @@ would change, and asks if there are any. Exits 1 if that is not safe.`,
 		ValidArgsFunction: o.completeSets,
 	})
 	f.DurationVar(&given.timeout, "timeout", 2*time.Minute, "how long to wait for each step")
-	f.BoolVarP(&given.yes, "yes", "y", false, "do not ask, even if objects change or were not compared")
+	f.addYes("do not ask, even if objects change, are pruned or were not compared")
 	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "go on although NEW does not read a value file of OLD")
 	f.schemaDir(&o.schemaDir)
 	o.charts.addCache(f)
@@ -89,21 +89,17 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 		if o.dryRun != cluster.DryRunClient {
 			err = plan.Check(ctx)
 		}
-		if err == nil && !o.dry() && !given.yes && plan.MayChangeObjects() {
-			if !o.streams.interactive() {
-				did = outcome{text: "Nothing was written: objects may change, and there is no terminal to ask.", next: "run the same command with --yes"}
-				return o.finish(o.view().Adopt(plan), plan, true, did)
-			}
-			o.printStderr(o.view().Adopt(plan))
-			if err := o.streams.confirm(ctx, "Adopt, and let Argo CD change these Applications? [y/N]", "y", "yes"); err != nil {
-				return fmt.Errorf("%w; nothing was written", err)
-			}
-		}
 		if err == nil && !o.dry() {
+			if goesOn, err := o.permitPlan(ctx, plan.Findings, o.view().Adopt(plan), plan); !goesOn {
+				return err
+			}
 			begun, err = true, plan.Apply(ctx, given.timeout, func(text string) { o.logStep(text) })
 		}
 		if did = o.clusterOutcome(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
 			did.undo = "with the old ApplicationSet's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
+		}
+		if d := o.decide(plan.Findings); o.dry() {
+			return o.finish(withCause(o.view().Adopt(plan), d), plan, false, foretell(did, d))
 		}
 	}
 	return o.finish(o.view().Adopt(plan), plan, finding.HasError(plan.Findings), did)

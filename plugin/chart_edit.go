@@ -51,7 +51,14 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 	case plan.Refused(): // The outcome stays refused.
 	case failsCheck:
 		result.next = "run the same command without --check"
+	case o.dry():
+		d := o.decide(plan.Brought())
+		r = withCause(r, d)
+		result = foretell(o.commitPlan(ctx, plan, r), d)
 	default:
+		if goesOn, err := o.permitPlan(ctx, plan.Brought(), r, plan); !goesOn {
+			return err
+		}
 		result = o.commitPlan(ctx, plan, r)
 	}
 	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
@@ -191,7 +198,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		Short: "Move the default chart, after showing what changes",
 		Long: `Renders each environment on the old and the new default chart, shows what
 differs, and commits. Exits 1 and writes nothing if one cannot be compared,
-or if validate or the API server would refuse the result.`,
+or if the result would fail a sync or delete data.`,
 		Example: `  # Show what would change
   kubectl apl chart upgrade --to v1.1.0 --dry-run
 

@@ -3,6 +3,7 @@ package plugin
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"os"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -27,7 +28,7 @@ func (c *command) checkout(dir string) *chartCheckout {
 }
 
 // checkoutAt returns a function that takes a git revision, and returns a folder with the files that the checkout in dir
-// has at that revision.
+// has at that revision. That function returns "" if the checkout lacks the revision.
 func (c *command) checkoutAt(dir string) func(ctx context.Context, revision string) string {
 	checkout := c.checkout(dir)
 	// This store fetches only from the checkout, so --offline does not apply. The error is ignored, because
@@ -43,11 +44,16 @@ func (c *command) platformVersion() string {
 }
 
 // platformCheckout returns a folder with apl-core at the platform's version. If the version is unknown, it returns dir.
-func (c *command) platformCheckout(ctx context.Context, dir string) string {
-	if version := c.platformVersion(); version != "" {
-		return c.checkoutAt(dir)(ctx, version)
+func (c *command) platformCheckout(ctx context.Context, dir string) (string, error) {
+	version := c.platformVersion()
+	if version == "" {
+		return dir, nil
 	}
-	return dir
+	found := c.checkoutAt(dir)(ctx, version)
+	if found == "" {
+		return "", fmt.Errorf("the checkout %s lacks the platform's version %s; run git fetch --tags there, or use a checkout of that version", dir, version)
+	}
+	return found, nil
 }
 
 // warnIfManagedIsStale warns if the checkout in --charts is not at the platform's version. The values in --managed are
@@ -57,7 +63,7 @@ func (c *command) warnIfManagedIsStale(ctx context.Context) {
 	if dir == "" || version == "" || !c.has("managed") {
 		return
 	}
-	if problem, _ := c.checkout(dir).compare(ctx, version); problem != "" {
+	if problem := c.checkout(dir).compare(ctx, version).problem; problem != "" {
 		c.warn("%s; if --managed was written there, write it again at %s", problem, version)
 	}
 }

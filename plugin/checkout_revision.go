@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -62,7 +63,8 @@ func (c *chartCheckout) top() string {
 }
 
 // at returns a folder with the files of a revision: the checkout itself, or an export of that commit in the store's
-// cache. It warns if the checkout is not at that revision. A plain folder without a version causes no warning.
+// cache. It returns "" if the checkout is known to lack the revision. It warns if the checkout is not at that revision. A plain
+// folder without a version causes no warning.
 func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.Store) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -72,50 +74,60 @@ func (c *chartCheckout) at(ctx context.Context, revision string, store *chart.St
 	return c.found[revision]
 }
 
-// read returns a folder with the files of the given revision. If another commit is checked out, it tries to export the
-// revision into the store's cache. The fallback is the checkout itself. Any difference causes a warning.
-// Callers use c.at, which caches the result.
+// read does the work of c.at, which caches the result.
 func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.Store) string {
-	problem, commit := c.compare(ctx, revision)
-	if commit != "" { // The clone has the revision, but another commit is checked out.
+	found := c.compare(ctx, revision)
+	if found.commit != "" {
 		clone := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(c.root), "/")}
-		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: commit})
+		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: found.commit})
 		if err == nil {
-			c.warn("%s; reading commit %.12s from its history instead", problem, commit)
+			c.warn("%s; reading commit %.12s from its history instead", found.problem, found.commit)
 			return tree.Dir()
 		}
-		problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
+		found.problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
 	}
-	if problem != "" {
-		c.warn("%s; using its files as they are, so results may not hold for %s", problem, appspec.ShortRevision(revision))
+	if found.isOther {
+		c.warn("%s, so its files are not used", found.problem)
+		return ""
+	}
+	if found.problem != "" {
+		c.warn("%s; using its files as they are, so results may not hold for %s", found.problem, appspec.ShortRevision(revision))
 	}
 	return c.dir
 }
 
-// compare describes how the checkout differs from a revision, or returns "". If the revision is in the clone but is not
-// checked out, compare also returns its commit.
-func (c *chartCheckout) compare(ctx context.Context, revision string) (problem, commit string) {
+// mismatch says how a checkout differs from a revision. The zero value means that it does not.
+type mismatch struct {
+	problem string
+	// isOther is true if the files on disk are known to be those of another revision.
+	isOther bool
+	// commit is that of the revision, if the clone has it in its history.
+	commit string
+}
+
+// compare returns how the checkout differs from a revision.
+func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
 	name := appspec.ShortRevision(revision)
 	subject := "the checkout " + c.dir
 	if c.root == "" { // The folder is not a git clone.
-		return c.comparePackage(name), ""
+		return c.comparePackage(name)
 	}
 	head, err := c.git.Line(ctx, "rev-parse", "--verify", "HEAD")
 	if err != nil {
-		return fmt.Sprintf("cannot tell whether %s is at %s (%v)", subject, name, err), ""
+		return mismatch{problem: fmt.Sprintf("cannot tell whether %s is at %s (%v)", subject, name, err)}
 	}
 	commit, isBranch := c.resolve(ctx, revision)
 	if c.isValues && isBranch { // The next push deploys the files of the values repo as they are.
-		return "", ""
+		return mismatch{}
 	}
 	if commit == head {
-		return c.changes(ctx), ""
+		return mismatch{problem: c.changes(ctx)}
 	}
 	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // cannot fail once rev-parse has succeeded
 	if commit == "" {
-		return fmt.Sprintf("%s is at %s and does not have %s (git fetch --tags)", subject, at, name), ""
+		return mismatch{problem: fmt.Sprintf("%s is at %s and does not have %s (git fetch --tags)", subject, at, name), isOther: true}
 	}
-	return fmt.Sprintf("%s is at %s, not at %s", subject, at, name), commit
+	return mismatch{problem: fmt.Sprintf("%s is at %s, not at %s", subject, at, name), isOther: true, commit: commit}
 }
 
 // resolve returns the commit of a revision, or "". HEAD counts as a branch.
@@ -157,15 +169,15 @@ func (c *chartCheckout) changes(ctx context.Context) string {
 
 // comparePackage implements compare for an unpacked apl-core archive, using the version in package.json. That version
 // is 0.0.0 if the archive is not a release.
-func (c *chartCheckout) comparePackage(revision string) string {
+func (c *chartCheckout) comparePackage(revision string) mismatch {
 	var manifest struct{ Version string }
 	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has no package.json
 	_ = json.Unmarshal(data, &manifest)                            // on an error, the version is empty
-	switch manifest.Version {
-	case "", strings.TrimPrefix(revision, "v"):
-		return ""
-	case "0.0.0":
-		return fmt.Sprintf("cannot tell whether the checkout %s is at %s: it is not a git clone", c.dir, revision)
+	switch {
+	case manifest.Version == "", manifest.Version == strings.TrimPrefix(revision, "v"):
+		return mismatch{}
+	case manifest.Version == "0.0.0", !fetch.IsExactVersion(revision): // A branch or a commit can have any version.
+		return mismatch{problem: fmt.Sprintf("cannot tell whether the checkout %s is at %s: it is not a git clone", c.dir, revision)}
 	}
-	return fmt.Sprintf("the checkout %s has version %s in package.json, not %s", c.dir, manifest.Version, revision)
+	return mismatch{problem: fmt.Sprintf("the checkout %s has version %s in package.json, not %s", c.dir, manifest.Version, revision), isOther: true}
 }

@@ -18,6 +18,7 @@ type collectOptions struct {
 	catalog string
 	charts  chartFlags
 	accept  []string
+	risks   []string
 }
 
 // NewCmdCollect returns the command kubectl apl collect.
@@ -37,8 +38,9 @@ a submission is refused or conflicts with git; the others are still committed.`,
 	})
 	f.StringSliceVar(&o.accept, "accept-unseen", nil, "replace these apps' custom files even if the submitter never saw them")
 	f.complete("accept-unseen", completeApps(repoApps(&o.repo.dir)).list)
+	f.acceptRisks(&o.risks, "submission")
 	f.StringVar(&o.catalog, "webhook-namespace", catalog.Namespace, "namespace with the published schemas")
-	o.charts.add(f, false)
+	o.charts.add(f, true)
 	f.addPush()
 	f.writesRepo()
 	f.addDryRun()
@@ -52,6 +54,10 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	request := move.CollectRequest{Write: o.write(), Accept: accept, CatalogNamespace: o.catalog, Helm: o.helm}
+	request.AcceptRisks, err = o.acceptedRisks(ctx, o.risks)
+	if err != nil {
+		return err
+	}
 	store, err := o.charts.store()
 	if err != nil {
 		return err

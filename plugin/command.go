@@ -35,6 +35,8 @@ type command struct {
 	// argoCDSetting is the version of Argo CD in .apl.yaml, or "".
 	argoCDSetting string
 	push          bool
+	// yes is true if the user has agreed in advance to what the command would ask.
+	yes bool
 	// retry is the command that goes on after a failed push or wait, if that is not the same command.
 	retry string
 	// argoRoot is the top of the work tree once a command has found that it runs outside a values repo, and otherwise "".
@@ -73,7 +75,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 				return err
 			}
 		}
-		if err := c.checkPushTarget(cmd.Context()); err != nil {
+		if err := c.checkPushTarget(); err != nil {
 			return err
 		}
 		err := c.explainMissingRepo(cmd.Context(), run(cmd.Context(), args))

@@ -51,7 +51,7 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 	f.mark(rare, "write")
 	o.addArgoEditFlags(f)
 	delete(f.Lookup("dry-run").Annotations, rare) // For edit, --dry-run is not a rarely used flag.
-	f.Lookup("yes").Usage = "do not ask before a push, or a loss of data"
+	f.Lookup("yes").Usage = "do not ask, even if the edit loses data or has no effect"
 	return o.cmd
 }
 

@@ -101,6 +101,7 @@ func (c *command) explain(_ context.Context, args []string) error {
 	return c.finish(&report.Report{Verdict: rule.ID + ": " + rule.Meaning, Groups: []report.Group{
 		{Title: "CAUSE", Lines: strings.Split(rule.Cause, "\n\n")},
 		{Title: "FIX", Lines: strings.Split(rule.Fix, "\n\n")},
+		{Title: "WHAT IT DOES TO A WRITE", Lines: []string{rule.OnWrite()}},
 		{Title: "EXAMPLE", Diff: strings.Split(rule.Example, "\n")},
 	}}, nil, false, outcome{text: "Severity: " + strings.Replace(rule.Severity, "info", "info (a note)", 1)})
 }

@@ -30,7 +30,11 @@ func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 	if err != nil {
 		return nil, release.Managed{}, fmt.Errorf("--helmfile: assemble %s: %w", helmfileinput.File, err)
 	}
-	return release.NewHelmfile(c.platformCheckout(ctx, dir), release.WithEnviron(append(os.Environ(), "ENV_DIR="+envDir)),
+	checkout, err := c.platformCheckout(ctx, dir)
+	if err != nil {
+		return nil, release.Managed{}, fmt.Errorf("--helmfile: %w", err)
+	}
+	return release.NewHelmfile(checkout, release.WithEnviron(append(os.Environ(), "ENV_DIR="+envDir)),
 		release.WithMask(secret.New().Mask), release.WithStage(c.streams.During)).Read(ctx)
 }
 

@@ -89,10 +89,11 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.addPush()
 	f.addWait()
 	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "before --push, keep the root app of an old Argo CD from stalling")
+	f.addYes("move even if the root app will stall")
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(append(printer.Formats(), "html", "markdown")...)
-	f.mark(rare, "fix-root-app", "hold", "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
+	f.mark(rare, "fix-root-app", "yes", "hold", "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
 	return o.cmd
 }
 
@@ -194,7 +195,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	deps.Charts = o.charts.store
 	result, err := move.Migrate(ctx, deps, move.MigrateRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, Backup: o.backup, All: o.all, Objects: o.objects.Objects,
-		FixRootApp: o.rootAppFix(), Accept: o.accept,
+		FixRootApp: o.rootAppFix(), Accept: o.accept, HasAgreed: o.yes, Ask: o.asker(),
 	})
 	if result.Plan == nil {
 		return err
@@ -202,6 +203,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	plan := result.Plan
 	ending := o.describe(result, err)
 	r := o.view().MigrateAfter(plan, view.Move{IsSynced: result.Synced > 0, RestartsArgoCD: result.RestartsArgoCD})
+	r = withCause(r, result.Decision)
 	printsApprovalPage := o.options.ListOverrides // set for -o html and -o markdown
 	if printsApprovalPage {
 		made := "Made on " + o.env.Now().Format("2 January 2006, 15:04 UTC-07:00")
@@ -214,14 +216,14 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		r.Next = append(r.Next, "kubectl apl validate"+o.chartsForValidate())
 	}
 	r.Undo = o.undoSteps(plan, ending)
-	return o.finish(r, plan, plan.Blocked() || plan.Refused(), ending)
+	return o.finish(r, plan, plan.Blocked() || plan.Refused() || result.Status == move.Declined, ending)
 }
 
 // rootAppFix decides whether to apply the fix that keeps the root app syncing. It returns the value of --fix-root-app,
 // or a function that asks the user.
 func (o *migrateOptions) rootAppFix() move.FixRootApp {
 	flagGiven := o.cmd.Flags().Changed("fix-root-app") // --fix-root-app=false counts too
-	if flagGiven || !o.streams.interactive() || !o.humanReadable() {
+	if flagGiven || o.yes || !o.streams.interactive() || !o.humanReadable() {
 		return move.FixRootApp{Wanted: o.fixRootApp}
 	}
 	return move.FixRootApp{Ask: func(ctx context.Context, action string) (bool, error) {
@@ -301,6 +303,11 @@ func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.b
 func (o *migrateOptions) describe(result move.MigrateResult, err error) outcome {
 	plan := result.Plan
 	ending := o.gitOutcome(result.Written, err)
+	if result.Status == move.Declined {
+		ending = o.stopped(result.Decision)
+	} else {
+		ending = foretell(ending, result.Decision)
+	}
 	hasUnpushedArtifacts := result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil
 	if hasUnpushedArtifacts {
 		ending.next = o.holdStep()
@@ -346,6 +353,8 @@ func (o *migrateOptions) stepWithFix(written move.Written) string {
 	switch {
 	case written.Status == move.Planned: // a dry run
 		advice += " in place of --dry-run"
+	case written.Status == move.Declined && len(o.filenames) == 0:
+		return advice
 	case written.Status == move.Committed && len(o.filenames) == 0: // committed from the live cluster, without -f
 		dropCommit := o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit))
 		return "a plain push can stall the root app, so run " + dropCommit + ", and then " + advice

@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"strings"
 
@@ -36,9 +35,8 @@ func (c *command) pushCommand() string {
 	return command
 }
 
-// checkPushTarget refuses a --push that would move a branch which git push would not move. In a values repo, released
-// scripts rely on such a push, so it only warns there, and asks on a terminal.
-func (c *command) checkPushTarget(ctx context.Context) error {
+// checkPushTarget refuses a --push that would move a branch which git push would not move.
+func (c *command) checkPushTarget() error {
 	if !c.push {
 		return nil
 	}
@@ -46,23 +44,9 @@ func (c *command) checkPushTarget(ctx context.Context) error {
 	if refusal == nil {
 		return nil
 	}
-	if c.findArgoRepo(ctx) == "" {
-		return c.confirmPushTarget(ctx, refusal)
-	}
 	if c.dry() {
 		c.warn("a run would be refused: %v", refusal)
 		return nil
 	}
 	return fmt.Errorf("nothing was written: %w", refusal)
-}
-
-func (c *command) confirmPushTarget(ctx context.Context, refusal error) error {
-	c.warn("--push updates the upstream branch: %v", refusal)
-	if c.dry() || c.has("yes") || !c.streams.interactive() {
-		return nil
-	}
-	if err := c.streams.confirm(ctx, "Push to the upstream anyway? [y/N]", "y", "yes"); err != nil {
-		return fmt.Errorf("%w; nothing was written", err)
-	}
-	return nil
 }

@@ -26,6 +26,7 @@ type reconcileOptions struct {
 	charts                          chartFlags
 	rootApp                         string
 	filenames, accept, secrets      []string
+	risks                           []string
 	artifacts, skipArtifacts, check bool
 	restore                         bool
 }
@@ -53,6 +54,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.accept(&o.accept, "accept-new", "add files for newly enabled apps", registryApps(&o.platform.releases, false))
 	f.StringSliceVar(&o.secrets, "accept-secrets", nil, "commit changed secrets at the excepted places of APP,APP")
 	f.complete("accept-secrets", completeApps(repoApps(&o.repo.dir)).list)
+	f.acceptRisks(&o.risks, "update")
 	f.StringVar(&o.options.Version, "revision", "", "with helmfile's values, the platform version (default: from "+layout.SettingsFile+")")
 	f.StringVar(&o.options.ChartsURL, "charts-repo-url", "", "git URL of the platform's charts (default: the one in use)")
 	f.BoolVar(&o.artifacts, "artifacts", false, "also add -artifacts releases that are not in git yet")
@@ -64,14 +66,14 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.valuesRepo(&o.options.ValuesURL, &o.options.ValuesRevision)
 	o.platform.add(f)
 	o.objects.add(f)
-	o.charts.add(f, false)
+	o.charts.add(f, true)
 	f.addPush()
 	f.addWait()
 	f.rootApp(&o.rootApp)
 	f.writesRepo()
 	f.addDryRun()
 	f.output(printer.Formats()...)
-	f.mark(rare, "charts-repo-url", "values-repo-url", "values-revision", "prune", "revision", "root-app")
+	f.mark(rare, "accept-risks", "charts-repo-url", "values-repo-url", "values-revision", "prune", "revision", "root-app")
 	o.setConnection(connection) // set last, so that the help for --kube-version shows the built-in default
 	return o.cmd
 }
@@ -117,6 +119,10 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if err := o.complete(ctx); err != nil {
 		return err
 	}
+	acceptRisks, err := o.acceptedRisks(ctx, o.risks)
+	if err != nil {
+		return err
+	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
 	deps.Charts = o.charts.store
 	if o.connection == nil {
@@ -129,7 +135,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	o.options.AcceptAll = acceptAll
 	result, err := move.Reconcile(ctx, deps, move.ReconcileRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp, Accept: accept,
-		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, InCheckout: o.inCheckout, Restore: o.restore,
+		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, AcceptRisks: acceptRisks, Restore: o.restore,
 	})
 	if result.Plan == nil {
 		return err
@@ -157,11 +163,4 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	blocked := result.Status == move.Held || plan.Blocked()
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
 	return o.finish(r, plan, blocked || differs || keepsOldSetting, ending)
-}
-
-// inCheckout reports whether the local checkout of the charts has the revision, either as its current state or as
-// another commit.
-func (o *reconcileOptions) inCheckout(ctx context.Context, revision string) bool {
-	problem, commit := o.checkout(o.charts.dir).compare(ctx, revision)
-	return problem == "" || commit != ""
 }

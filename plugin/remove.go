@@ -24,7 +24,6 @@ type removeOptions struct {
 	command
 	options  remove.Options
 	releases string
-	yes      bool
 	timeout  time.Duration
 }
 
@@ -45,7 +44,7 @@ asking. Exits 1 if git, the settings or apl-operator would create it again.`,
 		ValidArgsFunction: completeApps(withoutFile(&o.repo.dir, clusterApps(connection))).app,
 	})
 	f.BoolVar(&o.options.Orphan, "orphan", false, "keep the app's resources")
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask")
+	f.addYes("do not ask")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator may create it again")
 	f.DurationVar(&o.timeout, "timeout", 5*time.Minute, "how long to wait until it is gone; 0 does not wait")
 	f.releases(&o.releases)

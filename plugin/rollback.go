@@ -32,7 +32,6 @@ type rollbackOptions struct {
 	charts            chartFlags
 	filenames         []string
 	list, clusterOnly bool
-	yes               bool
 
 	branch   move.Branch
 	lastPush *gitrepo.Pushed // nil until the run has pushed
@@ -58,7 +57,7 @@ cannot sync its inline values.`,
 	})
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup of migrate, or Applications saved with kubectl get; or -")
 	f.BoolVar(&o.push, "push", false, "push first, wait for the root app, then change the cluster")
-	f.BoolVarP(&o.yes, "yes", "y", false, "with --push, do not ask")
+	f.addYes("do not ask before a push, or a loss of data")
 	f.Duration("timeout", waitTime, "with --push, how long to wait for the root app")
 	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
 	f.complete("allow-downgrade", completeApps(o.candidates).list)
@@ -116,10 +115,14 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	}
 	idle := plan.Pending()+len(plan.Files) == 0
 	writes := !o.dry() && !idle && !plan.Refused()
-	asks := writes && o.push && !o.yes
+	asks := writes && o.push && !o.yes // That question covers all that the rollback brings.
 	if asks {
 		if err := o.confirm(ctx, result); err != nil {
 			return fmt.Errorf("%w; nothing was written", err)
+		}
+	} else if writes {
+		if goesOn, err := o.permitPlan(ctx, result.Brought(), o.view().RollbackWithEffect(result), result); !goesOn {
+			return err
 		}
 	}
 	begun := false

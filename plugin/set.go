@@ -89,7 +89,7 @@ func (o *setOptions) addFrom(f flags) {
 func (o *valuesOptions) addEditFlags(f flags, pushUsage string) {
 	f.StringVarP(&o.message, "message", "m", "", "your `REASON`, for the commit message")
 	f.BoolVar(&o.push, "push", false, pushUsage)
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
+	f.addYes("write even if that loses data or has no effect")
 	f.BoolVar(&o.allowImmutable, "allow-immutable", false, "accept an edit of an immutable field, such as a volume's size, and print the steps")
 	f.addDryRun()
 	f.addWait()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 type undoOptions struct {
@@ -86,6 +88,7 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	warnOfOverwriting(edits, undo)
 	return o.finishEdit(ctx, edits)
 }
 
@@ -178,30 +181,25 @@ func (o *undoOptions) writeFlags() (flags string) {
 	return flags
 }
 
-// confirm asks before an undo that may surprise the user. There are two cases: the last change was itself an undo and
-// --commit did not name it, or later changes of the same keys would be lost.
+// confirm asks at a terminal if the last change was itself an undo, and --commit did not name it.
 func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
 	takesBackAnUndo := undo.BringsBack != "" // BringsBack is the commit that the earlier undo took back.
 	isUnnamedUndo := takesBackAnUndo && o.commit == ""
 	mayAsk := o.apply && !o.yes && o.streams.interactive()
-	if isUnnamedUndo && mayAsk {
-		question := "The last change was an undo. Bring back the change of " + undo.BringsBack + "? [y/N]"
-		if err := o.streams.confirm(ctx, question, "y", "yes"); err != nil {
-			return err
-		}
+	if !isUnnamedUndo || !mayAsk {
+		return nil
 	}
-	return o.confirmOverwriting(ctx, undo)
+	return o.streams.confirm(ctx, "The last change was an undo. Bring back the change of "+undo.BringsBack+"? [y/N]", "y", "yes")
 }
 
-// confirmOverwriting warns if the undo also takes back later changes of the same keys. With --push and without --yes,
-// it then asks for confirmation.
-func (o *undoOptions) confirmOverwriting(ctx context.Context, undo *history.Undo) error {
-	if undo.Overwritten == nil {
-		return nil
+// warnOfOverwriting adds a warning to the edits if the undo also takes back later changes of the same keys.
+func warnOfOverwriting(edits *appedit.Edits, undo *history.Undo) {
+	changing := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.Changes })
+	if undo.Overwritten == nil || changing < 0 {
+		return
 	}
-	o.warn("this also undoes later changes of %s", phrase.List(undo.Overwritten, report.Few))
-	if !o.push || o.yes {
-		return nil
-	}
-	return o.streams.confirm(ctx, "Undo those too? [y/N]", "y", "yes")
+	change := edits.Apps[changing].Change
+	change.Findings = append(change.Findings, finding.Finding{
+		Rule: "undo-overwrites", Severity: finding.Warning, Message: "this also undoes later changes of " + phrase.List(undo.Overwritten, report.Few),
+	})
 }

@@ -33,7 +33,7 @@ type valuesOptions struct {
 	set, setString, setJSON, setFile       []string
 	append, appendJSON, remove, removeJSON []string
 	unset, follow, keep, rename            []string
-	apply, yes                             bool
+	apply                                  bool
 	message, rootApp                       string
 	// asksToPush is true for edit, whose effect the user has not seen before.
 	asksToPush     bool

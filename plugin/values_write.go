@@ -6,12 +6,12 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -38,9 +38,6 @@ func (o *valuesOptions) editRequest() appedit.EditRequest {
 
 // finishEdit reports a checked edit, and writes it with --write.
 func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) error {
-	if keys := edits.NewSecrets(); len(keys) > 0 {
-		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(keys, 3))
-	}
 	o.adviseOnFlags(edits)
 	o.adviseOnTemplate(edits)
 	r := o.editReport(edits)
@@ -54,7 +51,7 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) er
 	case o.push || (o.apply && hasWork):
 		return o.writeEdit(ctx, edits, r)
 	case changesFiles:
-		return o.finish(r, editData(edits), edits.MissesFields(), o.onlyShown())
+		return o.finish(r, editData(edits), edits.MissesFields(), o.onlyShown(o.decide(edits.Brought())))
 	}
 	return o.finish(r, editData(edits), false, o.unchanged(edits))
 }
@@ -75,16 +72,22 @@ func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 
 // onlyShown returns the outcome of an edit that would change files, but was only previewed: with --dry-run, or without
 // --write.
-func (o *valuesOptions) onlyShown() outcome {
+func (o *valuesOptions) onlyShown(d decision.Decision) outcome {
 	isEditCommand := o.asksToPush // kubectl apl edit writes without --write.
 	wouldWrite := isEditCommand || o.cmd.Flags().Changed("write") || o.cmd.Flags().Changed("push")
+	write, push := "--write", "--push"
+	if d.Answer == decision.Ask {
+		write += " --yes"
+		push += " --yes"
+	}
+	ending := outcome{text: "Dry run: nothing was written.", next: "run the same command with " + write + " in place of --dry-run"}
 	switch {
 	case !o.dry():
-		return outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"}
+		ending = outcome{text: "Nothing was written.", next: "add " + write + " to commit it, or " + push + " to push it too"}
 	case wouldWrite:
-		return outcome{text: "Dry run: nothing was written.", next: runForReal}
+		ending.next = runForReal
 	}
-	return outcome{text: "Dry run: nothing was written.", next: "run the same command with --write in place of --dry-run"}
+	return foretell(ending, d)
 }
 
 // editData returns what -o json prints. If the user has edited the keys of one app, that is the result of this app alone.
@@ -123,33 +126,28 @@ func (o *valuesOptions) unchanged(edits *appedit.Edits) outcome {
 	return outcome{text: "Nothing to do: " + o.notSetAnywhere(several) + "."}
 }
 
-// writeEdit asks for the confirmations that an edit needs, writes the edit, and prints the outcome. r is the report of
-// the edit. It is printed before the write if the edit is to be pushed, deletes data, or needs a question about a key
-// that the chart does not read.
+// writeEdit gets the consent that an edit needs, writes the edit, and prints the outcome. r is the report of the edit. It is
+// printed before the write if the edit is to be pushed, or needs a question.
 func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *report.Report) error {
-	first := edits.Apps[0] // Only an edit of a single app can have a key that the chart does not read.
-	losesData := edits.Effect != nil && edits.Effect.LosesData()
-	mayAsk := o.streams.interactive() && !o.yes
-	asksAboutUnreadKey := len(first.Unknown) > 0 && first.Changes && mayAsk
-	printsFirst := o.push || losesData || asksAboutUnreadKey
+	d := o.decide(edits.Brought())
+	goesOnToPush := o.push && d.Answer == decision.GoOn
 	switch {
-	case o.humanReadable() && printsFirst:
+	case o.humanReadable() && (goesOnToPush || o.asks(d)):
 		if err := o.print(r, false); err != nil {
 			return err
 		}
 		fmt.Fprintln(o.streams.Out)
 		r = &report.Report{}
-	case losesData, asksAboutUnreadKey, o.asksBeforePush():
+	case o.asks(d), o.asksBeforePush():
 		o.printStderr(r)
 	}
-	if asksAboutUnreadKey {
-		question := fmt.Sprintf("The chart does not read %s. Write it anyway? [y/N]", first.Unknown[0].Path)
-		if err := o.streams.confirm(ctx, question, "y", "yes"); err != nil {
-			return fmt.Errorf("the chart does not read the key: %w; nothing was written", err)
-		}
+	if goesOn, stopped := o.permit(ctx, d); !goesOn {
+		return o.finish(r, editData(edits), true, stopped)
 	}
-	if err := o.confirmRisks(ctx, edits); err != nil {
-		return fmt.Errorf("%w; nothing was written", err)
+	if o.asksBeforePush() && !o.asks(d) {
+		if err := o.streams.confirm(ctx, "Push this change? [y/N]", "y", "yes"); err != nil {
+			return fmt.Errorf("%w; nothing was written", err)
+		}
 	}
 	edits.Override.RootApp = o.rootApp
 	removesFields := o.push && edits.FindRemovals(ctx)
@@ -187,64 +185,6 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 		ending.undo = unchanged.undo
 	}
 	return o.finish(r, editData(edits), edits.MissesFields(), ending)
-}
-
-// confirmRisks asks about a new secret, a loss of data, and a push that is not known to work.
-func (o *valuesOptions) confirmRisks(ctx context.Context, edits *appedit.Edits) error {
-	if len(edits.NewSecrets()) > 0 && o.streams.interactive() && !o.yes {
-		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
-			return fmt.Errorf("the value goes to a Secret: %w", err)
-		}
-	}
-	if err := o.confirmLoss(ctx, edits); err != nil {
-		return fmt.Errorf("the change deletes data: %w", err)
-	}
-	return o.confirmPush(ctx, edits)
-}
-
-// confirmLoss asks for confirmation if the edit deletes data, unless --yes is set. Without a terminal, such an edit may
-// be committed without --yes, but not pushed, because Argo CD would then delete the data.
-func (o *valuesOptions) confirmLoss(ctx context.Context, edits *appedit.Edits) error {
-	losesData := edits.Effect != nil && edits.Effect.LosesData()
-	mayCommit := !o.push && !o.streams.interactive()
-	if !losesData || o.yes || mayCommit {
-		return nil
-	}
-	what := "This change deletes data"
-	if single := edits.Single(); single != nil {
-		what += " of " + single.App
-	}
-	return o.streams.confirm(ctx, what+". Write it anyway? [y/N]", "y", "yes")
-}
-
-// confirmPush asks the user before a risky push. A push is risky if the change can break something, or if its effect is
-// not fully known. kubectl apl edit can ask before other pushes too.
-func (o *valuesOptions) confirmPush(ctx context.Context, edits *appedit.Edits) error {
-	if o.yes || !o.push {
-		return nil
-	}
-	effect, _ := edits.OwnEffect()
-	var question, cause string
-	switch {
-	case effect != nil && effect.LosesData(): // confirmLoss has asked.
-		return nil
-	case effect != nil && effect.Uncertain():
-		question = "The effect of this change is not fully known."
-		cause = "the effect is not fully known"
-	case effect != nil && o.allowImmutable && effect.OnlyImmutable(): // --allow-immutable has accepted this risk.
-		return nil
-	case effect != nil && effect.MayBreak():
-		question = "This change " + view.Danger(effect) + "."
-		cause = "the change " + view.Danger(effect)
-	case o.asksBeforePush():
-		return o.streams.confirm(ctx, "Push this change? [y/N]", "y", "yes")
-	default:
-		return nil
-	}
-	if err := o.streams.confirm(ctx, question+" Push it anyway? [y/N]", "y", "yes"); err != nil {
-		return fmt.Errorf("%s: %w", cause, err)
-	}
-	return nil
 }
 
 // asksBeforePush reports whether the user must confirm the push even of a harmless change. That is so for kubectl apl

@@ -11,18 +11,18 @@ const (
 	syncs verdict = "it syncs"
 	// suspect is a change that syncs, but probably not as its author means.
 	suspect       verdict = "it is suspect"
+	unmeant       verdict = "it has an amount that cannot be meant"
 	suspectUpdate verdict = "its update is suspect"
 	invalid       verdict = "it is invalid"
 	immutable     verdict = "it changes an immutable field"
 	tooLong       verdict = "it is too long for client-side apply"
 	// mayFail is a refusal under a condition that only the cluster knows.
-	mayFail       verdict = "it may fail"
-	losesData     verdict = "it loses data"
-	recreatesData verdict = "it forces a claim past an immutable field"
-	breaks        verdict = "it breaks a reference or a CRD"
-	forbidden     verdict = "Pod Security forbids its pods"
-	leavesNodes   verdict = "a DaemonSet leaves nodes"
-	collides      verdict = "it fails because of another app"
+	mayFail     verdict = "it may fail"
+	losesData   verdict = "it loses data"
+	breaks      verdict = "it breaks a reference or a CRD"
+	forbidden   verdict = "Pod Security forbids its pods"
+	leavesNodes verdict = "a DaemonSet leaves nodes"
+	collides    verdict = "it fails because of another app"
 )
 
 // The ways of applying, as the syncOptions of an Application. A server-side diff is an annotation.
@@ -154,7 +154,7 @@ func objectChanges() []objectChange {
 		withSpec(add("forbidden-kind", clientSide, invalid, aJob), "project: narrow"),
 		add("excluded-kind", clientSide, suspect, aSlice),
 		edit("invalid-image", clientSide, suspect, aDeployment, "a:1", "a:"),
-		edit("half-a-byte", clientSide, suspect, aDeployment, "1Gi", "512m"),
+		edit("half-a-byte", clientSide, unmeant, aDeployment, "1Gi", "512m"),
 		edit("forbidden-pods", clientSide, forbidden, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("allowed-pods", clientSide, syncs, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("fewer-nodes", clientSide, leavesNodes, aDaemonSet, "spec: {containers", "spec: {nodeSelector: {pool: a}, containers"),
@@ -167,8 +167,8 @@ func objectChanges() []objectChange {
 		remove("pruned-workload", syncs, aDeployment),
 		remove("pruned-claim", losesData, aClaim),
 		remove("protected-claim", syncs, with(aClaim, noteAnnotation, "argocd.argoproj.io/sync-options: Prune=false")),
-		edit("claim-created-again", clientSide, recreatesData, aClaim, "slow", "fast", noteAnnotation, forceAndReplace),
-		edit("claim-loses-its-options", clientSide, recreatesData, with(aClaim, noteAnnotation, forceAndReplace), "slow", "fast", forceAndReplace, noteAnnotation),
+		edit("claim-created-again", clientSide, losesData, aClaim, "slow", "fast", noteAnnotation, forceAndReplace),
+		edit("claim-loses-its-options", clientSide, losesData, with(aClaim, noteAnnotation, forceAndReplace), "slow", "fast", forceAndReplace, noteAnnotation),
 		edit("claims-scaled-away", clientSide, losesData, with(aStatefulSet, "Retain", "Delete"), "replicas: 2", "replicas: 1"),
 		edit("crd-loses-a-version", serverSide, breaks, aDefinition, "name: v1", "name: v2"),
 		edit("used-config-map-is-renamed", clientSide, breaks,

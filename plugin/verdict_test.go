@@ -33,7 +33,7 @@ type reaction string
 const (
 	passes reaction = "passes"
 	warns  reaction = "warns"
-	// asks is a push that needs --yes, or a risk that the reviewer of a preview has to decide on.
+	// asks is a write that needs --yes, or a risk that the reviewer of a preview has to decide on.
 	asks   reaction = "asks"
 	blocks reaction = "blocks"
 )
@@ -44,17 +44,17 @@ type policy struct{ edit, preview, validate, update reaction }
 // policies holds all that the commands may differ in. docs/design/architecture.md has the same table, with the reasons.
 var policies = map[verdict]policy{
 	syncs:         {passes, passes, passes, passes},
-	suspect:       {warns, warns, warns, warns},
-	suspectUpdate: {warns, warns, passes, warns},
+	suspect:       {asks, warns, warns, blocks},
+	unmeant:       {blocks, warns, warns, blocks},
+	suspectUpdate: {asks, warns, passes, blocks},
 	invalid:       {blocks, blocks, blocks, blocks},
 	immutable:     {blocks, blocks, passes, blocks},
 	tooLong:       {blocks, blocks, warns, blocks},
-	mayFail:       {asks, asks, passes, warns},
-	losesData:     {asks, asks, passes, passes},
-	recreatesData: {asks, asks, passes, blocks},
+	mayFail:       {asks, asks, passes, blocks},
+	losesData:     {asks, asks, passes, blocks},
 	breaks:        {asks, asks, passes, passes},
-	forbidden:     {asks, asks, warns, warns},
-	leavesNodes:   {asks, asks, passes, warns},
+	forbidden:     {asks, asks, warns, blocks},
+	leavesNodes:   {asks, asks, passes, blocks},
 	collides:      {blocks, blocks, passes, passes},
 }
 
@@ -161,7 +161,7 @@ func (s verdictSite) pushEach(t *testing.T, changes []objectChange, edit func(ob
 			Change struct{ Findings []finding.Finding }
 		}
 		switch {
-		case code == 2 && strings.Contains(stderr, "--yes"):
+		case code == 1 && strings.Contains(stderr, "--yes"):
 			got[c.app()] = observed{asks, stderr}
 		case code == 2 || json.Unmarshal(stdout, &report) != nil:
 			t.Errorf("%s: the command failed: %s", c.name, stderr)
@@ -238,10 +238,16 @@ func throughReconcile(t *testing.T, changes []objectChange) map[string]observed 
 // throughController runs the workflow as a round of apl-controller does, on its own clone.
 func throughController(t *testing.T, changes []objectChange) map[string]observed {
 	site := newUpdatedSite(t, changes)
+	plan := site.roundOfController(t, applicationsOf(t, changes, true), chart.WithFolder(site.charts))
+	return reactionsOfUpdate(t, plan.Apps, len(changes))
+}
+
+// roundOfController returns the plan that a round has pushed, for some live Applications. The options say where charts are.
+func (s verdictSite) roundOfController(t *testing.T, live []*argocd.Application, charts ...chart.Option) *reconcile.Plan {
 	server := gitserver.Start(t, gitserver.Options{})
 	files := map[string]string{}
-	for _, name := range strings.Fields(site.Git(t, "ls-files")) {
-		files[name] = site.Read(t, name)
+	for _, name := range strings.Fields(s.Git(t, "ls-files")) {
+		files[name] = s.Read(t, name)
 	}
 	server.Commit(t, "Move", files)
 	access, err := clone.FromSecret(server.Secret(), "")
@@ -256,10 +262,10 @@ func throughController(t *testing.T, changes []objectChange) map[string]observed
 	deps := move.Deps{
 		Repo: own.Open, Push: own.Push, Namespace: argocd.Namespace, Now: stoppedClock, Warn: t.Logf, Progress: func(string, int, int) {},
 		Charts: func() (*chart.Store, error) {
-			return chart.NewStore(chart.WithOffline(), chart.WithFolder(site.charts)), nil
+			return chart.NewStore(append(charts, chart.WithOffline())...), nil
 		},
 		Snapshot: func(context.Context) (move.Snapshot, error) {
-			return move.Snapshot{Applications: applicationsOf(t, changes, true)}, nil
+			return move.Snapshot{Applications: live}, nil
 		},
 	}
 	result, err := move.Reconcile(t.Context(), deps, move.ReconcileRequest{
@@ -268,7 +274,7 @@ func throughController(t *testing.T, changes []objectChange) map[string]observed
 	if err != nil {
 		t.Fatal(err)
 	}
-	return reactionsOfUpdate(t, result.Plan.Apps, len(changes))
+	return result.Plan
 }
 
 func reactionsOfUpdate(t *testing.T, apps []reconcile.App, changes int) map[string]observed {

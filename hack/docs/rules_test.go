@@ -19,6 +19,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 )
 
@@ -34,6 +35,9 @@ func TestRulesAreDocumented(t *testing.T) {
 			t.Errorf("%s/%s", dir, problem)
 		}
 		made = append(made, ids...)
+	}
+	for _, kind := range syncrisk.RiskKinds() {
+		made = append(made, string(kind))
 	}
 	for _, release := range []string{".", "3f7f62c", "6490506a", "d6bc1794", "ab18f23a", "41e089cb", "a7f91939", "4f911430", "4d0978c7", "b4f57be9"} {
 		file := "../../testdata/compat/" + release + "/rules.txt"

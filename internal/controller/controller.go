@@ -82,16 +82,17 @@ type controller struct {
 	watch   *watch
 	metrics *metrics
 
-	head      atomic.Value // string: the remote's head, as of the last fetch or push
-	cache     fileCache
-	emptied   time.Time // when the chart cache was last emptied
-	published publication
-	verdicts  move.Verdicts
-	refresher refresher
-	reporter  reporter
-	pauser    pauser
-	progress  progress
-	stateMu   sync.Mutex // makes each update of the state one step
+	head       atomic.Value // string: the remote's head, as of the last fetch or push
+	cache      fileCache
+	emptied    time.Time // when the chart cache was last emptied
+	published  publication
+	verdicts   move.Verdicts
+	checkRetry time.Duration // the last time between two checks of an unchecked app; 0 if there is none
+	refresher  refresher
+	reporter   reporter
+	pauser     pauser
+	progress   progress
+	stateMu    sync.Mutex // makes each update of the state one step
 }
 
 // Run runs the controller until ctx ends. It returns an error if it cannot start, or loses the Lease.
@@ -172,7 +173,7 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	if r.mayRelease {
 		return reconcile.Result{RequeueAfter: max(c.QuietPeriod, time.Millisecond)}, nil
 	}
-	return reconcile.Result{RequeueAfter: c.published.nextRound(c.Now())}, nil
+	return reconcile.Result{RequeueAfter: min(c.published.nextRound(c.Now()), r.nextCheck())}, nil
 }
 
 // operatorDeploying reports whether apl-operator's status is "deploying". It returns false on an error.

@@ -36,6 +36,8 @@ func (r *round) moveNew(ctx context.Context) error {
 			r.hold(a.App, withManualMove(a))
 		case a.Action == migrate.Migrate && result.Status == move.Refused:
 			r.hold(a.App, result.Plan.Preflight)
+		case a.Action == migrate.Migrate && result.Status == move.Declined:
+			r.hold(a.App, result.Decision.Causes)
 		case a.Action == migrate.Migrate && result.Pushed != nil:
 			r.refresher.names = append(r.refresher.names, a.Application)
 		default:

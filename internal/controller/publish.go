@@ -88,9 +88,12 @@ func (p *publication) schedule(now time.Time, chartMissing bool) {
 		p.again = now.Add(resync)
 		return
 	}
-	p.retry = min(max(2*p.retry, firstRetry), resync)
+	p.retry = longerRetry(p.retry)
 	p.again = now.Add(p.retry)
 }
+
+// longerRetry returns the time until the next attempt, given that before the last one, which is 0 at first.
+func longerRetry(last time.Duration) time.Duration { return min(max(2*last, firstRetry), resync) }
 
 // nextRound returns the time until the next round, if nothing changes before.
 func (p *publication) nextRound(now time.Time) time.Duration {

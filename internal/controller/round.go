@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
@@ -15,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -45,6 +47,11 @@ type round struct {
 	// takeovers holds the apps whose objects lose fields, by name, as of the commit removalsAt.
 	takeovers  map[string]*plannedTakeover
 	removalsAt string
+
+	// hasUnchecked is set if an app is held, or a submission refused, because its check could not finish.
+	hasUnchecked bool
+	// missingCharts holds the charts for want of which apps are held.
+	missingCharts []chart.Source
 
 	// mayRelease is set if the round has collected a submission for a held app. Its own commits start no round.
 	mayRelease bool
@@ -87,6 +94,7 @@ func (r *round) run(ctx context.Context) (failed error) {
 		{r.collect, controllerstatus.CollectFailed},
 		{r.findRemovals, controllerstatus.ReconcileFailed},
 		{r.refresh, controllerstatus.ReconcileFailed},
+		{r.fetchMissing, controllerstatus.ReconcileFailed},
 	} {
 		err := step.run(ctx)
 		if errors.Is(err, gitrepo.ErrNotPushed) {
@@ -158,6 +166,7 @@ func (r *round) reconcile(ctx context.Context, write move.Write) error {
 		return err
 	}
 	r.planned = true
+	r.missingCharts = result.MissingCharts
 	r.plannedApps = map[app.ID]controllerstatus.Lag{}
 	for _, f := range result.Plan.Findings {
 		r.logOnce(slog.LevelWarn, describe(f))
@@ -220,7 +229,8 @@ func (r *round) collect(ctx context.Context) error {
 			r.mayRelease = r.mayRelease || r.plannedApps[id].Reason == controllerstatus.Held
 		}
 		for _, f := range s.Findings {
-			if f.Rule == move.RuleUnchecked {
+			if f.Rule == decision.RuleUnchecked {
+				r.hasUnchecked = r.hasUnchecked || f.Severity == finding.Error
 				r.logOnce(slog.LevelInfo, "submission of "+describe(f))
 			}
 		}
@@ -244,6 +254,7 @@ func (r *round) hold(app string, findings []finding.Finding) {
 	f := findings[max(0, firstError)]
 	f.App = app
 	r.held = append(r.held, f)
+	r.hasUnchecked = r.hasUnchecked || f.Rule == decision.RuleUnchecked
 }
 
 func has(findings []finding.Finding, rule string) bool {

@@ -26,7 +26,7 @@ type Objects struct {
 	Rendered string
 	Checkout string
 	// AtVersion returns a folder with the files of the given checkout as of the platform's version.
-	AtVersion func(ctx context.Context, checkout string) string
+	AtVersion func(ctx context.Context, checkout string) (string, error)
 	// DefineKinds adds the scopes of custom resources that the cluster may not serve. It can be nil.
 	DefineKinds func(ctx context.Context, scopes *artifact.Scopes) error
 }
@@ -137,8 +137,12 @@ func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, nam
 	if err != nil {
 		return err
 	}
+	checkout, err := p.AtVersion(ctx, p.Checkout)
+	if err != nil {
+		return err
+	}
 	r := publish.Renderer{
-		Charts: chart.NewFolder(p.AtVersion(ctx, p.Checkout)), Managed: managed, Progress: p.Progress, Helm: in.Config.Helm,
+		Charts: chart.NewFolder(checkout), Managed: managed, Progress: p.Progress, Helm: in.Config.Helm,
 		KubeVersion: known.RenderVersion(), APIVersions: known.APIVersions,
 	}
 	in.Sources, err = r.Sources(ctx, selected)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
@@ -33,6 +34,10 @@ type MigrateRequest struct {
 	Unattended bool
 
 	FixRootApp FixRootApp
+	// HasAgreed is true if a person has agreed in advance to the harm that the move can do.
+	HasAgreed bool
+	// Ask, if not nil, lets a person agree to that harm, and reports whether they did.
+	Ask func(context.Context, decision.Decision) (bool, error)
 }
 
 // MigrateResult is the output of Migrate.
@@ -47,6 +52,8 @@ type MigrateResult struct {
 	OffersFix bool
 	// WhyNoFix says why a wanted remedy is not needed, or is "".
 	WhyNoFix string
+	// Decision says what stands against the move besides its errors. A run that is not dry has the status Declined then.
+	Decision decision.Decision
 }
 
 // Migrate moves live apps to value files in git. It plans the migration, writes the backup, commits, pushes and waits,
@@ -167,9 +174,41 @@ func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix s
 	case plan.Held():
 		result.Status = Held
 	default:
+		result.Decision, err = m.decide(ctx, plan)
+	}
+	switch {
+	case err != nil, plan.Held():
+	case result.Decision.Answer != decision.GoOn && !m.write.DryRun:
+		result.Status = Declined
+	default:
 		result.Written, err = m.apply(ctx, plan)
 	}
 	return result, err
+}
+
+// decide returns what becomes of a plan without errors. It asks a person where that is needed and possible.
+func (m *migration) decide(ctx context.Context, plan *migrate.Plan) (decision.Decision, error) {
+	if plan.Summary.Migrate == 0 { // Such a run changes nothing that the preflight is about.
+		return decision.Decision{}, nil
+	}
+	brought := slices.Clone(plan.Preflight)
+	if !m.input.Cluster.ShowsCompareOptions() { // An assumption alone stops nothing.
+		brought = slices.DeleteFunc(brought, isStallWarning)
+	}
+	for _, a := range plan.Apps {
+		if a.Action == migrate.Migrate {
+			brought = append(brought, a.Findings...)
+		}
+	}
+	d := decision.Decide(decision.Writer{HasAgreed: m.request.HasAgreed}, brought...)
+	if d.Answer != decision.Ask || m.request.Ask == nil || m.write.DryRun {
+		return d, nil
+	}
+	agreed, err := m.request.Ask(ctx, d)
+	if agreed {
+		return decision.Decision{}, nil
+	}
+	return d, err
 }
 
 // apply writes the backup and commits the plan. If the request asks for it, apply also pushes and waits for the apps.

@@ -20,7 +20,7 @@ func (m *migration) read(ctx context.Context) (migrate.Input, error) {
 	if err != nil {
 		return migrate.Input{}, err
 	}
-	in := migrate.Input{Repo: m.repo, Config: m.config, Registry: registry, Managed: managed, Charts: charts}
+	in := migrate.Input{Repo: m.repo, Config: m.config, Registry: registry, Managed: managed, Charts: charts, InGit: m.tokensInHead(ctx)}
 	if m.request.All {
 		in.Parts = func(ctx context.Context, written map[string][]byte) (migrate.Parts, error) {
 			return m.planParts(ctx, in, written)

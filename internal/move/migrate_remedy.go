@@ -18,7 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// FixRootApp decides whether Migrate keeps the root app from stalling before it pushes. The zero value only warns.
+// FixRootApp decides whether Migrate keeps the root app from stalling before it pushes. The zero value does not.
 type FixRootApp struct {
 	Wanted bool
 	// Ask, if not nil, lets a person decide. It gets a phrase that says what would be done.
@@ -75,15 +75,10 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 		return nil, ctx.Err()
 	case fix.Wanted && !plan.Held(): // A held plan must not be written.
 		return r, nil
-	case !m.write.Push && !m.write.DryRun && !plan.Held(): // This run's unpushed commit will block the remedy.
-		m.isRemedyOffered = true
-		return nil, nil
-	case m.write.DryRun || plan.Held():
+	case m.write.DryRun, plan.Held(), !m.write.Push, fix.Ask == nil: // Only a later run can make the change.
 		m.isRemedyOffered = true
 		warning := &plan.Preflight[warningIndex]
 		warning.Next = "add --fix-root-app to --push, which prevents that first; or " + warning.Next
-		return nil, nil
-	case fix.Ask == nil: // There is nobody to ask.
 		return nil, nil
 	}
 	agreed, err := fix.Ask(ctx, r.action())

@@ -53,7 +53,7 @@ func rebaseRemovals(ctx context.Context, repo *gitrepo.Repo) string {
 		return ""
 	}
 	upstream := branch.TrackingRef()
-	if len(managedChanges(ctx, clone, upstream+"...HEAD")) == 0 || fetch(ctx, clone) != nil {
+	if len(managedChanges(ctx, clone, upstream+"...HEAD")) == 0 || fetchUpstream(ctx, clone) != nil {
 		return ""
 	}
 	ours := managedChanges(ctx, clone, upstream+"...HEAD")
@@ -93,7 +93,7 @@ func managedOf(file string) (app.ID, bool) {
 	return apps[0], true
 }
 
-func fetch(ctx context.Context, clone gitcmd.Git) error {
+func fetchUpstream(ctx context.Context, clone gitcmd.Git) error {
 	ctx, stop := context.WithTimeout(ctx, maxFetchTime)
 	defer stop()
 	_, err := stall.Run(ctx, 0, func(ctx context.Context, progress io.Writer) (string, error) {

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -44,8 +45,8 @@ type ReconcileRequest struct {
 	AddArtifacts, SkipArtifacts bool
 	// Restore prepares the repo for a new cluster. It needs Deps.Helmfile and Deps.Charts, and no Deps.Snapshot.
 	Restore bool
-	// InCheckout reports whether the local folder of Deps.Charts has a revision. It can be nil.
-	InCheckout func(ctx context.Context, revision string) bool
+	// AcceptRisks lists the apps that get their update even if it loses data, fails or could not be checked.
+	AcceptRisks []app.ID
 	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, has
 	// limited time for charts, and writes a commit message that names the apps, the keys and the cause.
 	History commit.History
@@ -62,6 +63,8 @@ type ReconcileResult struct {
 	OperatorStopped bool
 	// Answers has a command for each override that would give a restored cluster an old setting.
 	Answers []string
+	// MissingCharts holds the charts for want of which apps are held.
+	MissingCharts []chart.Source
 }
 
 // Reconcile commits the managed values and chart versions that the platform has computed since the last run.
@@ -84,7 +87,8 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		platform.Observed = deps.Observed
 	}
 	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
-		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout, newCluster: request.Restore}
+		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore,
+		acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets}
 	if deps.Charts != nil {
 		in.Repo = chartedRepo{reviewedRepo{r.repo, review}, review}
 	}
@@ -112,6 +116,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		}
 	}
 	result.Plan = plan
+	result.MissingCharts = review.missing
 	result.OperatorStopped = fromOperator && platform.Stopped()
 	pauser := r.newPushPauser(ctx, request)
 	if plan.Held() {

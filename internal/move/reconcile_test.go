@@ -1,7 +1,6 @@
 package move_test
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -121,20 +120,17 @@ func TestUpdateIsCheckedAgainstTheNewChart(t *testing.T) {
 	for name, tc := range map[string]struct{ custom, managed, revision, want string }{
 		"the custom values fit":              {"replicas: 5", "a: 2", "v2.0.0", "update"},
 		"they fail the new chart":            {"replicas: 7", "a: 2", "v2.0.0", "blocked values-schema"},
-		"the platform's values fail":         {"replicas: 5", "workers: 7", "v2.0.0", "update values-schema"},
+		"the platform's values fail":         {"replicas: 5", "workers: 7", "v2.0.0", "blocked values-schema"},
 		"that excuses no other failure":      {"replicas: 7", "workers: 7", "v2.0.0", "blocked values-schema"},
 		"the app fails already":              {"port: http", "a: 2", "v2.0.0", "update values-schema"},
-		"the chart cannot be fetched":        {"replicas: 7", "a: 2", "v3.0.0", "update schema-unchecked"},
-		"without custom values, no chart":    {"# none", "a: 2", "v3.0.0", "update"},
+		"the chart cannot be fetched":        {"replicas: 7", "a: 2", "v3.0.0", "blocked objects-unchecked"},
+		"without custom values, no chart":    {"# none", "a: 2", "v3.0.0", "update objects-unchecked"},
 		"a secret is held before any schema": {"replicas: 5", "auth: {password: warm-kettle-19}", "v2.0.0", "blocked secret-named-key"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newSite(t, nil, files{"web": "a: 1", "db": "a: 1"})
 			s.commit(customFile, tc.custom+"\n")
-			if tc.custom == "# none" {
-				s.deps.Charts = func() (*chart.Store, error) { return nil, errors.New("no chart is needed") }
-			}
 			before := s.server.Files(t)
 			s.apps["web"].values, s.apps["web"].revision, s.apps["db"].revision = tc.managed, tc.revision, tc.revision
 			result := s.round(tc.want)

@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -25,8 +25,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
-// reviewer checks changes to apps against their charts, for one run of Reconcile or Collect. Only a failure that is new
-// and that the custom values cause is an error. Holding a change back for any other would repair nothing.
+// reviewer checks changes to apps against their charts, for one run of Reconcile or Collect. A finding that holds an app back
+// is an error.
 type reviewer struct {
 	*run
 	helm  helmversion.Major
@@ -39,8 +39,9 @@ type reviewer struct {
 	controller bool
 	// interrupt ends when other work is more urgent than a check. It may be nil.
 	interrupt context.Context
-	// inCheckout is ReconcileRequest.InCheckout.
-	inCheckout func(ctx context.Context, revision string) bool
+	// acceptedRisks holds the apps for which a person has agreed to what would hold them, and acceptedSecrets those that may get
+	// another value at an excepted place.
+	acceptedRisks, acceptedSecrets []app.ID
 	// liveApp returns an app's Application in the cluster, or nil.
 	liveApp func(ctx context.Context, id app.ID) *argocd.Application
 	// recorded is nil unless the run's input is a recording.
@@ -50,10 +51,17 @@ type reviewer struct {
 	// These are set once a chart has been found.
 	known   facts.Cluster
 	cache   *ChartCache
+	offline *ChartCache // It has the charts that needed no download.
 	rules   *check.Custom
 	checker cause.Checker
 
-	fetching, judging time.Duration // The run has spent these times so far.
+	// inGit is nil until a value needs it.
+	inGit secretvalues.InGit
+
+	// missing holds the charts for want of which apps are held.
+	missing []chart.Source
+	// The run has spent these times so far. Apps without overrides have their own time to render, so they cause no other's hold.
+	fetching, judging, judgingPlain time.Duration
 }
 
 // reviewedRepo is a repo whose plans check each app that they change.
@@ -76,14 +84,25 @@ type change struct {
 	stuck bool
 }
 
+// hasOverrides reports whether the app has custom values or removed keys, before or after the change.
+func (c change) hasOverrides() bool { return c.before.hasOverrides() || c.after.hasOverrides() }
+
+// reviewed holds the findings about a change.
+type reviewed struct {
+	// brought holds what the change causes, and others what was there before, or only describes the check.
+	brought, others []finding.Finding
+}
+
+func (a reviewed) with(b reviewed) reviewed {
+	return reviewed{brought: slices.Concat(a.brought, b.brought), others: slices.Concat(a.others, b.others)}
+}
+
 // Review implements repofiles.Reviewer.
 func (r *reviewer) Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error) {
-	after := r.readApp(id, r.base(), changes)
-	hasOverrides := len(after.custom.Values)+len(omitted.In(after.managed.Text())) > 0
-	if !r.submitted && (!hasOverrides || after.application == nil) {
+	c := r.readChange(ctx, id, changes)
+	if !r.submitted && c.after.application == nil { // The plan reports an Application file that cannot be read.
 		return nil, nil
 	}
-	c := r.readChange(ctx, id, changes)
 	key := r.key(c)
 	known, recent := r.Verdicts.get(key, r.Now())
 	if recent {
@@ -101,13 +120,15 @@ func (r *reviewer) Review(ctx context.Context, id app.ID, changes []gitrepo.Chan
 		return nil, ErrInterrupted
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
-	case err != nil && known != nil: // A chart's host that is down must not release an app.
+	case err != nil && known != nil: // The earlier result says more than that the chart's host is down.
 		return known.findings, nil
 	case err != nil:
-		return append(found, r.notReviewed(c, err)), nil
+		found.brought = append(found.brought, r.unchecked(c, err))
+		return r.decide(c, found), nil
 	}
-	r.Verdicts.put(key, &verdict{findings: found}, r.Now())
-	return found, nil
+	decided := r.decide(c, found)
+	r.Verdicts.put(key, &verdict{findings: decided}, r.Now())
+	return decided, nil
 }
 
 // base returns the files that the changes are applied to. A commit leaves out other edits in the work tree.
@@ -149,55 +170,33 @@ func syncRefused(ctx context.Context, a *argocd.Application) bool {
 }
 
 // judge checks a change by the chart's schemas, and then by its objects. It returns an error if it cannot finish.
-func (r *reviewer) judge(ctx context.Context, c change, changes []gitrepo.Change) ([]finding.Finding, error) {
+func (r *reviewer) judge(ctx context.Context, c change, changes []gitrepo.Change) (reviewed, error) {
 	if c.after.application == nil {
-		return nil, errors.New("the Application does not name exactly one chart")
+		return reviewed{}, errors.New("the Application does not name exactly one chart")
 	}
 	source := live.ChartSource(c.after.source)
 	if r.cache == nil {
 		if err := r.prepare(ctx, source); err != nil {
-			return nil, err
+			return reviewed{}, missingChartError{source, err}
 		}
 		c = r.readChange(ctx, c.id, changes) // Helm 4 reads more of a file.
 	}
 	loaded, err := r.Chart(ctx, source)
 	if err != nil {
-		return nil, err
+		return reviewed{}, missingChartError{source, err}
 	}
-	old := r.oldChart(ctx, c)
-	found := r.judgeSchema(ctx, c, old, loaded)
-	if !r.controller || r.submitted { // validate and the webhook give the other findings about schemas.
-		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule != check.RuleSchema || f.Severity != finding.Error })
+	old, errOld := r.oldChart(ctx, c)
+	var found reviewed
+	if r.submitted || c.hasOverrides() {
+		found = r.judgeSchema(ctx, c, old, loaded)
 	}
-	if finding.HasError(found) {
+	if finding.HasError(found.brought) {
 		return found, nil
 	}
 	objects, err := r.judgeObjects(ctx, c, old, loaded)
-	return append(found, objects...), err
-}
-
-// notReviewed returns the finding for a change that goes on without a check.
-func (r *reviewer) notReviewed(c change, cause error) finding.Finding {
-	f := unchecked(cause.Error())
-	switch {
-	case r.controller && !r.submitted:
-		f.Next = "run kubectl apl validate --fetch"
-		f.Rule = check.RuleSchemaUnchecked
-		f.Severity = finding.Warning
-		f.File = c.after.custom.Name
-		f.Message = "custom values and their " + f.Message
-	case r.controller: // Its flags name no charts.
-	case errors.Is(cause, chart.ErrOffline), errors.Is(cause, chart.ErrUnreachable), errors.Is(cause, chart.ErrNotFound):
-		f.Next = NextForChart(cause)
+	found = found.with(objects)
+	if err == nil && !finding.HasError(found.brought) {
+		err = errOld // Only the old chart shows what the sync deletes.
 	}
-	return f
-}
-
-// explain makes an error tell that it comes with the platform's update, and which file ends the hold.
-func (r *reviewer) explain(f *finding.Finding, c change) {
-	if r.submitted {
-		return
-	}
-	f.Message = "the custom values fail the chart at " + c.after.source.TargetRevision + ": " + f.Message
-	f.Next = "edit " + c.after.custom.Name + ": " + f.Next
+	return found, err
 }

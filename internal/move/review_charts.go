@@ -2,10 +2,12 @@ package move
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -37,9 +39,24 @@ func (r *reviewer) within(ctx context.Context, spent *time.Duration) (_ context.
 
 // Chart implements cause.Charts, but not for concurrent use.
 func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
+	if r.isCached(ctx, source) {
+		loaded, err := r.offline.Chart(fetch.CacheOnly(ctx), source)
+		if err == nil && loaded.Incomplete() == nil {
+			return loaded, nil
+		}
+	}
 	ctx, stop := r.within(ctx, &r.fetching)
 	defer stop()
 	return r.cache.Chart(ctx, source)
+}
+
+// isCached reports whether the cache has a chart whose revision is a version. A version does not move, so its host need not be up.
+func (r *reviewer) isCached(ctx context.Context, source chart.Source) bool {
+	if r.store.Local(source) || !fetch.IsExactVersion(appspec.ShortRevision(source.Revision)) {
+		return false
+	}
+	_, err := r.store.Locate(fetch.CacheOnly(ctx), source)
+	return err == nil
 }
 
 // AppCharts returns the chart of an app before and after the changes. A chart that is not available is nil. AppCharts
@@ -53,25 +70,21 @@ func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.C
 	if r.cache == nil && r.prepare(ctx, source) != nil {
 		return nil, nil
 	}
-	after, _ = r.Chart(ctx, source) // Review reports the error.
-	return r.oldChart(ctx, c), after
+	before, _ = r.oldChart(ctx, c) // Review reports the errors.
+	after, _ = r.Chart(ctx, source)
+	return before, after
 }
 
-// oldChart returns the chart that the app used before the change, or nil if that chart is not available.
-// With nil, every failure counts as new.
-func (r *reviewer) oldChart(ctx context.Context, c change) *chart.Chart {
-	if c.before.application == nil {
-		return nil
+// oldChart returns the chart that the app used before the change. It is nil for a new app, and after an error.
+func (r *reviewer) oldChart(ctx context.Context, c change) (old *chart.Chart, err error) {
+	if c.before.application != nil {
+		source := live.ChartSource(c.before.source)
+		old, err = r.Chart(ctx, source)
+		if err != nil {
+			return nil, missingChartError{source, fmt.Errorf("the chart that runs now: %w", err)}
+		}
 	}
-	source := live.ChartSource(c.before.source)
-	otherRevision := !appspec.SameRevision(source.Revision, c.after.source.TargetRevision)
-	needsOldCheckout := otherRevision && r.inCheckout != nil && r.store.Local(source)
-	// r.inCheckout tells whether the local checkout can supply a revision.
-	if needsOldCheckout && !r.inCheckout(ctx, source.Revision) {
-		return nil // The local checkout would supply the new chart, whose failures would then seem old.
-	}
-	old, _ := r.Chart(ctx, source) // The findings tell that updates were not checked.
-	return old
+	return old, nil
 }
 
 // prepare sets up the chart cache and the checkers of r. It returns an error if the given chart is not available.
@@ -83,16 +96,19 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 		}
 	}
 	// Look for the chart first: without one, there is no reason to query the cluster.
-	fetchCtx, stop := r.within(ctx, &r.fetching)
-	_, err = r.store.Locate(fetchCtx, source)
-	stop()
-	if err != nil {
-		return err
+	if !r.isCached(ctx, source) {
+		fetchCtx, stop := r.within(ctx, &r.fetching)
+		_, err = r.store.Locate(fetchCtx, source)
+		stop()
+		if err != nil {
+			return err
+		}
 	}
 	if err := r.readFacts(ctx); err != nil {
 		return err
 	}
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
+	r.offline = &ChartCache{Store: r.store, Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
 	definitions := &cause.Repo{Files: r.inventory(ctx), Cluster: r.known}
 	// Read CRDs from the charts of other apps only for a user's change. A platform update can change those CRDs too, and

@@ -1,6 +1,7 @@
 package move
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -45,4 +46,8 @@ func (f *appFiles) setApplication(application *argocd.Application) {
 	}
 	f.application = application
 	f.source = source
+}
+
+func (f appFiles) hasOverrides() bool {
+	return len(f.custom.Values)+len(omitted.In(f.managed.Text())) > 0
 }

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
@@ -21,62 +21,82 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const (
-	// RuleUnchecked is the rule of the note that objects of a changed app were not checked.
-	RuleUnchecked = "objects-unchecked"
-	ruleRender    = "values-render"
-)
-
-func unchecked(cause string) finding.Finding {
-	return finding.Finding{Rule: RuleUnchecked, Severity: finding.Info, Message: "objects are not checked: " + cause}
-}
+const ruleRender = "values-render"
 
 // judgeObjects renders an app with the chart loaded, dry-runs the objects, and returns findings for the problems that
 // the change c causes. old is the chart from before the change, and may be nil. An error means that the check could not
 // be completed; a chart that fails to render gives a finding instead.
-func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *chart.Chart) ([]finding.Finding, error) {
+func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *chart.Chart) (reviewed, error) {
 	valueFiles, _ := c.after.source.Helm()["valueFiles"].([]any)
 	switch {
 	case !loaded.HasTemplates():
-		return nil, nil
+		return reviewed{}, nil
 	case loaded.Incomplete() != nil:
-		return nil, loaded.Incomplete()
+		return reviewed{}, loaded.Incomplete()
 	case len(c.after.source.Inline()) > 0 || len(valueFiles) > 2:
-		return nil, errors.New("the Application has values besides its two files")
+		return reviewed{}, errors.New("the Application has values besides its two files")
 	}
-	ctx, stop := r.within(ctx, &r.judging)
+	spent := &r.judgingPlain
+	if r.submitted || c.hasOverrides() {
+		spent = &r.judging
+	}
+	ctx, stop := r.within(ctx, spent)
 	defer stop()
+	found, err := r.judgeRenders(ctx, c, old, loaded)
+	if ctx.Err() != nil { // A search that was cut short cannot tell who causes a problem.
+		return reviewed{}, errNoTime
+	}
+	return found, err
+}
+
+// judgeRenders does the work of judgeObjects, whatever time that takes.
+func (r *reviewer) judgeRenders(ctx context.Context, c change, old, loaded *chart.Chart) (found reviewed, err error) {
+	checker := r.checker
+	checker.OnlyChanged = !r.submitted && !c.hasOverrides() // Only a loss or a leak holds such an app.
+	after := r.state(c, c.after, loaded)
 	var before *cause.App
 	var result cause.Result
-	var err error
 	if old == nil {
-		result, err = r.checker.Check(ctx, r.state(c, c.after, loaded))
+		result, err = checker.Check(ctx, after)
 	} else {
 		before = new(r.state(c, c.before, old))
-		result, err = r.checker.CheckChange(ctx, *before, r.state(c, c.after, loaded))
+		result, err = checker.CheckChange(ctx, *before, after)
 	}
-	var found []finding.Finding
 	switch {
 	case errors.Is(err, chart.ErrRender):
-		found = append(found, r.renderFailure(ctx, before, result.App, err))
-	case err == nil:
-		found = r.problems(c, result)
-		if finding.HasError(found) {
-			break
+		found = r.renderFailure(ctx, before, result.App, err)
+	case err != nil:
+		return reviewed{}, err
+	default:
+		found, err = r.judgeOutput(ctx, c, before, result)
+		if err != nil {
+			return reviewed{}, err
 		}
-		ofOverrides, err := r.judgeOverrides(ctx, c, before, result)
-		if err != nil && ctx.Err() == nil {
-			return nil, err
-		}
-		found = slices.Concat(found, ofOverrides, gaps(c, result, old))
-	case ctx.Err() == nil: // A timeout is reported below.
-		return nil, err
 	}
-	r.blameRemovals(ctx, c, loaded, found)
-	if ctx.Err() != nil { // A search that was cut short cannot tell who causes a problem.
-		return nil, errors.New("the charts take more than " + budget.String() + " to render")
+	r.blameRemovals(ctx, c, loaded, found.brought)
+	leaks, err := r.judgeLeaks(ctx, c, after)
+	return leaks.with(found), err
+}
+
+// judgeOutput returns the findings about an app that renders. before is nil for a new app, and without the old chart.
+func (r *reviewer) judgeOutput(ctx context.Context, c change, before *cause.App, result cause.Result) (reviewed, error) {
+	found := r.problems(c, result, before != nil)
+	if finding.HasError(found.brought) {
+		return found, nil
 	}
-	return r.configured(c, found), nil
+	ofOverrides, err := r.judgeOverrides(ctx, c, before, result)
+	if err != nil {
+		return reviewed{}, err
+	}
+	found = found.with(ofOverrides)
+	explainsLoss := finding.HasError(ofOverrides.brought) // It names the key behind the loss.
+	if before != nil && !explainsLoss {
+		found.brought = append(found.brought, result.Risks(secret.New())...)
+	}
+	if r.submitted || c.hasOverrides() {
+		found.others = append(found.others, gaps(result)...)
+	}
+	return found, nil
 }
 
 // blameRemovals checks whether an app fails to sync only because overrides.yaml removes keys from its managed values.
@@ -113,8 +133,8 @@ func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) cause.Ap
 }
 
 // problems returns findings for the new problems in result. It reports those that the custom values cause, and those
-// that make the API server refuse an object.
-func (r *reviewer) problems(c change, result cause.Result) []finding.Finding {
+// that make the API server refuse an object. Without an earlier state, nothing shows that the change brings a problem of the chart.
+func (r *reviewer) problems(c change, result cause.Result, hasEarlierState bool) (found reviewed) {
 	var certain, doubtful []cause.Problem
 	for _, p := range result.Problems {
 		switch {
@@ -128,9 +148,7 @@ func (r *reviewer) problems(c change, result cause.Result) []finding.Finding {
 		}
 	}
 	detector := secret.New()
-	found := result.Findings(certain, detector)
-	for i := range found {
-		f := &found[i]
+	for _, f := range result.Findings(certain, detector) {
 		switch {
 		case f.Rule != cause.RuleChart: // Only findings that blame the chart are adjusted.
 		case r.submitted: // The change comes from the user, not from the platform.
@@ -141,37 +159,34 @@ func (r *reviewer) problems(c change, result cause.Result) []finding.Finding {
 		default:
 			f.Severity = finding.Warning
 		}
+		if f.Rule == cause.RuleChart && !hasEarlierState {
+			found.others = append(found.others, f)
+			continue
+		}
+		found.brought = append(found.brought, f)
 	}
 	for _, f := range result.Findings(doubtful, detector) {
 		f.Severity = finding.Warning
 		f.Next = "the app fails to sync already, so the cluster may have another value than git; see kubectl apl status"
-		found = append(found, f)
+		found.others = append(found.others, f)
 	}
 	return found
 }
 
-// gaps returns notes about what the dry run did not check. It may have skipped some objects. Without the old chart, it
-// also cannot check the updates of existing objects.
-func gaps(c change, result cause.Result, old *chart.Chart) (notes []finding.Finding) {
+// gaps returns a note about the objects that the dry run has skipped, such as those without a known CRD.
+func gaps(result cause.Result) []finding.Finding {
 	reasons := slices.Sorted(maps.Keys(result.Unchecked))
 	// A skipped CRD needs no note.
 	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == syncrisk.IsDefinition })
-	if len(reasons) > 0 {
-		note := unchecked(strings.Join(reasons, ", "))
-		note.Message = "some " + note.Message
-		notes = append(notes, note)
+	if len(reasons) == 0 {
+		return nil
 	}
-	if old == nil && c.before.application != nil {
-		note := unchecked("the chart at " + c.before.source.TargetRevision + " is not available")
-		note.Message = "updates of " + note.Message
-		notes = append(notes, note)
-	}
-	return notes
+	return []finding.Finding{{Rule: decision.RuleUnchecked, Severity: finding.Info, Message: "some objects are not checked: " + strings.Join(reasons, ", ")}}
 }
 
-// renderFailure returns the finding for an app that does not render. The finding is an error if the change is to blame,
-// and a warning otherwise. before is nil if the earlier state is unknown.
-func (r *reviewer) renderFailure(ctx context.Context, before *cause.App, after cause.App, failure error) finding.Finding {
+// renderFailure returns the finding for an app that does not render. The finding is an error if a submission or the custom values
+// are to blame, and a warning otherwise. before is nil if the earlier state is unknown.
+func (r *reviewer) renderFailure(ctx context.Context, before *cause.App, after cause.App, failure error) reviewed {
 	f, failingKey := after.Failure(ctx, failure, func(key values.Path) string { return secret.New().MaskPath(key).String() })
 	f.Rule = ruleRender
 	f.Severity = finding.Warning
@@ -182,28 +197,17 @@ func (r *reviewer) renderFailure(ctx context.Context, before *cause.App, after c
 	if before != nil {
 		isKeyEdited := failingKey != nil && tree.Differs(before.Custom.Values, after.Custom.Values, failingKey)
 		if !isKeyEdited && !renders(*before) { // The app was already broken.
-			return f
+			return reviewed{others: []finding.Finding{f}}
 		}
 	}
 	withoutCustom := after
 	withoutCustom.Values = after.Below // the values underneath the custom file
-	// The change is to blame if the user has submitted it, or if the custom values cause the failure.
-	if r.submitted || failingKey != nil || renders(withoutCustom) {
+	switch {
+	case r.submitted || failingKey != nil || renders(withoutCustom):
 		f.Severity = finding.Error
 		f.File = after.Custom.Name
+	case before == nil:
+		return reviewed{others: []finding.Finding{f}}
 	}
-	return f
-}
-
-// configured applies the rules of .apl.yaml to the findings. A rule can change a finding's severity, or turn it off.
-// The errors that remain are reworded for the user (see explain).
-func (r *reviewer) configured(c change, found []finding.Finding) (out []finding.Finding) {
-	// .apl.yaml may let a change through, but must never block one.
-	for _, f := range severity.BelowError(r.config).Apply(found) {
-		if f.Severity == finding.Error {
-			r.explain(&f, c)
-		}
-		out = append(out, f)
-	}
-	return out
+	return reviewed{brought: []finding.Finding{f}}
 }

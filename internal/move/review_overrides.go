@@ -5,8 +5,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -21,15 +24,18 @@ const (
 	maxLostObjects = 3
 )
 
-// judgeOverrides returns what a new chart does to the overrides. before is nil if the old chart is not available.
-func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.App, result cause.Result) ([]finding.Finding, error) {
+// judgeOverrides returns the overrides that a change leaves without effect. before is nil if the old chart is not available.
+func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.App, result cause.Result) (reviewed, error) {
+	if r.submitted {
+		return reviewed{brought: r.newlyUnread(ctx, c, result.App)}, nil
+	}
 	isUpgrade := c.before.application != nil && live.ChartSource(c.before.source) != live.ChartSource(c.after.source)
-	if r.submitted || !isUpgrade {
-		return nil, nil
+	if !isUpgrade || !c.hasOverrides() {
+		return reviewed{}, nil
 	}
 	undefined := r.rules.Unknown(result.App.Chart, c.id, nil, c.after.custom)
 	if before == nil { // Only the old chart could tell whether these keys have ever worked.
-		return result.App.Confirm(ctx, undefined), nil
+		return reviewed{others: result.App.Confirm(ctx, undefined)}, nil
 	}
 	u := upgrade.Upgrade{
 		Before: *before, After: result.App, Managed: c.after.managed, Custom: c.after.custom, Schemas: schema.NewCache(nil), Detector: secret.New(),
@@ -39,14 +45,49 @@ func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.A
 		var err error
 		changes, err = u.Findings(ctx)
 		if err != nil {
-			return nil, err
+			return reviewed{}, err
 		}
 	}
-	found := slices.Concat(withLoss(ctx, u, upgrade.OnlyDead(changes), result.Lost), u.HiddenDefaults(ctx))
-	for i := range found {
-		found[i].App = c.id.String()
+	var found reviewed
+	for _, f := range slices.Concat(withLoss(ctx, u, upgrade.OnlyDead(changes), result.Lost), u.HiddenDefaults(ctx)) {
+		f.App = c.id.String()
+		if f.Rule == overridestate.RuleDead && hasSuccessor(ctx, *before, c.after.custom, pathOf(f)) {
+			found.others = append(found.others, f)
+			continue
+		}
+		found.brought = append(found.brought, f)
 	}
 	return found, nil
+}
+
+// hasSuccessor reports whether the custom file repeats each value below a key under another key, which the old chart does not use.
+// That is how a user prepares for a chart that renames the key.
+func hasSuccessor(ctx context.Context, old cause.App, custom *values.Document, key values.Path) bool {
+	all := values.Leaves(custom.Values, nil)
+	for _, leaf := range values.Leaves(tree.At(custom.Values, key), key) {
+		var twins []values.Path
+		for _, other := range all {
+			if !other.Path.HasPrefix(key) && values.Equal(other.Value, leaf.Value) {
+				twins = append(twins, other.Path)
+			}
+		}
+		if len(old.Unused(ctx, twins)) == 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// newlyUnread returns a warning for each key that a submission gives a value, although the chart does not read it. A submission that
+// only removes a part of such a key has none.
+func (r *reviewer) newlyUnread(ctx context.Context, c change, after cause.App) []finding.Finding {
+	isSet := func(leaf values.Leaf) bool {
+		return tree.Differs(c.before.custom.Values, c.after.custom.Values, leaf.Path)
+	}
+	undefined := group.Where(r.rules.Unknown(after.Chart, c.id, c.after.managed, c.after.custom), func(f finding.Finding) bool {
+		return slices.ContainsFunc(values.Leaves(tree.At(c.after.custom.Values, pathOf(f)), pathOf(f)), isSet)
+	})
+	return after.Dead(ctx, undefined)
 }
 
 // withLoss returns the warnings about dead overrides. If the upgrade also deletes data, the key that is to blame gets an

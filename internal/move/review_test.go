@@ -75,19 +75,20 @@ func TestUpdateIsCheckedByItsObjects(t *testing.T) {
 		lenient = "rules: [{rule: values-refused, severity: warning, reason: we recreate it}]\n"
 	)
 	for name, tc := range map[string]struct{ custom, managed, revision, status, config, want, key string }{
-		"the custom values fit":             {custom: "replicas: 2", want: "update"},
-		"the new chart makes one invalid":   {custom: "memory: 1Gi", want: "blocked values-refused", key: "memory"},
-		"it would change a selector":        {custom: "tier: back", want: "blocked values-refused", key: "tier"},
-		"it does not render with them":      {custom: "flags: quiet", want: "blocked values-render", key: "flags"},
-		"managed values uncover a mistake":  {custom: "field: image", managed: "debug: true", revision: "v1.0.0", want: "blocked values-refused", key: "field"},
-		"the platform's values are refused": {custom: "replicas: 2", managed: "memory: 1Gi", want: "update chart-refused"},
-		"they change a selector":            {custom: "replicas: 2", managed: "role: back", want: "update chart-refused"},
-		"they do not render":                {custom: "replicas: 2", managed: "flags: quiet", want: "update values-render"},
-		"the app is refused already":        {custom: "replicas: many", want: "update"},
-		"it does not render already":        {custom: "{args: quiet, flags: quiet}", want: "update values-render"},
-		"the cluster has other objects":     {custom: "role: back", status: refused, want: "update values-refused"},
-		"another failure releases nothing":  {custom: "role: back", status: gitDown, want: "blocked values-refused", key: "role"},
-		"the rule is only a warning":        {custom: "tier: back", config: lenient, want: "update values-refused"},
+		"the custom values fit":                 {custom: "replicas: 2", want: "update"},
+		"the new chart makes one invalid":       {custom: "memory: 1Gi", want: "blocked values-refused", key: "memory"},
+		"it would change a selector":            {custom: "tier: back", want: "blocked values-refused", key: "tier"},
+		"it does not render with them":          {custom: "flags: quiet", want: "blocked values-render", key: "flags"},
+		"managed values uncover a mistake":      {custom: "field: image", managed: "debug: true", revision: "v1.0.0", want: "blocked values-refused", key: "field"},
+		"the platform's values are refused":     {custom: "replicas: 2", managed: "memory: 1Gi", want: "blocked chart-refused"},
+		"they change a selector":                {custom: "replicas: 2", managed: "role: back", want: "blocked chart-refused"},
+		"they do not render":                    {custom: "replicas: 2", managed: "flags: quiet", want: "blocked values-render"},
+		"without overrides, the update goes on": {managed: "role: back", want: "update chart-refused"},
+		"the app is refused already":            {custom: "replicas: many", want: "update"},
+		"it does not render already":            {custom: "{args: quiet, flags: quiet}", want: "update values-render"},
+		"the cluster has other objects":         {custom: "role: back", status: refused, want: "update values-refused"},
+		"another failure releases nothing":      {custom: "role: back", status: gitDown, want: "blocked values-refused", key: "role"},
+		"the rule is only a warning":            {custom: "tier: back", config: lenient, want: "update values-refused"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -32,7 +32,7 @@ type verdict struct {
 
 // key identifies what a verdict depends on in the repo.
 func (r *reviewer) key(c change) verdictKey {
-	inputs := []any{c.id, c.stuck, r.submitted, r.config.Helm, r.config.ArgoCD, r.config.Recording, fmt.Sprint(r.config.Rules)}
+	inputs := []any{c.id, c.stuck, r.submitted, r.config.Helm, r.config.ArgoCD, r.config.Recording, fmt.Sprint(r.config.Rules, r.config.Secrets)}
 	for _, files := range []appFiles{c.before, c.after} {
 		inputs = append(inputs, files.managed.Text(), files.custom.Text())
 		if files.application != nil {

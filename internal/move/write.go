@@ -31,6 +31,7 @@ type Status string
 const (
 	Refused    Status = "refused"   // the plan has errors
 	Held       Status = "held"      // nothing is written, because some apps are blocked
+	Declined   Status = "declined"  // nothing is written, because nobody has agreed to the harm
 	Unchanged  Status = "unchanged" // the plan changes no file
 	Planned    Status = "planned"   // a dry run
 	InWorkTree Status = "worktree"  // written, but not committed

@@ -23,9 +23,7 @@ import (
 
 // The rule IDs of this package's findings.
 const (
-	// RuleFailed is for an app that does not render.
-	RuleFailed = "preview-failed"
-	ruleInput  = "preview-input"
+	ruleInput = "preview-input"
 )
 
 // describer holds what the entries of all apps are made from.

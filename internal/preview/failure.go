@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -26,7 +27,7 @@ func (c *description) place(f *finding.Finding, layers []rendered.Layer, at valu
 
 // failureIn returns the finding for an error of one side. It has a file only if the error names one of that side.
 func (c *description) failureIn(side *source.Side, err error) finding.Finding {
-	f := finding.Finding{Rule: RuleFailed, Severity: finding.Error, App: c.Name, Message: c.mask.Hide(err.Error())}
+	f := finding.Finding{Rule: result.RuleFailed, Severity: finding.Error, App: c.Name, Message: c.mask.Hide(err.Error())}
 	if at, ok := errors.AsType[*values.Error](err); ok && changeset.Has(side.Tree, at.Name) {
 		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
 	}

@@ -100,7 +100,7 @@ func unowned(name, reason string) result.App {
 }
 
 func escapingLink(name string) result.App {
-	f := finding.Finding{Rule: RuleFailed, Severity: finding.Error, App: name, File: name,
+	f := finding.Finding{Rule: result.RuleFailed, Severity: finding.Error, App: name, File: name,
 		Message: "the symbolic link leads out of the repo, so Argo CD renders no app from it", Next: "remove the link"}
 	return result.App{Name: name, File: name, Result: result.Failed, Findings: []finding.Finding{f}}
 }

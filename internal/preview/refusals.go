@@ -73,7 +73,9 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
 	}
 	for _, p := range answer.Suspect[:min(len(answer.Suspect), syncrisk.MaxReasons)] {
-		note(finding.Finding{Rule: dryrun.RuleSuspect, Severity: finding.Warning, Message: p.Message, Next: p.Next}, p)
+		f := finding.Finding{Severity: finding.Warning, Message: p.Message, Next: p.Next}
+		f.Rule = dryrun.RuleOfSuspect(p)
+		note(f, p)
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]

@@ -58,6 +58,7 @@ func WithFolder(dir string) Option {
 }
 
 // WithFolderAt sets a function that picks the folder from which Locate reads a git revision. It requires WithFolder.
+// The function returns "" if the folder lacks the revision. The chart then comes from its source.
 func WithFolderAt(at func(ctx context.Context, revision string) (dir string)) Option {
 	return func(s *Store) { s.at = at }
 }
@@ -94,7 +95,7 @@ func NewStore(options ...Option) *Store {
 	return s
 }
 
-// Local reports whether the source's chart can come only from the local folder, so locating it needs no download.
+// Local reports whether the source's chart comes from the local folder, unless that lacks its revision.
 func (s *Store) Local(source Source) bool { return s.folder != nil && source.kind() == kindGit }
 
 // Locate makes a source's chart available on disk. Each Store resolves a branch, tag or range once, and downloads the
@@ -106,10 +107,8 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 	if fetch.IsDependency(ctx) {
 		return s.locateDependency(ctx, source)
 	}
-	if s.at != nil && s.Local(source) {
-		found, err = s.inFolder(ctx, NewFolder(s.at(ctx, source.Revision)), source)
-	} else if s.folder != nil {
-		found, err = s.inFolder(ctx, *s.folder, source)
+	if folder := s.folderFor(ctx, source); folder != nil {
+		found, err = s.inFolder(ctx, *folder, source)
 	}
 	if found == nil && err == nil {
 		found, err = s.fetch(ctx, reference{Source: source, trust: s.trust})
@@ -118,6 +117,18 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 		err = fmt.Errorf("%w; Argo CD ignores chart beside oci://, so remove oci:// from repoURL or append /%s", err, source.Chart)
 	}
 	return s.withDependencies(ctx, found, err)
+}
+
+// folderFor returns the local folder in which to look for a source, or nil.
+func (s *Store) folderFor(ctx context.Context, source Source) *Folder {
+	if s.at == nil || !s.Local(source) {
+		return s.folder
+	}
+	dir := s.at(ctx, source.Revision)
+	if dir == "" {
+		return nil
+	}
+	return new(NewFolder(dir))
 }
 
 // fetch is like Locate, but ignores the local folder.

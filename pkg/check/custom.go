@@ -60,6 +60,13 @@ func (c *Custom) Chart(
 	return c.findings(check)
 }
 
+// Rendered returns findings for the values of a document that a render has shown to reach a Secret. An exception makes one a note.
+func (c *Custom) Rendered(id app.ID, doc *values.Document, paths []values.Path) []finding.Finding {
+	check := c.newCheck(id, nil)
+	check.findings = secretFindings(RuleSecret, doc.Name, "app: "+id.String(), 0, c.run.scanner.Rendered(id, doc.Name, doc, 0, paths))
+	return c.findings(check)
+}
+
 // Unknown returns sorted findings for the custom keys that are not in the chart's defaults, its schemas or the managed
 // values. The managed argument may be nil.
 func (c *Custom) Unknown(loaded *chart.Chart, id app.ID, managed, custom *values.Document) []finding.Finding {

@@ -34,5 +34,6 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 		return c.findings(check), gate.Counts{}
 	}
 	check.objects(source, result, result.CausedByEdit())
+	check.findings = append(check.findings, result.Risks(c.run.in.Detector)...)
 	return c.findings(check), result.Counts
 }

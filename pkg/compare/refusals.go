@@ -68,7 +68,8 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 		warn(dryrun.RuleDropped, p.At, dryrun.DropsField, p.Next)
 	}
 	for _, p := range first(object.answer.Suspect) {
-		warn(dryrun.RuleSuspect, p.At, p.Message, p.Next)
+		rule := dryrun.RuleOfSuspect(p)
+		warn(rule, p.At, p.Message, p.Next)
 	}
 }
 

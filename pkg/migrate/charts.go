@@ -111,6 +111,15 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 	return found.loaded
 }
 
+// chartIfFound is like chart, but returns nil for a chart that cannot be had, and does not block the app for that.
+func (d *decision) chartIfFound(ctx context.Context) *chart.Chart {
+	source, err := d.source.ChartSource()
+	if d.in.Charts == nil || err != nil || d.locate(ctx, live.ChartSource(source)).err != nil {
+		return nil
+	}
+	return d.chart(ctx)
+}
+
 // needChart loads the chart for VerifyManifests, and blocks the app if that fails.
 func (d *decision) needChart(ctx context.Context) {
 	if d.loaded == nil {

@@ -61,6 +61,7 @@ func (d *decision) compose(ctx context.Context, form argocd.Form) error {
 	d.listCustom(d.managed.Values, doc)
 	d.addSecrets(d.scanner.Values(d.id, layout.CustomFile(d.id), doc, 0))
 	d.addSecrets(d.scanner.Object(d.id, layout.ApplicationFile(d.id), object))
+	d.scanRendered(ctx, doc, aboveManaged)
 	return d.planFiles(managed, custom, application, text.Values)
 }
 

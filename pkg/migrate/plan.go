@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -46,6 +47,8 @@ type Input struct {
 	Managed      Managed
 	// Charts locates charts. If it is nil, no chart is loaded.
 	Charts live.Charts
+	// InGit tells which generated-looking texts git has already. If it is nil, git has none.
+	InGit secretvalues.InGit
 	// Capabilities describes the Kubernetes cluster to render for. It is nil if unknown.
 	Capabilities *Capabilities
 	// ArgoCD is the cluster's Argo CD version, or empty if unknown.

@@ -1,13 +1,19 @@
 package migrate
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -42,6 +48,39 @@ func (d *decision) addSecrets(found []finding.Finding) {
 		}
 		d.add(f)
 	}
+}
+
+// scanRendered blocks the app for each value that is new to git, and that only a render shows to be a secret. It needs the chart only
+// if such a value looks generated. custom is the planned custom file, and above counts the lines of the managed file's header.
+func (d *decision) scanRendered(ctx context.Context, custom *values.Document, above int) {
+	files := inventory.App{ID: d.id, Managed: d.managed, Custom: custom}
+	inGit := d.in.InGit
+	if inGit == nil {
+		inGit = secretvalues.InTrees()
+	}
+	leaks := secretvalues.MayLeak(d.detector, files, inGit)
+	if leaks.IsEmpty() {
+		return
+	}
+	loaded := d.chartIfFound(ctx)
+	if loaded == nil {
+		leaks = leaks.OnlyBare()
+	} else {
+		known := cmp.Or(d.in.Capabilities, &Capabilities{})
+		rendering := live.Rendering(d.source, d.id, files.User(), known.KubeVersion, known.APIVersions)
+		leaks = leaks.Confirm(ctx, files, helmtemplate.Input{Chart: loaded, Rendering: rendering})
+	}
+	found := slices.Concat(
+		d.scanner.Rendered(d.id, layout.ManagedFile(d.id), d.managed, above, secretvalues.Places(leaks.Managed)),
+		d.scanner.Rendered(d.id, layout.CustomFile(d.id), custom, 0, secretvalues.Places(leaks.Custom)),
+	)
+	for i := range found {
+		if f := &found[i]; loaded == nil && f.Severity == finding.Error {
+			f.Message = "generated value, and no chart to tell whether it reaches a Secret"
+			f.Next += "; or pass --charts DIR"
+		}
+	}
+	d.addSecrets(found)
 }
 
 // masker returns a function that gives the masker for trees of values. The trees are searched on its first call.

@@ -63,7 +63,7 @@ func (c *checker) rootApp() {
 	}
 	next := c.stallRemedy()
 	switch {
-	case c.Cluster == nil, c.Cluster.ArgoCD.CompareOptions == "" && len(c.Cluster.ArgoCD.Unknown) > 0:
+	case !c.Cluster.ShowsCompareOptions():
 		c.add(finding.Warning, RuleRootStalls, next,
 			"root app %s can stop syncing: it %s RespectIgnoreDifferences with ServerSideDiff (argocd-cm not checked)",
 			c.RootApp, will)
@@ -71,6 +71,11 @@ func (c *checker) rootApp() {
 		c.add(finding.Warning, RuleRootStalls, next,
 			"root app %s stops syncing while its apps sync: it %s RespectIgnoreDifferences with ServerSideDiff", c.RootApp, will)
 	}
+}
+
+// ShowsCompareOptions reports whether argocd-cm was read. Otherwise a finding of RuleRootStalls rests on an assumption. f may be nil.
+func (f *Facts) ShowsCompareOptions() bool {
+	return f != nil && (f.ArgoCD.CompareOptions != "" || len(f.ArgoCD.Unknown) == 0)
 }
 
 const compareOptions = "argocd.argoproj.io/compare-options"

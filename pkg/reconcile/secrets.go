@@ -38,7 +38,7 @@ func (p *planner) checkExcepted(ctx context.Context, update excepted.Update) (ex
 			f.Message = "another value is accepted by --accept-secrets, and committed as is"
 			continue
 		}
-		f.Next = "use a reference in the platform's values, or commit the new value in plaintext: kubectl apl reconcile --accept-secrets=" + f.App
+		f.Next = excepted.Advice(update.App)
 	}
 	return result, err
 }

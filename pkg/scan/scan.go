@@ -74,14 +74,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 		comments = func(visit func(int, string)) { omitted.OtherComments(doc, visit) }
 	}
 	hits := s.detector.Scan(tree)
-	r.add(hits, func(h secret.Hit, f *finding.Finding) {
-		if f.Severity == finding.Error && file == layout.ManagedFile(id) { // users cannot edit a managed file
-			f.Next = "in the platform's values, " + f.Next
-		}
-		if line, column := doc.Position(h.Path); line > 0 {
-			f.Line, f.Column = line+above, column
-		}
-	})
+	r.addValues(hits, doc, above)
 	comments(func(line int, comment string) {
 		r.add(s.detector.ScanText(comment), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column = line+h.Line-1+above, 1
@@ -93,6 +86,18 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 			f.Message = "in text that Helm ignores: " + f.Message
 		})
 	}
+	return r.findings
+}
+
+// Rendered returns the findings for the values of a file that a render has shown to reach a Secret. It applies the exceptions, and
+// takes its other arguments as Values does.
+func (s *Scanner) Rendered(id app.ID, file string, doc *values.Document, above int, paths []values.Path) []finding.Finding {
+	var hits []secret.Hit
+	for _, path := range paths {
+		hits = append(hits, secret.Hit{Path: s.detector.MaskPath(path), Rule: secret.RuleRendered, Severity: finding.Error})
+	}
+	r := report{Scanner: s, id: id, file: file}
+	r.addValues(hits, doc, above)
 	return r.findings
 }
 
@@ -111,7 +116,8 @@ func (s *Scanner) Used(i int) bool { return s.used[i].Load() }
 func (s *Scanner) Unused(searched func(config.Exception) bool) []finding.Finding {
 	var out []finding.Finding
 	for i, e := range s.config.Secrets {
-		if e.File != "" || s.Used(i) || !searched(e) {
+		isSearched := e.Rule != secret.RuleRendered && searched(e) // Only the new values of a write are searched for that rule.
+		if e.File != "" || s.Used(i) || !isSearched {
 			continue
 		}
 		out = append(out, finding.Finding{Rule: RuleUnused, Severity: finding.Warning, App: e.App.String(),
@@ -135,6 +141,18 @@ type report struct {
 	file     string
 	moves    excepted.Moves
 	findings []finding.Finding
+}
+
+// addValues adds the hits in the values of a document, which starts below the given number of lines in its file.
+func (r *report) addValues(hits []secret.Hit, doc *values.Document, above int) {
+	r.add(hits, func(h secret.Hit, f *finding.Finding) {
+		if f.Severity == finding.Error && r.file == layout.ManagedFile(r.id) { // users cannot edit a managed file
+			f.Next = "in the platform's values, " + f.Next
+		}
+		if line, column := doc.Position(h.Path); line > 0 {
+			f.Line, f.Column = line+above, column
+		}
+	})
 }
 
 // add turns hits into findings. A hit that an exception accepts becomes an info finding, so that users see which

@@ -56,7 +56,7 @@ func TestHitsHoldNoValue(t *testing.T) {
 		}
 	}
 	for _, r := range Rules() {
-		if !rules[r.ID] && r.ID != RuleUnscanned {
+		if !rules[r.ID] && r.ID != RuleUnscanned && r.ID != RuleRendered {
 			t.Errorf("no value was found by rule %s, so nothing was shown of it", r.ID)
 		}
 	}

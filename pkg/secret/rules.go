@@ -21,6 +21,8 @@ const (
 	RuleAssignment    = "secret-assignment"
 	RulePasswordHash  = "secret-password-hash"
 	RuleUnscanned     = "secret-unscanned"
+	// RuleRendered is for a value that only a render shows to be secret. No scan of the detector has such a hit.
+	RuleRendered = "secret-rendered"
 	// RuleGitleaks represents all gitleaks rules. In a hit, <id> is replaced by the ID of the matching rule.
 	RuleGitleaks = "secret-gitleaks-<id>"
 )
@@ -45,6 +47,7 @@ func Rules() []Rule {
 		{RuleArgument, "plaintext value in a secret-like command-line argument"},
 		{RuleJavaProperty, "plaintext value in a secret-like Java system property"},
 		{RuleAssignment, "plaintext value assigned to a secret-like name"},
+		{RuleRendered, "generated plaintext value that the chart puts into a Secret"},
 		{RuleUnscanned, "cannot scan for secrets: too large, too deep or too many aliases"},
 		{RuleGitleaks, "secret matched by a gitleaks rule"},
 	}

@@ -35,6 +35,9 @@ type Result struct {
 	Problems []Problem
 	// Lost holds the objects whose data the sync deletes by itself, because only the earlier state has them.
 	Lost []manifest.ID
+	// Objects and Notes are those of the syncrisk.Assessment. They are not masked: show them through Result.Risks.
+	Objects []syncrisk.Object
+	Notes   []syncrisk.Note
 	gate.Counts
 }
 
@@ -58,6 +61,8 @@ type Problem struct {
 	isUnknownField bool
 	// isUncovered is true if Custom holds only because an edit has brought the problem out, as the removal of a key can.
 	isUncovered bool
+	// isEdited is true if an edit by the user brings the problem.
+	isEdited bool
 }
 
 // Position is a line of a file. The zero value is an unknown position.
@@ -130,6 +135,8 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 	result.Problems = problemsOf(assessed.Edits)
 	result.Counts = assessed.Counts(c.OnlyChanged)
 	result.Lost = assessed.Lost()
+	result.Objects = assessed.Objects
+	result.Notes = assessed.Notes
 	if len(result.Problems) > 0 {
 		r.blame(ctx, result.Problems)
 	}
@@ -162,6 +169,7 @@ func (r Result) CausedByEdit() []Problem {
 	for i := range problems {
 		problems[i].isUncovered = !problems[i].Custom
 		problems[i].Custom = true
+		problems[i].isEdited = true
 	}
 	return problems
 }

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -52,6 +54,26 @@ func (r Result) Findings(problems []Problem, detector *secret.Detector) []findin
 		}
 	}
 	return out
+}
+
+// Risks returns a warning for each object whose data the sync of a change deletes, and the warnings that a change will not reach the
+// pods. Secrets are masked. The other risks of one app are among the Problems.
+func (r Result) Risks(detector *secret.Detector) (found []finding.Finding) {
+	m := sync.OnceValue(func() *mask.Masker { return r.masker(detector) })
+	for _, o := range r.Objects {
+		for _, risk := range o.Risks {
+			if risk.Kind == syncrisk.DataLoss {
+				found = append(found, risk.Finding(o.ID.Kind+" "+maskedName(m(), o.ID.Name)))
+			}
+		}
+	}
+	for _, note := range r.Notes {
+		if note.Severity != finding.Info {
+			note.Message = m().Hide(note.Message)
+			found = append(found, note.Finding)
+		}
+	}
+	return found
 }
 
 // Immutable lists each field that the API server refuses to update, with its object and the reason. Secrets are masked.
@@ -113,8 +135,10 @@ func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 		}
 		advice = "check the field's name and indentation"
 	case !p.Refuses():
-		f.Rule = dryrun.RuleSuspect
-		f.Severity = finding.Warning
+		f.Rule = dryrun.RuleOfSuspect(p.Problem)
+		if !p.CannotBeMeant || !p.isEdited {
+			f.Severity = finding.Warning
+		}
 		advice = "check the live object before you push"
 	case p.Type == dryrun.Immutable:
 		advice = "keep the old value, or " + dryrun.Recreate(Objects(group)...)

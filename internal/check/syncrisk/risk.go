@@ -2,6 +2,8 @@ package syncrisk
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	ruletable "github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -34,6 +36,20 @@ const (
 	Restart         RiskKind = "restart"
 	Image           RiskKind = "image"
 )
+
+// RiskKinds returns all kinds, worst first. The table of rules has each under the same name, with its class.
+func RiskKinds() []RiskKind {
+	return []RiskKind{DataLoss, Refused, Immutable, BrokenReference, PodSecurity, BreakingCRD, LeavesNodes, Prune, Restart, Image}
+}
+
+// Finding returns the risk as a warning about a subject, such as "Deployment web". The rule is the name of the risk's kind.
+func (r Risk) Finding(subject string) finding.Finding {
+	f := finding.Finding{Severity: finding.Warning, Next: r.Next}
+	f.Rule = string(r.Kind)
+	rule, _ := ruletable.Lookup(f.Rule)
+	f.Message = phrase.Join(", ", phrase.Join(": ", rule.Meaning, subject), r.Condition)
+	return f
+}
 
 // NextSync is the condition of a change that starts no sync by itself.
 const NextSync = "at the next sync"

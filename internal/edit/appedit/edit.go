@@ -47,7 +47,7 @@ type EditResult struct {
 	Effect *result.Report `json:"effect,omitempty"`
 	// Choices is nil unless the edit changes overrides.yaml.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
-	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan.
+	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan. They refuse the edit.
 	NewSecrets []string `json:"newSecrets,omitempty"`
 	Pushed     string   `json:"pushed,omitempty"`
 	// Only an app outside a values repo has these three. OtherFiles holds the edited files after that of Change. NoPlace is set
@@ -128,7 +128,7 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 		return nil, err
 	}
 	hidden := hiderBeforeEdit(ctx, before, request.Request)
-	suspectsBefore := suspectedSecretTexts(before)
+	knownTexts := generatedTexts(before)
 	before = before.unparsed()
 	placed, err := place(ctx, before, request.Request)
 	if err != nil {
@@ -136,7 +136,7 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	}
 	after, applied, unplaced := placed.after, placed.applied, placed.unplaced
 	editedKeys := slices.Concat(applied.Paths, applied.Shown, request.Paths())
-	hidden, newSecrets := hiderAfterEdit(ctx, hidden, after.forTrials(), editedKeys, suspectsBefore)
+	hidden, leaks := hiderAfterEdit(ctx, hidden, after.forTrials(), editedKeys, knownTexts)
 	hidden = hidden.with(placed.secrets)
 	hidden.shown = placed.shown
 	if err := checkReason(request.Reason, before.Detector, hidden.texts); err != nil {
@@ -151,9 +151,9 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	if err := edited.check(ctx, request.Request, applied); err != nil {
 		return nil, err
 	}
+	edited.refuseLeaks(leaks)
 	if !edited.Change.Refused && edited.changesAnyFile() {
 		edited.Changes = true
-		edited.NewSecrets = newSecrets
 		edited.Overridden = overrides.Sources
 		edited.lowerFile = overrides.File
 	}

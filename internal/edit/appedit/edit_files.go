@@ -89,7 +89,8 @@ func problemsInFiles(ctx context.Context, checker cause.Checker, a App, texts ma
 		at, _ := lines.Locate(ctx, p.Tree, p.At) // The edited file stands in for an unknown line.
 		problems[i].InManifest = cause.Position{File: cmp.Or(at.File, a.EditFile), Line: at.Line, Column: at.Column}
 	}
-	return severity.Configured(a.Config).Apply(result.Findings(problems, a.Detector)), result.Counts
+	found := slices.Concat(result.Findings(problems, a.Detector), result.Risks(a.Detector))
+	return severity.Configured(a.Config).Apply(found), result.Counts
 }
 
 // PastOfLine returns the last commit of a line in one of an app's files.

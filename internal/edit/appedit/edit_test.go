@@ -59,19 +59,19 @@ func TestEditHidesSecrets(t *testing.T) {
 		request     valuesedit.Request
 		newSecrets  []string
 	}{
-		"a new value that reaches a Secret is named": {request: setting("seed=" + generated), newSecrets: []string{"seed"}},
-		"the value that it overrides is hidden":      {lower: "seed: " + otherGenerated, request: setting("seed=" + generated), newSecrets: []string{"seed"}},
-		"and the value that it replaces":             {text: "seed: " + otherGenerated + "\n", request: setting("seed=plain")},
-		"and the value that is unset":                {text: "seed: " + generated + "\n", request: valuesedit.Request{Unset: keys("seed")}},
-		"a value that git has already is not new":    {text: "seed: " + generated + "\n", request: setting("replicas=3")},
-		"a secret stays one without its name":        {text: named, request: setting("env[0].name=LEVEL")},
-		"also in a large file":                       {text: named + long, request: setting("env[0].name=LEVEL")},
+		"a new value that reaches a Secret is refused": {request: setting("seed=" + generated), newSecrets: []string{"seed"}},
+		"the value that it overrides is hidden":        {lower: "seed: " + otherGenerated, request: setting("seed=" + generated), newSecrets: []string{"seed"}},
+		"and the value that it replaces":               {text: "seed: " + otherGenerated + "\n", request: setting("seed=plain")},
+		"and the value that is unset":                  {text: "seed: " + generated + "\n", request: valuesedit.Request{Unset: keys("seed")}},
+		"a value that git has already is not new":      {text: "seed: " + generated + "\n", request: setting("replicas=3")},
+		"a secret stays one without its name":          {text: named, request: setting("env[0].name=LEVEL")},
+		"also in a large file":                         {text: named + long, request: setting("env[0].name=LEVEL")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			edited, err := edit(t.Context(), stack(t, tc.lower, tc.text), EditRequest{Request: tc.request}, placeInLast)
 			fixture.Check(t, err)
 			fixture.Same(t, "the new secrets", edited.NewSecrets, tc.newSecrets)
-			fixture.Same(t, "changes", edited.Changes, true)
+			fixture.Same(t, "changes", edited.Changes, tc.newSecrets == nil)
 			fixture.Conceals(t, edited, generated, otherGenerated, "warm-kettle-19")
 		})
 	}
@@ -101,20 +101,19 @@ func TestEditFails(t *testing.T) {
 func TestKeepDigits(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		assignment          string
-		isString, isWarning bool
+		assignment string
+		isString   bool
 	}{
 		"a template prints this number as it is": {assignment: "image.tag=999999"},
 		"a tag keeps its digits":                 {assignment: "sidecar.imageTag=3108617", isString: true},
 		"so does what replaces a string":         {assignment: "index.size=50000000000", isString: true},
-		"an empty default has no type":           {assignment: "seed=3108617", isWarning: true},
-		"a number stays one":                     {assignment: "limit=1000680000", isWarning: true},
+		"an empty default has no type":           {assignment: "seed=3108617"},
+		"a number stays one":                     {assignment: "limit=1000680000"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			typed := setting(tc.assignment).Set
-			kept, warnings := keepDigits(stack(t, ""), typed)
+			kept := keepDigits(stack(t, ""), typed)
 			fixture.Same(t, "a string", kept[0].String, tc.isString)
-			fixture.Same(t, "a warning", len(warnings) == 1, tc.isWarning)
 			fixture.Same(t, "the request, which other apps get too", typed, setting(tc.assignment).Set)
 		})
 	}

@@ -35,6 +35,10 @@ type Edits struct {
 	source Source
 	// texts holds the new content of all edited files.
 	texts map[string][]byte
+	// allowsImmutable is EditRequest.AllowImmutable.
+	allowsImmutable bool
+	// isTooLarge is true if a file was too large for the preview, so that each app was checked by itself.
+	isTooLarge bool
 }
 
 // UnreadKey is an edited key that an app's chart does not read.
@@ -127,7 +131,7 @@ type batch struct {
 
 func newEdits(request EditRequest) *Edits {
 	override := OverrideRequest{Write: request.Write, Command: request.Command}
-	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override}
+	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override, allowsImmutable: request.AllowImmutable}
 }
 
 // editAll checks the edit of each app, and previews all edits together. Every command that edits values calls it. It zeroes
@@ -189,11 +193,7 @@ func (r Repo) editOne(ctx context.Context, a App, files FileEdit, request EditRe
 			return nil, err
 		}
 	}
-	assignments, warnings := keepDigits(a, request.Set)
-	request.Set = assignments
-	for _, warning := range warnings {
-		r.Deps.Warn("%s", warning)
-	}
+	request.Set = keepDigits(a, request.Set)
 	edited, err := r.edit(ctx, r, a, request, files, all)
 	if err != nil {
 		return nil, err
@@ -248,15 +248,6 @@ func (e *Edits) ChangesValues() bool {
 	return slices.ContainsFunc(e.Apps, func(a *EditResult) bool { return a.files.changeValues() })
 }
 
-// NewSecrets returns the NewSecrets of all apps, each key once.
-func (e *Edits) NewSecrets() (keys []string) {
-	for _, a := range e.Apps {
-		keys = append(keys, a.NewSecrets...)
-	}
-	slices.Sort(keys)
-	return slices.Compact(keys)
-}
-
 // message returns the commit message, which has the clauses of all apps. It is "" if no file changes.
 func (e *Edits) message(request EditRequest) string {
 	if e.Changed() == nil {
@@ -303,7 +294,7 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 		return ctx.Err()
 	}
 	if forUpgrade := e.firstForUpgrade(); forUpgrade != nil && e.Effect.LosesData() {
-		return fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set, and --unset the old one after the upgrade",
+		return fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set and --yes, and --unset the old one after the upgrade",
 			forUpgrade.App, forUpgrade.before.Source.TargetRevision)
 	}
 	return ctx.Err()

@@ -89,6 +89,7 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 		case edited.before.Chart == nil && !edited.before.hasOnlyFiles():
 			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
 		case max(len(layer.before), len(layer.after)) > maxPreviewed:
+			e.isTooLarge = true
 			const format = "%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
 			return edited.notCompared(result.CauseLimit, fmt.Sprintf(format, layer.path, maxPreviewed>>20)), nil
 		}

@@ -9,22 +9,19 @@ import (
 )
 
 // keepDigits handles large numbers in --set. Once such a number is in a file, templates print it like 3.108617e+06. So
-// the number becomes a string if it is an image tag or replaces a string. Other numbers only get a warning, because
-// toYaml and schemas may need a number.
-func keepDigits(a App, assignments []values.Assignment) (kept []values.Assignment, warnings []string) {
-	kept = slices.Clone(assignments)
+// the number becomes a string if it is an image tag or replaces a string. Other numbers stay, because toYaml and schemas
+// may need a number. The preview finds one that an object gets with an exponent.
+func keepDigits(a App, assignments []values.Assignment) []values.Assignment {
+	kept := slices.Clone(assignments)
 	for i, assignment := range assignments {
 		hasType := assignment.String || assignment.JSON
 		switch {
 		case hasType || !appspec.PrintsOtherwise(assignment.Value): // The user chose the type, or the value prints as it was typed.
 		case strings.HasSuffix(strings.ToLower(assignment.Name), "tag"), replacesString(a, assignment):
 			kept[i].String = true
-		default:
-			warnings = append(warnings, "--set "+assignment.Name+": from a file, a template can print a number of a million or more as 1e+06; "+
-				"if it is an id, use --set-string")
 		}
 	}
-	return kept, warnings
+	return kept
 }
 
 // replacesString reports whether an assignment replaces a string that is not empty. An empty string does not count,

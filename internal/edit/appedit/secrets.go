@@ -105,33 +105,38 @@ func hiderBeforeEdit(ctx context.Context, a App, request valuesedit.Request) Hid
 
 // hiderAfterEdit looks for secrets among the edited values, and returns two things.
 // The hider also masks the edited values that end up in a Secret.
-// newSecrets has the keys of the secrets that are not in git yet and that the detector misses. The caller must warn about
-// them, because nothing else keeps their values out of git.
-func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []values.Path, inGit map[string]bool) (_ Hider, newSecrets []string) {
+// The leaks are the secrets that are not in git yet and that the detector misses. known is the result of generatedTexts before the edit.
+func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []values.Path, known []string) (_ Hider, leaks []marker.Value) {
 	words := secretWords(ctx, after, edited)
 	generated, isKnown := generatedSecrets(ctx, after, edited)
 	hidden = hidden.with(words, secretvalues.Texts(generated), after.overriddenSecrets())
 	if len(generated) == 0 || !isKnown {
 		return hidden, nil
 	}
-	scanned := after.Detector.Texts(after.Custom().Values)
-	for _, value := range generated {
-		if !inGit[value.Text()] && !scanned.In(value.Text()) {
-			newSecrets = append(newSecrets, hidden.Name(after.Detector.MaskPath(value.Path).String()))
-		}
-	}
-	return hidden, newSecrets
+	defaults, _, _ := after.Chart.Defaults() // The app has rendered. Whoever has the chart knows its defaults.
+	inGit := secretvalues.InTexts(func() []string { return known }).Or(secretvalues.InTrees(defaults))
+	return hidden, secretvalues.Unseen(after.Detector, after.Custom().Values, generated, inGit)
 }
 
-// suspectedSecretTexts returns the set of the values in an app's layers that look generated, such as random passwords.
-func suspectedSecretTexts(a App) map[string]bool {
-	texts := map[string]bool{}
+// generatedTexts returns the values in an app's layers that look generated, such as random passwords.
+func generatedTexts(a App) (texts []string) {
 	for _, parsed := range DocumentsOf(a.LayersWithDefaults()) {
-		for _, value := range secretvalues.Generated(parsed.Values) {
-			texts[value.Text()] = true
-		}
+		texts = append(texts, marker.Texts(secretvalues.Generated(parsed.Values))...)
 	}
 	return texts
+}
+
+// refuseLeaks refuses the edit for each of the leaks that .apl.yaml has no exception for.
+func (e *EditResult) refuseLeaks(leaks []marker.Value) {
+	if len(leaks) == 0 || e.Change.Refused {
+		return
+	}
+	a := e.After
+	found := a.Locate(withoutNotes(a.Checks.Rendered(a.ID, a.Custom(), secretvalues.Places(leaks))))
+	e.add(found)
+	for _, f := range found {
+		e.NewSecrets = append(e.NewSecrets, f.Path)
+	}
 }
 
 // searchedForSecrets returns the values in which a report looks for secrets. They include the Defaults.

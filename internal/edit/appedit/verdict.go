@@ -111,7 +111,9 @@ func (e *Edits) effectOn(edited *EditResult) *result.App {
 // hasProblem reports whether the app was not compared, its sync may fail, or the API server's dry run objects to one of
 // its objects.
 func hasProblem(entry result.App) bool {
-	isObjection := func(f finding.Finding) bool { return f.Rule == dryrun.RuleDropped || f.Rule == dryrun.RuleSuspect }
+	isObjection := func(f finding.Finding) bool {
+		return slices.Contains([]string{dryrun.RuleDropped, dryrun.RuleSuspect, dryrun.RuleHadDuplicate}, f.Rule)
+	}
 	alone := result.Report{Apps: []result.App{entry}}
 	return entry.Reason != "" || alone.MayFailSync() || slices.ContainsFunc(entry.Findings, isObjection)
 }
@@ -133,6 +135,9 @@ func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmut
 	} else {
 		found, objects = after.Checks.Edit(ctx, gate.Gate(checker), after.Chart, after.split(), edited.before.Custom())
 	}
+	if e.Effect.LosesData() { // The report has that among the risks.
+		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule == string(syncrisk.DataLoss) })
+	}
 	edited.Change.Objects = objects.Report()
 	edited.add(after.Locate(withoutNotes(found)))
 }
@@ -147,7 +152,6 @@ func (e *EditResult) add(found []finding.Finding) {
 		e.Change.Findings = e.Change.Findings[:e.checkFindingCount] // A refused edit needs no description.
 		e.Change.Refused = true
 		e.Changes = false
-		e.NewSecrets = nil
 	}
 }
 
@@ -219,8 +223,8 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 	return found
 }
 
-// isLowered reports whether .apl.yaml gives a rule a severity below error. The edit is then not refused, and a push asks
-// for confirmation instead.
+// isLowered reports whether .apl.yaml gives a rule a severity below error. The edit is then not refused, and a write
+// needs consent instead.
 func isLowered(settings *config.Config, rule string) bool {
 	_, lowered := severity.BelowError(settings)[rule]
 	return lowered

@@ -72,6 +72,15 @@ func Preview(ctx context.Context, deps move.Deps, in rollback.Input, plan *rollb
 	return planned, ctx.Err()
 }
 
+// Brought returns the risks and the findings of the effect, for package decision. It leaves out the apps that were not compared: a
+// rollback returns to what has run before, and has to work while the charts' host is down.
+func (r Result) Brought() []finding.Finding {
+	if r.Effect == nil {
+		return nil
+	}
+	return r.Effect.Brought()
+}
+
 // add puts a report in the place of the result's effect, with the apps that the effect had.
 func (r *Result) add(effect *result.Report) {
 	if r.Effect != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -95,7 +96,7 @@ func addFilesOf(entry preview.Entry, get func(name string) *textFile) {
 	n := entry.Pair.After
 	hasFailed := false
 	for _, f := range entry.Findings {
-		if f.Rule == preview.RuleFailed {
+		if f.Rule == result.RuleFailed {
 			hasFailed = true
 			get(f.File).reported = append(get(f.File).reported, f.Line)
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -175,7 +176,7 @@ func (v *validator) load(ctx context.Context, from *argoapps.App) *checkedApp {
 // checkEntry returns the preview's findings about an Application, each at its cause and with its severity. It also returns the
 // findings about its layers.
 func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found, inLayers []finding.Finding) {
-	failure := slices.IndexFunc(entry.Findings, func(f preview.Finding) bool { return f.Rule == preview.RuleFailed })
+	failure := slices.IndexFunc(entry.Findings, func(f preview.Finding) bool { return f.Rule == result.RuleFailed })
 	var causes []finding.Finding
 	for _, from := range v.index.ChartsOf(entry.Pair) {
 		a := v.load(ctx, from)
@@ -203,8 +204,8 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 	}
 	found = v.severities.Apply(found)
 	for _, f := range masked(causes, entry.Hide) { // The released rule id stays, and an entry for the cause covers it.
-		f.Severity = cmp.Or(v.severities[preview.RuleFailed], v.severities[f.Rule], finding.Error)
-		f.Rule = preview.RuleFailed
+		f.Severity = cmp.Or(v.severities[result.RuleFailed], v.severities[f.Rule], finding.Error)
+		f.Rule = result.RuleFailed
 		f.App = entry.Findings[failure].App
 		found = append(found, f)
 	}

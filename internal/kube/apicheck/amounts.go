@@ -24,7 +24,7 @@ func tinyAmounts(o manifest.Object) (problems []dryrun.Problem) {
 		if meant := kubefields.MeantAmount(resource, amount); meant != "" {
 			problems = append(problems, dryrun.Problem{
 				Type: dryrun.Suspect, At: at, Message: "this amount is in bytes, or with m in thousandths of a byte, and too small to work",
-				Next: "write " + meant + " if you mean that",
+				Next: "write " + meant + " if you mean that", CannotBeMeant: true,
 			})
 		}
 	}

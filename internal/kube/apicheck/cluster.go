@@ -74,16 +74,27 @@ func olderServiceName(request dryrun.Request, gvk schema.GroupVersionKind) []dry
 // mishandledLists finds the changed lists that have an entry twice, before or after the change. The patch of client-side
 // apply can then leave the old value, or remove both entries.
 func mishandledLists(request dryrun.Request, gvk schema.GroupVersionKind) (problems []dryrun.Problem) {
-	for _, p := range slices.Concat(duplicateKeys(request.Object, gvk), duplicateKeys(request.Before, gvk)) {
-		list := p.At[:lastIndex(p.At)]
-		if p.Message == repeatedEntry && tree.Differs(request.Before, request.Object, list) {
+	earlier := listsWithDuplicates(request.Before, gvk)
+	for _, list := range slices.Concat(listsWithDuplicates(request.Object, gvk), earlier) {
+		if tree.Differs(request.Before, request.Object, list) {
 			problems = append(problems, dryrun.Problem{
 				Type: dryrun.Suspect, At: list, Next: "keep one entry for each name, and check the live object after the sync",
-				Message: "the list has or had an entry twice, so client-side apply can leave the old value or remove both",
+				Message:      "the list has or had an entry twice, so client-side apply can leave the old value or remove both",
+				HadDuplicate: slices.ContainsFunc(earlier, func(other values.Path) bool { return slices.Equal(other, list) }),
 			})
 		}
 	}
 	return unique(problems)
+}
+
+// listsWithDuplicates returns the lists of an object that have an entry twice.
+func listsWithDuplicates(object map[string]any, gvk schema.GroupVersionKind) (lists []values.Path) {
+	for _, p := range duplicateKeys(object, gvk) {
+		if p.Message == repeatedEntry {
+			lists = append(lists, p.At[:lastIndex(p.At)])
+		}
+	}
+	return lists
 }
 
 // lastIndex returns the position of the last step of a path that leads to a list item.

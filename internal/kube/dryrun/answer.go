@@ -11,7 +11,17 @@ const (
 	RuleRefused = "object-refused"
 	RuleDropped = "object-dropped"
 	RuleSuspect = "object-suspect"
+	// RuleHadDuplicate is for a Suspect problem whose cause is older than the change.
+	RuleHadDuplicate = "list-had-duplicate"
 )
+
+// RuleOfSuspect returns the rule of a problem that is not certain to fail a sync.
+func RuleOfSuspect(p Problem) string {
+	if p.HadDuplicate {
+		return RuleHadDuplicate
+	}
+	return RuleSuspect
+}
 
 // DropsField is the message of RuleDropped.
 const DropsField = "the API server drops an unknown field"

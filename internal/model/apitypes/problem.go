@@ -29,6 +29,10 @@ type Problem struct {
 	Message, Next string
 	// Condition is set for the type Conditional, as in "if the claim is bound".
 	Condition string
+	// CannotBeMeant is true for a Suspect value that is a slip for certain, such as the memory 512m.
+	CannotBeMeant bool
+	// HadDuplicate is true for a Suspect list that had an entry twice before the change.
+	HadDuplicate bool
 }
 
 // Refuses reports whether the problem is certain to fail a sync.

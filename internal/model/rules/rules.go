@@ -17,6 +17,7 @@ type Rule struct {
 	ID       string
 	Topic    string
 	Severity string // every severity that a finding can have, worst first: "error, warning"
+	Class    string // the class of its errors and warnings, or of each where they differ: "leak, notice"
 	Meaning  string // a phrase of at most 55 characters, the title of a group of findings
 	Cause    string // unwrapped paragraphs separated by blank lines; backticks are the only markup
 	Fix      string // formatted like Cause
@@ -78,6 +79,7 @@ func load() (all []Rule) {
 		for _, e := range entries {
 			all = append(all, Rule{
 				ID: kubefields.NestedString(e, "id"), Topic: kubefields.NestedString(page, "topic"), Severity: kubefields.NestedString(e, "severity"),
+				Class:   kubefields.NestedString(e, "class"),
 				Meaning: kubefields.NestedString(e, "meaning"), Cause: kubefields.NestedString(e, "cause"), Fix: kubefields.NestedString(e, "fix"), Example: kubefields.NestedString(e, "example"),
 			})
 		}

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -61,6 +62,23 @@ func TestFields(t *testing.T) {
 		}
 		if got, ok := Lookup(r.ID); !ok || got != r {
 			t.Errorf("Lookup(%q) = %+v, %t", r.ID, got, ok)
+		}
+	}
+}
+
+func TestEachRuleHasAClass(t *testing.T) {
+	for _, r := range All() {
+		hasErrors, hasWarnings := strings.Contains(r.Severity, "error"), strings.Contains(r.Severity, "warning")
+		hasTwoClasses := r.ErrorClass() != r.WarningClass()
+		switch {
+		case !slices.Contains(Classes(), r.ErrorClass()), !slices.Contains(Classes(), r.WarningClass()):
+			t.Errorf("%s: want one or two of %v as its class, got %q", r.ID, Classes(), r.Class)
+		case hasErrors && r.ErrorClass() == Notice:
+			t.Errorf("%s: an error refuses a write, so it is no notice", r.ID)
+		case hasTwoClasses && (!hasErrors || !hasWarnings):
+			t.Errorf("%s: only a rule with errors and warnings has two classes", r.ID)
+		case r.Severity == "info" && r.WarningClass() != Notice:
+			t.Errorf("%s: a note stops no write, so it is a notice", r.ID)
 		}
 	}
 }

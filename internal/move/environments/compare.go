@@ -57,9 +57,12 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	if len(immutable) == 0 && len(judged.Unchecked) > 0 {
 		immutable = result.Immutable
 	}
-	// A changed immutable field is only a warning. The user deletes the object, and the next sync creates it again.
+	// A changed immutable field is no error, because the user can delete the object. The next sync creates it again.
 	for _, text := range immutable {
 		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource; "+dryrun.MindData)
+	}
+	for _, risk := range judged.Risks(r.Detector) {
+		warn(risk)
 	}
 	for _, refusal := range slices.Concat(judged.refusedObjects(r, e), pending.refusedObjects(r, e)) {
 		if !slices.Contains(found, refusal) {

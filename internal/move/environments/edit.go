@@ -60,6 +60,14 @@ type Commit struct {
 // Refused reports whether the plan has errors, so that nothing may be written.
 func (p *Plan) Refused() bool { return finding.HasError(p.Findings) }
 
+// Brought returns the findings that the plan's edits bring, for package decision.
+func (p *Plan) Brought() []finding.Finding {
+	if len(p.Changes) == 0 {
+		return nil
+	}
+	return p.Findings
+}
+
 // Message returns the commit message for some of the plan's files.
 func (p *Plan) Message(files []string) string {
 	lines := []string{phrase.Printable(p.Subject), ""}

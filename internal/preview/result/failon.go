@@ -16,11 +16,11 @@ type FailOn []string
 
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
-	return []string{
-		string(syncrisk.DataLoss), string(syncrisk.Refused), string(syncrisk.Immutable), string(syncrisk.BrokenReference), string(syncrisk.BreakingCRD),
-		string(syncrisk.PodSecurity), string(syncrisk.LeavesNodes), string(syncrisk.Prune), string(syncrisk.Restart), string(syncrisk.Image), string(Failed),
-		string(NotCompared), string(finding.Warning), string(finding.FailOnNever),
+	var known []string
+	for _, kind := range syncrisk.RiskKinds() {
+		known = append(known, string(kind))
 	}
+	return append(known, string(Failed), string(NotCompared), string(finding.Warning), string(finding.FailOnNever))
 }
 
 // ParseFailOn checks the values of --fail-on. It refuses an empty list, which an unset variable would give, because

@@ -120,11 +120,17 @@ func (s *Side) find(ctx context.Context, src chart.Source) (*located, error) {
 	return s.inTree(ctx, t, dir), nil
 }
 
-// standIn reads a git source from --charts: at its revision if the clone has it, or else from the files as they are.
+// standIn reads a git source from --charts: at its revision if the clone is of that repo, or else from the files as they are.
+// A clone that lacks the revision stands in for nothing.
 func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*located, error) {
 	r, dir, revision := s.repo, path.Clean(src.Path), appspec.ShortRevision(src.Revision)
 	if strings.HasPrefix(src.RepoURL, "oci://") {
 		return nil, chart.ErrNotFound
+	}
+	if r.charts != nil {
+		if ref, _ := r.charts.resolve(src.Revision); ref == "" {
+			return nil, chart.ErrNotFound
+		}
 	}
 	if sameRepo {
 		t, err := r.charts.at(ctx, src.Revision)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
@@ -12,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -61,11 +63,15 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return syncrisk.DoubtsArrival(f.Rule) })
 	assumed := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.WhyAssumed() != "" })
 	notOwn := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == appedit.RuleNotOwn })
-	switch danger := Danger(effect); {
-	case danger != "" && notOwn >= 0:
-		return "this change " + danger + ", and apps outside git may read " + warnings[notOwn].File
-	case danger != "":
-		return "this change " + danger
+	causes := decision.Decide(decision.Writer{}, edits.Brought()...).Causes
+	stopsForFinding := len(causes) > 0 && !slices.Contains(syncrisk.RiskKinds(), syncrisk.RiskKind(causes[0].Rule))
+	switch worst := danger(effect); {
+	case stopsForFinding:
+		return Cause(causes[0])
+	case worst != "" && notOwn >= 0:
+		return "this change " + worst + ", and apps outside git may read " + warnings[notOwn].File
+	case worst != "":
+		return "this change " + worst
 	case notOwn >= 0:
 		return "apps outside git may read " + warnings[notOwn].File
 	case stuck >= 0:
@@ -76,8 +82,6 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 		return edits.Apps[assumed].WhyAssumed()
 	case effect.Uncertain():
 		return "the effect of this change is not fully known"
-	case len(edits.NewSecrets()) > 0:
-		return "this change puts the value of a Secret into git"
 	case len(edits.LeftAlone) > 0:
 		return "this change leaves " + finding.Count(len(edits.LeftAlone), "app") + " alone"
 	case unread >= 0:
@@ -90,28 +94,32 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	return ""
 }
 
+// Cause returns a clause that says why a finding stops a write.
+func Cause(f finding.Finding) string {
+	if f.Rule == check.RuleUnknownKey || f.Rule == decision.RuleUnchecked { // Their messages are short, and name the key or the app.
+		return f.Message
+	}
+	return meaningOf(f)
+}
+
 func meaningOf(f finding.Finding) string {
 	rule, _ := rules.Lookup(f.Rule)
 	return cmp.Or(rule.Meaning, f.Rule)
 }
 
-// isIgnored reports whether a sync keeps the live value of a changed field, or the changes of an app start no sync.
+// isIgnored reports whether the changes of an app start no sync.
 func isIgnored(effect *result.Report) bool {
-	keepsLiveValue := func(o result.Object) bool {
-		return slices.ContainsFunc(o.Fields, func(f result.Field) bool { return f.NotSynced })
-	}
 	startsSync := func(o result.Object) bool {
 		return len(o.Fields) == 0 || slices.ContainsFunc(o.Fields, func(f result.Field) bool { return !f.Ignored })
 	}
 	return slices.ContainsFunc(effect.Apps, func(a result.App) bool {
-		startsNone := len(a.Objects) > 0 && !slices.ContainsFunc(a.Objects, startsSync)
-		return startsNone || slices.ContainsFunc(a.Objects, keepsLiveValue)
+		return len(a.Objects) > 0 && !slices.ContainsFunc(a.Objects, startsSync)
 	})
 }
 
-// Danger returns the worst effect of a change, in words that can follow "this change", such as "deletes data". It
+// danger returns the worst effect of a change, in words that can follow "this change", such as "deletes data". It
 // returns "" if the change loses no data and can break nothing.
-func Danger(effect *result.Report) string {
+func danger(effect *result.Report) string {
 	switch {
 	case effect.LosesData():
 		return "deletes data"

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Rule is the rule of the finding for another value at an excepted place.
@@ -95,6 +96,32 @@ func (g Guard) Check(ctx context.Context, u Update) (Result, error) {
 		}
 	}
 	return result, nil
+}
+
+// CheckRendered returns an error for each place of an update whose exception of secret.RuleRendered was given for another value. The
+// places must be those of values that git lacks. The caller sets Next.
+func (g Guard) CheckRendered(ctx context.Context, u Update, places []values.Path) ([]finding.Finding, error) {
+	var result Result
+	for _, place := range places {
+		s := found{hit: secret.Hit{Rule: secret.RuleRendered}, place: place.String()}
+		e, excepted := exceptionAt(g.exceptionsOf(u.App), nil, s)
+		if !excepted {
+			continue
+		}
+		isNew, err := g.isNew(ctx, u, e)
+		if err != nil {
+			return nil, err
+		}
+		if !isNew {
+			result.addChanged(u, s)
+		}
+	}
+	return result.Changed, nil
+}
+
+// Advice returns the next step for a finding of Rule in an update of the platform.
+func Advice(id app.ID) string {
+	return "use a reference in the platform's values, or commit the new value in plaintext: kubectl apl reconcile --accept-secrets=" + id.String()
 }
 
 func (r *Result) addChanged(u Update, s found) {

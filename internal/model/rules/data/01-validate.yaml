@@ -2,6 +2,7 @@ topic: Validate
 rules:
 - id: application-shape
   severity: error, warning
+  class: futile, notice
   meaning: invalid Application for a platform app
   cause: >-
     The Application does not match the layout. Where its name, destination, release and value files disagree, the odd
@@ -47,6 +48,7 @@ rules:
 
 - id: apps-yaml
   severity: error, warning, info
+  class: futile, notice
   meaning: invalid or unused entry in apps.yaml
   cause: >-
     The platform cannot use part of `env/settings/apps.yaml`. A misspelled app or flag leaves the platform's default in
@@ -67,6 +69,7 @@ rules:
 
 - id: artifact-path
   severity: error, warning
+  class: futile, notice
   meaning: resource is in the wrong file
   cause: >-
     A resource belongs in `env/manifests/namespaces/<namespace>/<kind>/<name>.yaml`, or in
@@ -93,6 +96,7 @@ rules:
 
 - id: artifact-secret
   severity: error, warning, info
+  class: leak, notice
   meaning: secret in a manifest
   cause: >-
     A Secret has `data` or `stringData`. `validate` also searches lists, JSON, comments, embedded YAML and every other
@@ -118,6 +122,7 @@ rules:
 
 - id: chart-dependencies
   severity: error, warning
+  class: futile, notice
   meaning: dependencies may differ or fail in Argo CD
   cause: >-
     `helm dependency build` fails as Argo CD runs it: the lock file is out of sync, `.helmignore` hides the packages,
@@ -130,6 +135,7 @@ rules:
     kubectl apl validate --fetch
 - id: chart-missing
   severity: error, warning
+  class: unchecked, notice
   meaning: chart not found
   cause: >-
     The Application's chart is not in `--charts` or the cache, or its source has no such path, version, branch or tag.
@@ -147,14 +153,20 @@ rules:
     kubectl apl validate --charts ../apl-core
 
 - id: chart-refused
-  severity: info
+  severity: error, warning, info
+  class: futile
   meaning: an object has a problem without any custom value
   cause: >-
     The API server would refuse an object that the app renders, or drop one of its fields. The chart and the managed
     values have this problem by themselves, so it is not the custom file's fault. The app may still sync: a mutating
     webhook can complete the object, and the cluster's CRD can differ from the repo's.
+
+
+    In `validate`, this is a note. If an update of the platform brings the problem, `reconcile` and the controller hold an app that has
+    overrides (error), and update any other (warning).
   fix: >-
     If the app syncs, nothing. Otherwise override the value in the custom file, and tell the chart's maintainers.
+    To take a held update all the same, run `kubectl apl reconcile --accept-risks=APP`.
   example: |-
     resources:
       limits:
@@ -162,6 +174,7 @@ rules:
 
 - id: custom-hides-update
   severity: warning, info
+  class: notice
   meaning: an override hides a change of the platform
   cause: >-
     The managed value has changed since the override was written or kept. Helm replaces a list or a text whole, so none
@@ -179,6 +192,7 @@ rules:
 
 - id: custom-without-effect
   severity: warning
+  class: futile
   meaning: the chart does not read an override
   cause: >-
     The chart does not define this key, and removing it changes no rendered object. It is a typo, or an upgrade has
@@ -189,6 +203,7 @@ rules:
 
 - id: duplicate-object
   severity: error
+  class: harm
   meaning: resource is defined twice
   cause: >-
     Two files or documents have the same group, kind, namespace and name, in any API version. Within one directory, Argo
@@ -204,6 +219,7 @@ rules:
 
 - id: exception-unused
   severity: warning
+  class: notice
   meaning: unused entry in .apl.yaml
   cause: >-
     An entry under `secrets:` matches no finding, and would silently accept the next secret at that path. An entry under
@@ -222,6 +238,7 @@ rules:
 
 - id: file-name-case
   severity: error, warning
+  class: futile, notice
   meaning: file name is not portable
   cause: >-
     Two paths differ only in case or Unicode normalization. git keeps both, but a checkout on macOS or Windows has only
@@ -236,6 +253,7 @@ rules:
 
 - id: helm-differs
   severity: warning
+  class: notice
   meaning: a value differs between Helm 3 and Helm 4
   cause: >-
     Reported by `validate --helm=both`. Argo CD renders with Helm 4 from version 3.5 on. Helm 4 drops the nulls of a
@@ -254,6 +272,7 @@ rules:
 
 - id: inline-values
   severity: error, warning
+  class: futile, notice
   meaning: the Application has inline values
   cause: >-
     The active source sets `helm.values`, `helm.valuesObject`, `helm.parameters` or `helm.fileParameters`. These
@@ -274,6 +293,7 @@ rules:
 
 - id: leftover-env-apps
   severity: warning, info
+  class: notice
   meaning: both env/apps and apps.yaml exist
   cause: >-
     `env/settings/apps.yaml` replaces `env/apps`. The platform reads only one of them, depending on its version, so
@@ -290,6 +310,7 @@ rules:
 
 - id: managed-edited
   severity: error, warning
+  class: harm, notice
   meaning: managed file was edited or copied by hand
   cause: >-
     The digest in the header of `values.managed.yaml` is missing or does not match the content. Windows line endings do
@@ -307,6 +328,7 @@ rules:
 
 - id: manifest-invalid
   severity: error
+  class: futile
   meaning: the API server would reject a resource
   cause: >-
     A resource under `env/manifests` fails the API server's validation: a misspelled kind, an `apiVersion` that is no
@@ -323,6 +345,7 @@ rules:
 
 - id: manifest-parse
   severity: error, warning
+  class: futile, notice
   meaning: manifest cannot be applied as written
   cause: >-
     A file under `env/manifests` is not valid YAML, JSON or UTF-8, is a template, lacks `apiVersion`, `kind` or
@@ -348,6 +371,7 @@ rules:
 
 - id: manifest-unknown-field
   severity: info
+  class: notice
   meaning: a custom resource has a field that its CRD lacks
   cause: >-
     A custom resource under `env/manifests` has a field that is not in the CRD that the repo holds or renders. If the
@@ -360,6 +384,7 @@ rules:
 
 - id: orphan-application
   severity: warning
+  class: notice
   meaning: the platform does not install this app
   cause: >-
     The repo has an Application for an app that is disabled in `env/settings`, or is unknown or not installed in the
@@ -377,6 +402,7 @@ rules:
 
 - id: orphan-values
   severity: warning
+  class: notice
   meaning: no Application reads these values
   cause: >-
     The app has value files but no Application file, so edits have no effect. The directory name may be mistyped. The
@@ -390,6 +416,7 @@ rules:
 
 - id: override-conflict
   severity: warning
+  class: notice
   meaning: a followed edit no longer fits the managed value
   cause: >-
     The platform has changed what an edit of a followed list or text changes, or has stopped setting it. Or the override takes
@@ -403,6 +430,7 @@ rules:
 
 - id: override-idle
   severity: warning, info
+  class: notice
   meaning: an override reaches no object
   cause: >-
     The app renders the same objects without the key, because a switch is off or a global wins. The message names that other
@@ -413,6 +441,7 @@ rules:
 
 - id: override-redundant
   severity: info
+  class: notice
   meaning: an override repeats the chart's default
   cause: The app has the same value without the override, which would hide a later change of that default.
   fix: Remove it, or use `--keep` if it is meant to pin the value.
@@ -421,6 +450,7 @@ rules:
 
 - id: override-in-console
   severity: warning
+  class: notice
   meaning: a raw value of the console still sets the key
   cause: >-
     The platform merges the console's raw values into the managed file, and the move copies them to the custom file.
@@ -433,6 +463,7 @@ rules:
 
 - id: override-reverted
   severity: error, warning
+  class: futile
   meaning: apl-operator reverts an override in every round
   cause: >-
     apl-operator sets the resources of Argo CD's application controller itself. If the pod has others, it patches the
@@ -446,6 +477,7 @@ rules:
 
 - id: override-unknown
   severity: warning, info
+  class: notice
   meaning: the state of an override needs the git history
   cause: >-
     The repo is a shallow clone, or no clone. So nothing tells whether the platform has changed a list or a text since it
@@ -456,6 +488,7 @@ rules:
 
 - id: overrides-parse
   severity: error
+  class: futile
   meaning: overrides.yaml is invalid
   cause: >-
     The file that records what follows the platform is not valid YAML, does not match its schema, or is from a newer
@@ -468,6 +501,7 @@ rules:
 
 - id: path-owned-twice
   severity: error
+  class: harm
   meaning: two Applications manage the same resources
   cause: >-
     One Application is in two files, two deploy the same release, two apps share a name (`a-b/c` and `a/b-c`), or an
@@ -484,6 +518,7 @@ rules:
 
 - id: schema-missing
   severity: warning, info
+  class: notice
   meaning: chart has no schema
   cause: >-
     Neither the chart nor an enabled subchart has a `values.schema.json`, so the types and keys of its values are not
@@ -496,6 +531,7 @@ rules:
 
 - id: schema-unchecked
   severity: warning
+  class: notice
   meaning: schema validation was partly or fully skipped
   cause: >-
     The schema refers to a URN, which Helm does not resolve, or the Application sets `helm.skipSchemaValidation`.
@@ -510,6 +546,7 @@ rules:
 
 - id: schema-unusable
   severity: error, warning
+  class: unchecked, notice
   meaning: cannot use the chart's schema
   cause: >-
     `values.schema.json` is not valid JSON or JSON Schema, refers to an unavailable document, uses a regular expression
@@ -528,6 +565,7 @@ rules:
 
 - id: settings-parse
   severity: error, warning
+  class: futile, notice
   meaning: malformed settings file
   cause: >-
     A file in `env/settings` or `env/apps` is not valid YAML. The platform reads all settings before it does anything
@@ -543,6 +581,7 @@ rules:
 
 - id: settings-secret
   severity: error, warning, info
+  class: leak, notice
   meaning: secret in a settings file
   cause: >-
     A file in `env/settings` has a plaintext secret in a value or comment, or a `secrets.*` or `*.dec` file anywhere in
@@ -562,6 +601,7 @@ rules:
 
 - id: shadowed-managed
   severity: info
+  class: notice
   meaning: custom file sets a key that the platform sets
   cause: >-
     A key is in both value files. The custom value overrides the managed one, removes it (null), repeats it, or has no
@@ -572,6 +612,7 @@ rules:
 
 - id: stray-file
   severity: error, warning, info
+  class: futile, notice
   meaning: unexpected file in the values repo
   cause: >-
     A file under `env/values` or `env/manifests` is not part of the layout, so it has no effect or is not checked.
@@ -594,6 +635,7 @@ rules:
 
 - id: values-type
   severity: info
+  class: notice
   meaning: a custom value's type differs from the default's
   cause: >-
     No schema describes the key, so Helm accepts any type, and templates may misread it: the string `"false"` is true.
@@ -609,6 +651,7 @@ rules:
 
 - id: unknown-key
   severity: warning
+  class: futile
   meaning: the chart does not define this key
   cause: >-
     With `--strict-keys`: a key in `values.custom.yaml` is not in the defaults or schemas of the chart or its subcharts,
@@ -625,6 +668,7 @@ rules:
 
 - id: value-file-missing
   severity: error
+  class: futile
   meaning: value file not found
   cause: >-
     One of the app's two value files is missing from the repo, or is a symlink that is broken, absolute or leaves the
@@ -641,6 +685,7 @@ rules:
 
 - id: value-files-order
   severity: error
+  class: futile
   meaning: value files must be managed, then custom
   cause: >-
     `helm.valueFiles` must list the app's managed file and then its custom file, once each, because the later file wins.
@@ -662,6 +707,7 @@ rules:
 
 - id: values-dropped
   severity: warning
+  class: futile
   meaning: an object gets an unknown field
   cause: >-
     A custom value, or the edit of a manifest, gives an object a field that its kind lacks. The API server drops the
@@ -677,6 +723,7 @@ rules:
 
 - id: values-parse
   severity: error, warning
+  class: futile, notice
   meaning: values cannot be read as written
   cause: >-
     Errors: invalid YAML or UTF-8, a list or scalar instead of a map, a null key, keys that differ only in type (`8080`
@@ -705,6 +752,7 @@ rules:
 
 - id: values-refused
   severity: error
+  class: futile
   meaning: a custom value makes the API server refuse an object
   cause: >-
     The chart renders, but an object fails the API server's validation, so the sync fails. The app does not have this
@@ -724,6 +772,7 @@ rules:
 
 - id: values-render
   severity: error, warning
+  class: futile
   meaning: the chart does not render with the values
   cause: >-
     A template fails, or prints invalid YAML, so Argo CD reports a ComparisonError and does not sync the app. The
@@ -741,6 +790,7 @@ rules:
 
 - id: values-schema
   severity: error
+  class: futile
   meaning: values do not match the chart's schema
   cause: >-
     The schema of the chart or a subchart rejects the merged defaults, managed and custom values, or a subchart's values
@@ -760,6 +810,7 @@ rules:
 
 - id: values-secret
   severity: error, warning, info
+  class: leak, notice
   meaning: secret in a value file
   cause: >-
     A value file has a plaintext secret in a value, a comment or text that Helm ignores. Anyone who can read the repo
@@ -781,6 +832,7 @@ rules:
 
 - id: instance-invalid
   severity: error, warning
+  class: futile, notice
   meaning: invalid ApplicationInstance or Operation
   cause: >-
     apl-webhook would refuse the object (error), or accept it and ignore a field (warning). An Operation's target is checked

@@ -2,6 +2,7 @@ topic: Secrets
 rules:
 - id: secret-object
   severity: error, info
+  class: leak
   meaning: a Secret with data
   cause: An embedded resource of kind Secret has `data` or `stringData`. Base64 does not protect it in git.
   fix: >-
@@ -14,6 +15,7 @@ rules:
 
 - id: secret-private-key
   severity: error, info
+  class: leak
   meaning: private key
   cause: >-
     The text contains a private key: PEM, base64-encoded PEM, a JSON Web Key, or an age, PuTTY or SSH2 key.
@@ -25,6 +27,7 @@ rules:
 
 - id: secret-docker-config
   severity: error, info
+  class: leak
   meaning: registry credentials in a Docker config
   cause: A Docker config contains the login for an image registry.
   fix: >-
@@ -36,6 +39,7 @@ rules:
 
 - id: secret-url-password
   severity: error, info
+  class: leak
   meaning: password or token in a URL
   cause: >-
     A URL contains a password or another part that grants access, such as a SAS signature or the end of a webhook path.
@@ -47,6 +51,7 @@ rules:
 
 - id: secret-authorization
   severity: error, info
+  class: leak
   meaning: credentials in an Authorization header
   cause: An Authorization header has literal credentials, such as a bearer token.
   fix: Read the header from a Secret. If the value may be in git, accept it under `secrets:` in `.apl.yaml`.
@@ -56,6 +61,7 @@ rules:
 
 - id: secret-password-hash
   severity: error, info
+  class: leak
   meaning: password hash
   cause: >-
     The text contains a hash in htpasswd, `/etc/shadow`, LDAP, PostgreSQL, Django or Argon2 format. Anyone who has it
@@ -68,6 +74,7 @@ rules:
 
 - id: secret-named-key
   severity: error, info
+  class: leak
   meaning: plaintext value under a secret-like key
   cause: >-
     A key such as `password` or `apiToken` has a literal value, or a value nested under a key such as `secrets` looks
@@ -85,6 +92,7 @@ rules:
 
 - id: secret-named-env
   severity: error, info
+  class: leak
   meaning: plaintext value in a secret-like variable
   cause: >-
     An entry with `name` and `value`, such as an environment variable, has a secret-like name and a literal value.
@@ -97,6 +105,7 @@ rules:
 
 - id: secret-argument
   severity: error, info
+  class: leak
   meaning: secret in a command-line argument
   cause: An argument with a secret-like name has a literal value.
   fix: >-
@@ -108,6 +117,7 @@ rules:
 
 - id: secret-java-property
   severity: error, warning, info
+  class: leak, notice
   meaning: secret in a Java system property
   cause: >-
     A `-D` property with a secret-like name has a literal value. The JDK's default, `changeit`, is only a warning.
@@ -119,6 +129,7 @@ rules:
 
 - id: secret-assignment
   severity: error, info
+  class: leak
   meaning: secret in a script, config text or comment
   cause: >-
     Text assigns a literal value to a secret-like name, or states a secret in a sentence.
@@ -133,8 +144,22 @@ rules:
     initScript: |
       export DB_PASSWORD=warm-kettle-19
 
+- id: secret-rendered
+  severity: error, info
+  class: leak
+  meaning: the chart puts a generated value into a Secret
+  cause: >-
+    A value looks generated, and a render shows that it reaches a Secret. The name of its key does not matter. Each command that
+    writes values looks for such a value, unless git has it already.
+  fix: >-
+    Use a reference to an existing Secret. If the value is no secret, such as a client ID, accept it under `secrets:` in `.apl.yaml`.
+  example: |-
+    secrets:
+    - {app: shop/web, path: oidc.clientId, rule: secret-rendered, reason: a public ID}
+
 - id: secret-unscanned
   severity: error, info
+  class: leak
   meaning: too large or deeply nested to scan for secrets
   cause: >-
     The content is nested too deeply or repeated too often through aliases. In submitted values, the scan also stops
@@ -151,6 +176,7 @@ rules:
 
 - id: secret-gitleaks-<id>
   severity: error, info
+  class: leak
   meaning: token or key in a known format
   cause: >-
     A default rule of gitleaks v8.30.1 matched a value, a key, a comment or base64 content (one level deep). The id ends

@@ -2,6 +2,7 @@ topic: Values
 rules:
 - id: introduced-keys
   severity: error
+  class: harm
   meaning: managed values add keys that are not live
   cause: >-
     The values that helmfile computes have keys that the live Application does not set. Migrating the app would change
@@ -14,6 +15,7 @@ rules:
 
 - id: introduced-inexpressible
   severity: error
+  class: harm
   meaning: no override can undo an introduced key
   cause: >-
     `--exact` undoes each key that the managed values add by pinning the live value in the custom file. That is not
@@ -24,6 +26,7 @@ rules:
 
 - id: introduced-effects
   severity: warning
+  class: notice
   meaning: introduced keys can change other values
   cause: >-
     An accepted key is a subchart condition or tag, a global, or an imported value, so it changes more than its own
@@ -36,6 +39,7 @@ rules:
 
 - id: managed-missing
   severity: error
+  class: unchecked
   meaning: managed values not found
   cause: The `--managed` directory has no values file for the release.
   fix: >-
@@ -46,6 +50,7 @@ rules:
 
 - id: managed-unreadable
   severity: error
+  class: unchecked
   meaning: cannot read the managed values
   cause: >-
     The file exists, but is empty, too large, not a regular file or cannot be opened. helmfile writes `{}` for a release
@@ -59,6 +64,7 @@ rules:
 
 - id: no-live-values
   severity: error
+  class: unchecked
   meaning: cannot determine the live values
   cause: >-
     The Application has no inline values and is not Synced, and no deployed Helm release in its cluster can supply them.
@@ -69,6 +75,7 @@ rules:
 
 - id: recording-masked
   severity: error
+  class: unchecked
   meaning: the recording masks a secret of the app
   cause: >-
     `kubectl apl record` replaced a secret with a mask. The app is blocked so that the mask never replaces the real
@@ -80,6 +87,7 @@ rules:
 
 - id: helm-release
   severity: warning
+  class: notice
   meaning: live values were taken from a Helm release
   cause: >-
     The Application has no inline values, so those of its Helm release are used. They can be stale if the release has a
@@ -91,6 +99,7 @@ rules:
 
 - id: values-unproven
   severity: error
+  class: unchecked
   meaning: cannot compute the values that templates receive
   cause: >-
     Helm failed to coalesce the values with the chart's defaults, or a subchart could not be fetched, so the effect of
@@ -102,6 +111,7 @@ rules:
 
 - id: proof-differs
   severity: error, warning
+  class: harm, notice
   meaning: rendered manifests would change
   cause: >-
     With `--verify=manifests`, the chart renders different resources from the new value files than from the live values.
@@ -113,6 +123,7 @@ rules:
 
 - id: proof-missing
   severity: error
+  class: unchecked
   meaning: cannot verify that manifests stay the same
   cause: With `--verify=manifests`, the chart failed to render, or rendered nothing on one side of the comparison.
   fix: Fix the render error, or compare only the values with `--verify=values`.
@@ -121,6 +132,7 @@ rules:
 
 - id: crd-breaking
   severity: error, warning
+  class: harm, notice
   meaning: breaking change to a CustomResourceDefinition
   cause: >-
     A CustomResourceDefinition would lose a served version, change its storage version or be removed. This is an error
@@ -132,6 +144,7 @@ rules:
 
 - id: helm-setting
   severity: warning, info
+  class: notice
   meaning: the repo does not name the Helm that Argo CD runs
   cause: >-
     A command that reads no cluster takes the Helm version from `.apl.yaml`, or else uses Helm 3. So `migrate` adds `helm: 4`
@@ -143,6 +156,7 @@ rules:
 
 - id: helm-nulls
   severity: warning
+  class: notice
   meaning: the cluster's Helm version treats nulls differently
   cause: >-
     Argo CD and this tool use different Helm versions, which treat some nulls differently. An app can be affected if its
@@ -157,6 +171,7 @@ rules:
 
 - id: values-write
   severity: error
+  class: harm
   meaning: values would change when written to a file
   cause: Each generated value file is parsed again and compared with its input. This one did not match.
   fix: Simplify the YAML of the live values. For managed values, run `helmfile write-values` again.
@@ -165,6 +180,7 @@ rules:
 
 - id: values-rewritten
   severity: warning
+  class: notice
   meaning: comments and formatting of live values are lost
   cause: The custom file could not keep the original text of the live values. The values themselves are unchanged.
   fix: Copy any comments that you need into `values.custom.yaml`.
@@ -174,6 +190,7 @@ rules:
 
 - id: override-dotted-key
   severity: error
+  class: futile
   meaning: a path spells a key with dots as several keys
   cause: A dot in a path begins a new map. The app has a key with those dots in its name, which would keep its value.
   fix: Write each dot of the key as `\.`, in single quotes, or put the key in brackets.
@@ -182,6 +199,7 @@ rules:
 
 - id: override-go-map
   severity: warning
+  class: futile
   meaning: a template prints a new map as text
   cause: The template expects a plain value, so the object gets Go's form of the map, such as `map[level:debug]`.
   fix: If the key has dots, write each as `\.`. Otherwise set a plain value.
@@ -190,6 +208,7 @@ rules:
 
 - id: override-null
   severity: error, warning
+  class: futile, notice
   meaning: an edit puts a null into an object
   cause: >-
     Helm's null removes only a default of the chart. Over any other key, the templates see it, and the API server stores an
@@ -200,6 +219,7 @@ rules:
 
 - id: override-copies
   severity: warning, info
+  class: notice
   meaning: an edit copies a value that will not follow
   cause: >-
     `values --set` with an index or a whole value copies a list or a text to the custom file, where the platform's later
@@ -207,3 +227,12 @@ rules:
   fix: Add `--follow`, or change a list with `--append`, `--remove` or a path by identity.
   example: |-
     kubectl apl values shop/web --set 'env[name=LEVEL].value=debug'
+
+- id: undo-overwrites
+  severity: warning
+  class: harm
+  meaning: an undo also takes back later changes
+  cause: A later commit has changed a value that the undo takes back, so that change is lost too.
+  fix: Take back only what you mean, with `kubectl apl values APP --set` or `--unset`.
+  example: |-
+    kubectl apl history wiki

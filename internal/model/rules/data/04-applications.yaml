@@ -2,6 +2,7 @@ topic: Applications
 rules:
 - id: not-movable
   severity: error
+  class: futile
   meaning: this app is not eligible for migration
   cause: You named a team app, a gitops app, an `-artifacts` release or an app that `.apl.yaml` excludes.
   fix: >-
@@ -12,6 +13,7 @@ rules:
 
 - id: application-identity
   severity: error
+  class: futile
   meaning: invalid destination namespace or release name
   cause: An app is identified by `namespace/releaseName`. One of the two is missing or invalid in the Application.
   fix: Set both in the live Application.
@@ -23,6 +25,7 @@ rules:
 
 - id: application-name
   severity: error
+  class: futile
   meaning: the Application's name does not match its release
   cause: >-
     The layout requires the name `<namespace>-<releaseName>`. An Application cannot be renamed without recreating it.
@@ -34,6 +37,7 @@ rules:
 
 - id: identity-twice
   severity: error
+  class: harm
   meaning: several Applications deploy the same release
   cause: They have the same destination namespace and release name, so they would share value files.
   fix: >-
@@ -44,6 +48,7 @@ rules:
 
 - id: app-name-twice
   severity: error
+  class: harm
   meaning: two apps would share an Application file
   cause: Joining namespace and release name with a hyphen gives the same name for both apps.
   fix: Rename one of the releases.
@@ -53,6 +58,7 @@ rules:
 
 - id: application-owned
   severity: error
+  class: futile
   meaning: an ApplicationSet owns the Application
   cause: The ApplicationSet would revert the migrated Application to its template.
   fix: Exclude the app in `.apl.yaml`. Its values stay in the ApplicationSet's template; change them there.
@@ -62,6 +68,7 @@ rules:
 
 - id: application-deleting
   severity: error
+  class: futile
   meaning: the Application is being deleted
   cause: It has a `metadata.deletionTimestamp`, so it cannot be migrated.
   fix: Wait for the deletion to finish. Restore the Application if you still need it.
@@ -70,6 +77,7 @@ rules:
 
 - id: application-without-release
   severity: error
+  class: futile
   meaning: release not found in the registry
   cause: The Application's release is not in `--releases`. apl-operator removes such Applications.
   fix: Check that the registry is current and from this platform.
@@ -78,6 +86,7 @@ rules:
 
 - id: release-not-installed
   severity: error
+  class: futile
   meaning: the platform does not install this release
   cause: The registry lists the release as not installed, so apl-operator removes its Application.
   fix: Check that `--releases` was generated from this platform's current settings.
@@ -86,6 +95,7 @@ rules:
 
 - id: release-without-application
   severity: warning
+  class: notice
   meaning: installed release has no Application
   cause: The registry lists the release as installed, but no Application in the input deploys it.
   fix: Check that the input includes all Applications.
@@ -94,6 +104,7 @@ rules:
 
 - id: application-source
   severity: error
+  class: futile
   meaning: unsupported Application source
   cause: >-
     Migration needs exactly one Helm source. It does not support a source hydrator, a kustomization or plugin that takes
@@ -108,6 +119,7 @@ rules:
 
 - id: application-dead-source
   severity: warning
+  class: notice
   meaning: spec.source is ignored because spec.sources is set
   cause: The live Application has both fields, and Argo CD reads only `spec.sources`.
   fix: >-
@@ -121,6 +133,7 @@ rules:
 
 - id: application-inline-values
   severity: error
+  class: futile
   meaning: inline values have the wrong type
   cause: >-
     `helm.values` must be a string, and `helm.valuesObject` must be a map.
@@ -132,6 +145,7 @@ rules:
 
 - id: application-dead-values
   severity: warning
+  class: notice
   meaning: helm.values is ignored because valuesObject is set
   cause: Argo CD does not merge the two fields, so only `helm.valuesObject` is live and gets migrated.
   fix: After the migration, copy what you need from `helm.values` to the custom file.
@@ -142,6 +156,7 @@ rules:
 
 - id: application-value-files
   severity: error, warning, info
+  class: futile, notice
   meaning: the Application has its own value file settings
   cause: >-
     Errors: a value file is missing, remote, outside its repo, a glob, listed twice or behind an unknown ref; the source
@@ -161,6 +176,7 @@ rules:
 
 - id: application-parameter
   severity: error, warning
+  class: harm, notice
   meaning: a Helm parameter may behave differently in a file
   cause: >-
     Errors: the parameter is not a single assignment, its result depends on the random order in which Argo CD applies
@@ -176,6 +192,7 @@ rules:
 
 - id: application-substitution
   severity: error, warning
+  class: harm, notice
   meaning: a parameter or file name uses $ substitution
   cause: >-
     Argo CD expands `$` variables in parameters and value file names, but not inside value files. The synced revision
@@ -188,6 +205,7 @@ rules:
 
 - id: application-sync-option
   severity: warning
+  class: notice
   meaning: an unsafe sync option is dropped
   cause: The option would let Argo CD delete the Application with its file, wipe its status or recreate its workloads.
   fix: No action is needed.
@@ -197,6 +215,7 @@ rules:
 
 - id: application-url-credentials
   severity: error
+  class: leak
   meaning: credentials in a repository URL
   cause: A URL in the Application has a user name or password, which would be written to git.
   fix: Store them in an Argo CD repository Secret, and remove them from the URL.
@@ -205,6 +224,7 @@ rules:
 
 - id: application-write
   severity: error
+  class: futile
   meaning: cannot write the Application to a file
   cause: The generated YAML does not parse back to the same Application.
   fix: Simplify the reported field in the live Application.

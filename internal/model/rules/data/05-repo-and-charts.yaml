@@ -2,6 +2,7 @@ topic: Repo and charts
 rules:
 - id: custom-differs
   severity: error
+  class: harm
   meaning: existing custom file differs from the live values
   cause: >-
     The repo already has a `values.custom.yaml` with other values than the live app needs. `migrate` does not overwrite
@@ -15,6 +16,7 @@ rules:
 
 - id: custom-restored
   severity: warning
+  class: notice
   meaning: overrides that stayed in git apply again
   cause: >-
     The app was disabled and is enabled again. Its value files stayed in git, and it has run without them since. With
@@ -25,6 +27,7 @@ rules:
 
 - id: application-differs
   severity: warning
+  class: notice
   meaning: the Application file differs from the live one
   cause: >-
     `migrate` overwrites the file with one generated from the live Application.
@@ -35,6 +38,7 @@ rules:
 
 - id: file-missing
   severity: warning
+  class: notice
   meaning: a migrated app's file is missing from the repo
   cause: The live Application already reads its values from git, but this clone lacks one of its files.
   fix: Check that `--repo` is the right clone and is up to date.
@@ -43,6 +47,7 @@ rules:
 
 - id: values-repo-differs
   severity: warning
+  class: notice
   meaning: conflicting settings for the values repo
   cause: >-
     The gitops Applications, `env/settings/otomi.yaml` and the flags do not all name the same repo and revision. The
@@ -57,6 +62,7 @@ rules:
 
 - id: values-repo-other
   severity: error, warning
+  class: harm, notice
   meaning: the app reads another values repo or revision
   cause: >-
     The Application is already migrated, but to a different repo or revision than this run uses. It is a warning if the
@@ -70,6 +76,7 @@ rules:
 
 - id: values-repo-revision
   severity: error, warning
+  class: futile, notice
   meaning: chart and values are in the same repo
   cause: >-
     Argo CD rejects two revisions of one repo in an Application, so different revisions are an error. The same revision
@@ -83,6 +90,7 @@ rules:
 
 - id: chart-unreachable
   severity: error
+  class: unchecked
   meaning: cannot download the chart
   cause: >-
     The repository or registry does not respond or requires a login, or `--offline` is set and the chart is not cached.
@@ -92,6 +100,7 @@ rules:
 
 - id: chart-unreadable
   severity: error
+  class: unchecked
   meaning: cannot load the chart
   cause: Helm cannot load the chart, or the download is not a chart, is too large or has paths outside its directory.
   fix: Fix the chart, or point the Application at a working version.
@@ -100,6 +109,7 @@ rules:
 
 - id: chart-offline
   severity: warning
+  class: notice
   meaning: cached chart may be out of date
   cause: With `--offline`, a branch or version range resolves to what it pointed at when it was last fetched.
   fix: Run once without `--offline` to refresh the cache.
@@ -108,6 +118,7 @@ rules:
 
 - id: exclusion-unused
   severity: warning
+  class: notice
   meaning: exclusion in .apl.yaml matches no app
   cause: An entry under `exclude:` names none of the platform apps in the input.
   fix: Correct or remove the entry. Apps are named `namespace/releaseName`.

@@ -2,6 +2,7 @@ topic: Preflight
 rules:
 - id: operator-running
   severity: error, warning, info
+  class: harm, notice
   meaning: apl-operator is running
   cause: >-
     The commit moves artifacts, and the operator reapplies their old Applications about every five minutes. With
@@ -14,6 +15,7 @@ rules:
 
 - id: operator-paused
   severity: warning, info
+  class: notice
   meaning: apl-operator is paused
   cause: >-
     The operator is scaled to zero. This is a warning if the root app does not exist yet, because nothing will create it
@@ -27,6 +29,7 @@ rules:
 
 - id: operator-missing
   severity: warning
+  class: notice
   meaning: apl-operator not found
   cause: >-
     The cluster has no Deployment `apl-operator` in namespace `apl-operator`, so nothing creates the root app or keeps
@@ -39,6 +42,7 @@ rules:
 
 - id: operator-unknown
   severity: error, warning
+  class: unchecked, notice
   meaning: cannot tell whether apl-operator is running
   cause: >-
     The operator's state could not be read, or the input came from `-f`. Artifacts move only while it is
@@ -51,6 +55,7 @@ rules:
 
 - id: argocd-version
   severity: error, warning
+  class: futile, notice
   meaning: the Argo CD version is too old or unknown
   cause: >-
     Reading values from git needs `spec.sources`, added in Argo CD 2.6. An older version is an error, and an
@@ -61,6 +66,7 @@ rules:
 
 - id: path-overlap
   severity: error
+  class: harm
   meaning: another Application syncs the same files or resources
   cause: >-
     An existing Application already covers what the root app or a gitops app is to sync. Two owners take resources from
@@ -73,6 +79,7 @@ rules:
 
 - id: values-overlap
   severity: warning
+  class: notice
   meaning: an Application reads value files as manifests
   cause: >-
     Its path includes `env/values`. A value file that contains `apiVersion`, `kind` and `metadata` would be applied, or
@@ -85,6 +92,7 @@ rules:
 
 - id: project-forbids
   severity: error, warning
+  class: futile, notice
   meaning: the AppProject does not allow the values repo
   cause: >-
     The project's `sourceRepos` does not permit the values repo, so its apps could not sync. This is a warning if the
@@ -97,6 +105,7 @@ rules:
 
 - id: project-windows
   severity: warning, info
+  class: notice
   meaning: the AppProject has sync windows
   cause: >-
     A push is not synced while a window blocks syncs, and some Argo CD versions do not retry afterwards. This is a
@@ -107,6 +116,7 @@ rules:
 
 - id: app-syncing
   severity: warning
+  class: notice
   meaning: the app is in the middle of a sync
   cause: >-
     Argo CD is running a sync of the app, or keeps retrying one. `--wait` does not end before that sync does, and a root
@@ -117,6 +127,7 @@ rules:
 
 - id: root-app-stalls
   severity: warning
+  class: harm
   meaning: the root app can stop syncing, or has stopped
   cause: >-
     The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. Before Argo CD 3.3.12 and 3.4.4, its sync
@@ -135,6 +146,7 @@ rules:
 
 - id: values-repo-unknown
   severity: warning
+  class: notice
   meaning: the values repo is not registered in Argo CD
   cause: >-
     Argo CD has no repository with this URL, and no Application reads from it. An app stops syncing if its values cannot
@@ -145,6 +157,7 @@ rules:
 
 - id: application-writer
   severity: warning, info
+  class: notice
   meaning: another tool may update the Application
   cause: >-
     Argo CD Image Updater (through an annotation or an ImageUpdater resource) or Kargo updates the Application. After
@@ -156,6 +169,7 @@ rules:
 
 - id: operator-moved
   severity: warning
+  class: notice
   meaning: a migrated apl-operator cannot upgrade itself
   cause: The operator upgrades itself by patching `spec.source`, which Argo CD ignores after migration.
   fix: Leave `apl-operator/apl-operator` off the command line, or upgrade it in git from now on.
@@ -165,6 +179,7 @@ rules:
 
 - id: git-host-moved
   severity: warning
+  class: notice
   meaning: the app that serves the values repo depends on it
   cause: >-
     The values repo is on the platform's own git server, or on its Gitea, which needs its database and cache. If such an
@@ -175,6 +190,7 @@ rules:
 
 - id: source-owner
   severity: warning, info
+  class: notice
   meaning: a field manager may write spec.source again
   cause: >-
     The tool that owns `spec.source` can restore it after migration. What runs does not change as long as `spec.sources`
@@ -186,6 +202,7 @@ rules:
 
 - id: artifacts-two-owners
   severity: error, warning
+  class: harm, notice
   meaning: resources would have two owners after the push
   cause: >-
     `--all` writes resources to files while their `-artifacts` Applications still auto-sync. After the push, both owners
@@ -196,6 +213,7 @@ rules:
 
 - id: push-makes-app
   severity: info
+  class: notice
   meaning: the push will create a gitops Application
   cause: >-
     apl-operator creates an Application for each new manifest directory. It syncs recursively, with pruning and
@@ -206,6 +224,7 @@ rules:
 
 - id: preflight-unknown
   severity: warning, info
+  class: notice
   meaning: a preflight check was skipped
   cause: The check needs data from the cluster. Either it could not be read, or the run had no cluster.
   fix: Run against the cluster with the missing permission, or check the listed items yourself.

@@ -2,6 +2,7 @@ topic: Settings
 rules:
 - id: settings-envelope
   severity: error, warning
+  class: futile, notice
   meaning: unexpected structure in an env/apps file
   cause: >-
     The file must have kind `AplApp`, a valid name, a map as `spec` and no unknown top-level keys. Metadata other than
@@ -14,6 +15,7 @@ rules:
 
 - id: settings-name
   severity: error
+  class: futile
   meaning: app name does not match its file name
   cause: In `env/apps`, `metadata.name` must equal the file name without its extension.
   fix: Rename the file or the app.
@@ -24,6 +26,7 @@ rules:
 
 - id: settings-twice
   severity: error
+  class: futile
   meaning: two settings files define the same app
   cause: >-
     `apps.yaml` has one entry per app, so one file's settings would be lost.
@@ -33,6 +36,7 @@ rules:
 
 - id: settings-file
   severity: error, warning
+  class: futile, notice
   meaning: the platform ignores this settings file
   cause: >-
     The platform reads only `.yaml` files directly in `env/apps`. A `.yml` file is an error, and a file in a
@@ -43,6 +47,7 @@ rules:
 
 - id: settings-secret-file
   severity: error
+  class: leak
   meaning: secrets file in env/apps
   cause: Files named `secrets.*` or `*.dec` cannot be merged into `apps.yaml`, which holds no secrets.
   fix: Move the secrets to SealedSecrets or ExternalSecrets, then remove the file.
@@ -51,6 +56,7 @@ rules:
 
 - id: settings-flag
   severity: error
+  class: futile
   meaning: install flag is not a boolean
   cause: A flag that decides what the platform installs is neither `true` nor `false`.
   fix: Write `true` or `false` without quotes.
@@ -60,6 +66,7 @@ rules:
 
 - id: settings-unknown-app
   severity: warning
+  class: notice
   meaning: no release uses this app's settings
   cause: The app may be misspelled or no longer part of the platform. Its settings are still copied to `apps.yaml`.
   fix: Remove the file if the app no longer exists.
@@ -68,6 +75,7 @@ rules:
 
 - id: settings-raw
   severity: error, warning, info
+  class: harm, notice
   meaning: override from _rawValues is not in the custom file
   cause: >-
     `apps.yaml` has no `_rawValues`; overrides belong in the custom file. It is an error if the override is only in the
@@ -82,6 +90,7 @@ rules:
 
 - id: settings-comments
   severity: info
+  class: notice
   meaning: some comments are not copied to apps.yaml
   cause: The comments belong to parts of the file that `apps.yaml` omits.
   fix: Add any that you need to `apps.yaml` by hand.
@@ -92,6 +101,7 @@ rules:
 
 - id: settings-conflict
   severity: error
+  class: harm
   meaning: apps.yaml conflicts with env/apps
   cause: >-
     They differ and both were edited, or it is unknown which is newer, or apps in `apps.yaml` no longer have a file in
@@ -103,6 +113,7 @@ rules:
 
 - id: settings-remove
   severity: error
+  class: harm
   meaning: the platform may still need env/apps
   cause: >-
     A platform version that reads only `env/apps` falls back to its defaults without it. That disables most apps, and
@@ -115,6 +126,7 @@ rules:
 
 - id: settings-left
   severity: warning
+  class: notice
   meaning: a file remains in env/apps
   cause: >-
     `--remove-env-apps` removes only app settings, and this file is something else.

@@ -2,6 +2,7 @@ topic: Artifacts
 rules:
 - id: artifact-document
   severity: error
+  class: futile
   meaning: document is not a valid Kubernetes resource
   cause: >-
     A document or list item does not parse, lacks `apiVersion`, `kind` or a name, or has a label or annotation that is
@@ -13,6 +14,7 @@ rules:
 
 - id: artifact-unknown-kind
   severity: error
+  class: unchecked
   meaning: cannot tell whether the kind is namespaced
   cause: A resource's file path depends on its scope, and no definition of this kind was found.
   fix: Pass its CustomResourceDefinition with `--crds`, or use a cluster that serves the kind.
@@ -21,6 +23,7 @@ rules:
 
 - id: artifact-crd
   severity: error
+  class: futile
   meaning: incomplete or conflicting CustomResourceDefinition
   cause: The definition does not state its kind and scope, or contradicts another definition.
   fix: Correct the CustomResourceDefinition.
@@ -32,6 +35,7 @@ rules:
 
 - id: artifact-no-namespace
   severity: error
+  class: futile
   meaning: resource has no namespace
   cause: The kind is namespaced, but neither the resource nor its release gives a namespace.
   fix: Pass the release's namespace with `-n`.
@@ -40,6 +44,7 @@ rules:
 
 - id: artifact-namespace-dropped
   severity: warning
+  class: notice
   meaning: namespace dropped from a cluster-scoped resource
   cause: >-
     `metadata.namespace` has no effect on this kind, so the file omits it.
@@ -50,6 +55,7 @@ rules:
 
 - id: artifact-twice
   severity: error
+  class: futile
   meaning: resource is rendered twice
   cause: >-
     Two documents have the same group, kind, namespace and name, in any API version. The finding gives both locations.
@@ -61,6 +67,7 @@ rules:
 
 - id: artifact-application
   severity: error
+  class: harm
   meaning: an Application is among the artifacts
   cause: Applications have their own directory and are not written as artifacts.
   fix: Remove it from the release. Use `kubectl apl migrate` for a platform Application.
@@ -70,6 +77,7 @@ rules:
 
 - id: artifact-left-file
   severity: warning
+  class: notice
   meaning: a skipped Secret still has a file in git
   cause: >-
     `.apl.yaml` keeps this Secret out of git, but the repo already has a file for it. The file is left unchanged.
@@ -79,6 +87,7 @@ rules:
 
 - id: artifact-hook
   severity: warning
+  class: notice
   meaning: hook will run on every sync of its directory
   cause: >-
     The resource keeps its hook annotation. Argo CD recreates it whenever the directory syncs, not only when this
@@ -90,6 +99,7 @@ rules:
 
 - id: artifact-name-word
   severity: warning
+  class: notice
   meaning: name is a YAML boolean
   cause: >-
     kubectl and Argo CD read an unquoted name or namespace such as `y` or `on` as a boolean. The file has it in quotes.
@@ -100,6 +110,7 @@ rules:
 
 - id: artifact-generated-name
   severity: warning
+  class: notice
   meaning: resource has generateName and no name
   cause: Argo CD creates another resource on every sync. The file is named by a hash.
   fix: Give the resource a fixed name.
@@ -109,6 +120,7 @@ rules:
 
 - id: artifact-size
   severity: warning
+  class: notice
   meaning: resource is larger than 1.5 MiB
   cause: It exceeds etcd's default request limit, so the API server will reject it.
   fix: Shrink the resource or split it.
@@ -117,6 +129,7 @@ rules:
 
 - id: artifact-sync-option
   severity: warning
+  class: notice
   meaning: sync option replaced by deletion protection
   cause: Protected resources get `Prune=false,Delete=false`, which replaces their own prune or delete option.
   fix: No action is needed. `--protect=none` keeps the original option and protects no resource.
@@ -126,6 +139,7 @@ rules:
 
 - id: artifact-live
   severity: info
+  class: notice
   meaning: server-set fields were removed
   cause: >-
     The resource came from a cluster. Fields such as `uid`, `resourceVersion` and `status` are omitted, because syncs
@@ -137,6 +151,7 @@ rules:
 
 - id: artifact-write
   severity: error
+  class: futile
   meaning: cannot write the resource to a file
   cause: The generated YAML does not parse back to the intended resource.
   fix: Simplify the YAML in its template. For a resource from a cluster, use `kubectl apl export`.
@@ -145,6 +160,7 @@ rules:
 
 - id: artifact-live-differs
   severity: error, warning
+  class: harm, notice
   meaning: rendered resources may not match the live ones
   cause: >-
     It is an error if the files would change or create a resource, compared with what the release's live Application
@@ -158,6 +174,7 @@ rules:
 
 - id: artifact-moved-as-app
   severity: error
+  class: harm
   meaning: the release is already in git as an app
   cause: >-
     `migrate --with-artifacts` has given the release an Application file. With a file for each resource too, two
@@ -168,6 +185,7 @@ rules:
 
 - id: artifact-render
   severity: error
+  class: futile
   meaning: cannot render the release
   cause: Its chart is missing, fails to render, or gives a resource a different name on each render.
   fix: >-
@@ -178,6 +196,7 @@ rules:
 
 - id: artifact-missing
   severity: error
+  class: unchecked
   meaning: input for the release is missing or invalid
   cause: >-
     The release's file in `--rendered` or `--managed` is missing, empty or does not parse. An empty file suggests a
@@ -188,6 +207,7 @@ rules:
 
 - id: artifact-file-taken
   severity: error
+  class: harm
   meaning: target file has other content
   cause: The resource's file holds a different resource, or not exactly one. Overwriting it would lose that content.
   fix: Move or remove the file, and commit.
@@ -197,6 +217,7 @@ rules:
 
 - id: artifact-file-foreign
   severity: error
+  class: harm
   meaning: target file does not belong to this release
   cause: The file holds the same resource, but its labels name another release or none.
   fix: Remove the file and commit, or remove the resource from the release.
@@ -206,6 +227,7 @@ rules:
 
 - id: artifact-file-twice
   severity: error, warning
+  class: harm, notice
   meaning: resource is also in another file
   cause: >-
     Another file in the synced directory holds the same resource, and Argo CD uses only one. This is an error if that
@@ -216,6 +238,7 @@ rules:
 
 - id: artifact-release-name
   severity: warning
+  class: notice
   meaning: pruning skipped because releases share a name
   cause: Labels identify a release without its namespace, so the files of these releases cannot be told apart.
   fix: Remove the files of resources that are no longer rendered by hand.
@@ -225,6 +248,7 @@ rules:
 
 - id: artifact-outlives-file
   severity: info
+  class: notice
   meaning: protected resource stays after its file is removed
   cause: The resource has `Prune=false`, so Argo CD does not delete it.
   fix: Delete it with kubectl once you no longer need its data.
@@ -233,6 +257,7 @@ rules:
 
 - id: artifact-unlabelled
   severity: info
+  class: notice
   meaning: resources lack their release's labels
   cause: Later runs find a release's files by their labels, so they will never prune these.
   fix: Remove the files by hand when the resources are no longer needed.

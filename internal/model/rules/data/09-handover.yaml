@@ -2,6 +2,7 @@ topic: Handover
 rules:
 - id: artifacts-handover
   severity: info
+  class: notice
   meaning: the -artifacts releases are not part of this move
   cause: >-
     An `-artifacts` release holds the plain resources beside an app. Without a flag, `migrate` leaves it inline, and
@@ -14,6 +15,7 @@ rules:
 
 - id: artifacts-inline
   severity: info
+  class: notice
   meaning: an -artifacts release holds a Secret with data
   cause: >-
     The values of such a release are its resources, so its managed file would put the Secret's data in git. The release
@@ -24,6 +26,7 @@ rules:
 
 - id: handover-operator
   severity: error, warning
+  class: harm, notice
   meaning: apl-operator is not known to be paused
   cause: >-
     A running operator turns auto-sync back on for the old Applications. It is an error if it is running or its state is
@@ -36,6 +39,7 @@ rules:
 
 - id: handover-owned
   severity: error
+  class: futile
   meaning: the old Application would be recreated
   cause: An ApplicationSet or another Application manages it.
   fix: Remove it from its owner, without deleting its resources.
@@ -45,6 +49,7 @@ rules:
 
 - id: handover-deleting
   severity: error
+  class: harm
   meaning: the old Application is being deleted
   cause: Its finalizers make Argo CD delete its resources too.
   fix: To keep the resources, remove the finalizers immediately.
@@ -54,6 +59,7 @@ rules:
 
 - id: handover-no-file
   severity: error, warning
+  class: harm, notice
   meaning: resources have no file in the values repo
   cause: >-
     It is an error if none of the Application's resources has a file. If only some lack one, it is a warning: they are
@@ -64,6 +70,7 @@ rules:
 
 - id: handover-two-files
   severity: error
+  class: harm
   meaning: resource has files in two directories
   cause: Two gitops Applications would compete for the resource.
   fix: Remove one file, then commit and push.
@@ -72,6 +79,7 @@ rules:
 
 - id: handover-unreadable
   severity: error
+  class: unchecked
   meaning: an unreadable manifest blocks the directory
   cause: Argo CD syncs nothing from a directory with a file it cannot parse, so the resources cannot be adopted.
   fix: Fix the file, then commit and push.
@@ -80,6 +88,7 @@ rules:
 
 - id: handover-unpushed
   severity: error, warning
+  class: harm, notice
   meaning: manifest files are not pushed
   cause: >-
     The upstream branch does not have the files as they are in HEAD. This is a warning while the old Applications still
@@ -91,6 +100,7 @@ rules:
 
 - id: handover-adopter-missing
   severity: error, warning
+  class: harm, notice
   meaning: no Application syncs the manifest directory
   cause: >-
     The gitops Application that should adopt the resources does not exist. This is a warning while the old Applications
@@ -101,6 +111,7 @@ rules:
 
 - id: handover-adopter
   severity: error, warning
+  class: harm, notice
   meaning: the adopting Application is not ready
   cause: >-
     It is an error if the gitops Application is being deleted, does not sync the files or would prune the resources. It
@@ -114,6 +125,7 @@ rules:
 
 - id: handover-not-adopted
   severity: error
+  class: futile
   meaning: timed out waiting for resources to be adopted
   cause: >-
     The gitops Application did not take over a resource in time, or the old Application is still syncing. Nothing was
@@ -124,6 +136,7 @@ rules:
 
 - id: handover-status
   severity: warning
+  class: notice
   meaning: the list of resources may be incomplete
   cause: >-
     The old Application has never compared with its source, or cannot. Its resources are found only by their tracking
@@ -134,6 +147,7 @@ rules:
 
 - id: handover-gone
   severity: info
+  class: notice
   meaning: listed resources no longer exist
   cause: The old Application's status lists resources that are not in the cluster.
   fix: No action is needed.

@@ -2,6 +2,7 @@ topic: Bootstrap
 rules:
 - id: bootstrap-settings
   severity: warning
+  class: notice
   meaning: the values repo URL comes only from otomi.yaml
   cause: >-
     No live Application confirms the repo in `env/settings/otomi.yaml`, which may be left over from an older platform.
@@ -12,6 +13,7 @@ rules:
 
 - id: bootstrap-folder
   severity: warning
+  class: notice
   meaning: manifest directory is misnamed or missing
   cause: >-
     A directory name is not a valid namespace, so it gets no Application. Or HEAD has no Application files yet, so the
@@ -22,6 +24,7 @@ rules:
 
 - id: bootstrap-not-pushed
   severity: warning
+  class: notice
   meaning: manifest directory is not pushed
   cause: >-
     As of the last fetch, the remote lacks the directory. Its Application shows a ComparisonError until it is there.
@@ -31,6 +34,7 @@ rules:
 
 - id: bootstrap-other-place
   severity: error
+  class: harm
   meaning: existing Application has a different source
   cause: >-
     An Application of this name syncs another repo, branch or path. Repointing it would prune what it manages now.
@@ -40,6 +44,7 @@ rules:
 
 - id: bootstrap-deleting
   severity: error
+  class: futile
   meaning: the Application is being deleted
   cause: Anything applied to it now would be deleted with it.
   fix: Wait until it is gone, then run `bootstrap` again.
@@ -48,6 +53,7 @@ rules:
 
 - id: bootstrap-manual
   severity: info
+  class: notice
   meaning: the existing sync policy is kept
   cause: >-
     A manually synced Application stays manual. With `--sync=manual`, auto-sync that another field manager set stays on.
@@ -57,6 +63,7 @@ rules:
 
 - id: bootstrap-operator
   severity: error, warning
+  class: futile, notice
   meaning: apl-operator may overwrite the gitops Applications
   cause: >-
     The operator is running, or its state is unknown, and it reapplies its own version of these Applications. This is an
@@ -70,6 +77,7 @@ rules:
 
 - id: bootstrap-conflict
   severity: error, warning
+  class: harm, notice
   meaning: another field manager owns a field
   cause: Server-side apply found a different value set by another manager. With `--force-conflicts` this is a warning.
   fix: Check which value is right. Pass `--force-conflicts` to take over the field.
@@ -78,6 +86,7 @@ rules:
 
 - id: bootstrap-missing
   severity: error
+  class: futile
   meaning: required kind or namespace not found
   cause: >-
     A custom root CA needs an ExternalSecret and a ClusterIssuer. The cluster lacks one of these kinds, or a namespace.
@@ -88,6 +97,7 @@ rules:
 
 - id: bootstrap-project
   severity: warning
+  class: notice
   meaning: default AppProject not found
   cause: The Applications show InvalidSpecError until it exists. Argo CD creates it at startup.
   fix: Check that Argo CD is running.
@@ -96,6 +106,7 @@ rules:
 
 - id: bootstrap-custom-ca
   severity: error
+  class: futile
   meaning: invalid custom root CA
   cause: >-
     The `customRootCA` setting of cert-manager is not a PEM certificate or has other content too, or the CA's manifest
@@ -107,6 +118,7 @@ rules:
 
 - id: bootstrap-unseen
   severity: warning
+  class: notice
   meaning: cannot check other namespaces for overlaps
   cause: Applications in other namespaces could not be listed. One of them might sync the same directories.
   fix: Ask someone with cluster-wide access to check.

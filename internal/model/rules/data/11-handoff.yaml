@@ -2,6 +2,7 @@ topic: Handoff
 rules:
 - id: handoff-manager
   severity: warning
+  class: notice
   meaning: another field manager may revert the change
   cause: The manager owns the field, and writes it again on its next apply.
   fix: Change or stop the tool that the finding names.
@@ -11,6 +12,7 @@ rules:
 
 - id: handoff-operator
   severity: error, warning, info
+  class: futile, notice
   meaning: apl-operator can overwrite this field
   cause: >-
     The operator restores `spec.source` about every five minutes. This is a warning if it is paused or you pass
@@ -23,6 +25,7 @@ rules:
 
 - id: handoff-not-moved
   severity: error
+  class: harm
   meaning: the app does not read its values from git yet
   cause: Removing `spec.source` now would leave the app without its values.
   fix: Finish the migration first. `status` shows the remaining step.
@@ -31,6 +34,7 @@ rules:
 
 - id: handoff-not-platform
   severity: error
+  class: futile
   meaning: not the expected platform app
   cause: The Application is not a platform app, deploys a different app, or belongs to an ApplicationSet.
   fix: Check the app's name. Otherwise ask its owner, or change the ApplicationSet's template.
@@ -39,6 +43,7 @@ rules:
 
 - id: handoff-deleting
   severity: error
+  class: futile
   meaning: the Application is being deleted
   cause: The app or the root app has a `metadata.deletionTimestamp`.
   fix: Find out who deleted it. Recreate a root app with `kubectl apl bootstrap` once it is gone.
@@ -47,6 +52,7 @@ rules:
 
 - id: handoff-not-root
   severity: error
+  class: futile
   meaning: the Application is not the root app
   cause: It does not sync the directory of Application files.
   fix: Name the right one with `--root-app`, or create it with `kubectl apl bootstrap`.
@@ -55,6 +61,7 @@ rules:
 
 - id: handoff-prunes
   severity: error
+  class: harm
   meaning: enabling auto-sync would delete resources
   cause: The root app tracks resources that are no longer in git, and its first sync would prune them.
   fix: Push their files again. If they should be deleted, sync the root app once by hand with pruning.
@@ -63,6 +70,7 @@ rules:
 
 - id: handoff-not-compared
   severity: warning
+  class: notice
   meaning: the root app has not been compared with git
   cause: Argo CD has not compared it yet, or the comparison fails, so the effect of a sync is unknown.
   fix: Check the root app's conditions.
@@ -71,6 +79,7 @@ rules:
 
 - id: handoff-noted-source
   severity: warning
+  class: notice
   meaning: the last-applied annotation still has the old source
   cause: >-
     `kubectl apply` recorded the old `spec.source`, including its values. `handoff` changes only one field and leaves

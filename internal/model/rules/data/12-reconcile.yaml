@@ -2,6 +2,7 @@ topic: Reconcile
 rules:
 - id: app-not-in-git
   severity: warning
+  class: notice
   meaning: enabled app has no files in the repo
   cause: The app is either new or not migrated yet. Treating an unmigrated app as new would lose its overrides.
   fix: >-
@@ -12,6 +13,7 @@ rules:
 
 - id: app-awaits-operator
   severity: warning, info
+  class: notice
   meaning: an app is enabled again, and does not sync yet
   cause: >-
     Its Application file is back before apl-operator creates the app, so that the first sync has the overrides. The file
@@ -22,6 +24,7 @@ rules:
 
 - id: restore-stale
   severity: error, warning
+  class: harm, notice
   meaning: a new cluster would get something old from git
   cause: >-
     `reconcile --restore` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
@@ -35,6 +38,7 @@ rules:
 
 - id: restore-fixed
   severity: warning
+  class: notice
   meaning: an override comes too late on a new cluster
   cause: >-
     In a restore, the operator creates each app with the managed values alone, and the root app brings the overrides a
@@ -50,6 +54,7 @@ rules:
 
 - id: secret-changed
   severity: error, info
+  class: leak
   meaning: another value is at a place that .apl.yaml excepts
   cause: >-
     An exception covers the value that git has. The update or submission has another secret there, such as a real
@@ -62,6 +67,7 @@ rules:
 
 - id: file-unreadable
   severity: error, warning
+  class: unchecked, notice
   meaning: a file of the app cannot be read
   cause: >-
     A value file, the Application file or the app's file in `env/apps` is a folder, is too large, or is a symbolic link
@@ -73,6 +79,7 @@ rules:
 
 - id: managed-foreign
   severity: error, warning
+  class: harm, notice
   meaning: the inline values were not written by apl-operator
   cause: >-
     Another field manager wrote `spec.source.helm.values` last, so they may hold an edit. Taken for managed values, that
@@ -85,6 +92,7 @@ rules:
 
 - id: override-uncommitted
   severity: error
+  class: harm
   meaning: a file that has to follow has uncommitted changes
   cause: >-
     The platform has changed a followed list or text, so `reconcile` has to write the custom file or `overrides.yaml`.
@@ -94,17 +102,25 @@ rules:
     git stash
 
 - id: objects-unchecked
-  severity: info
-  meaning: a change goes on without a check of the app's objects
+  severity: error, warning, info
+  class: unchecked
+  meaning: the app's objects could not be checked
   cause: >-
-    `reconcile` and `collect` render each app with custom values that they change, and ask whether the API server would
-    take its objects. The chart was not available, or an object has a kind whose CRD is not known. The sync can still fail.
-  fix: Pass `--charts DIR` or `--fetch`, or run `kubectl apl validate --fetch` afterwards.
+    Before a command changes an app, it renders the app as it was and as it will be. A chart was not available at the
+    revision that the app needs, or the controller ran out of time. So nothing tells whether the sync fails, or deletes data.
+
+
+    `reconcile`, `collect` and the controller hold such an app if it has overrides, and report an error. The controller tries again.
+    The finding is a note for an app without overrides, and for an object of a kind whose CRD is not known.
+  fix: >-
+    Make the chart available with `--charts DIR` or `--fetch`. If an old chart is gone for good, compare the objects yourself, and
+    pass `--accept-risks=APP` to `reconcile` or `collect`.
   example: |-
-    kubectl apl collect --repo values --charts apl-core
+    kubectl apl reconcile --repo values --charts apl-core
 
 - id: chart-repo-differs
   severity: warning
+  class: notice
   meaning: spec.source names another chart repository than git
   cause: >-
     `reconcile` never changes a chart's repository, because whoever may patch an Application could then replace the
@@ -117,6 +133,7 @@ rules:
 
 - id: destination-differs
   severity: warning
+  class: notice
   meaning: apl-operator sets another destination than git
   cause: >-
     `reconcile` never changes an Application's destination, because Argo CD would deploy the app a second time and
@@ -129,6 +146,7 @@ rules:
 
 - id: gate-differs
   severity: error, warning
+  class: harm, notice
   meaning: settings and release registry disagree
   cause: >-
     One says that the release is installed, and the other that it is not. This is an error if files would be added or
@@ -139,6 +157,7 @@ rules:
 
 - id: application-removed
   severity: error, info
+  class: harm
   meaning: the app is disabled and its Application file must go
   cause: >-
     Argo CD keeps a protected Application after its file is removed, and its value files stay in git; this is an info.
@@ -153,6 +172,7 @@ rules:
 
 - id: application-file
   severity: error, warning
+  class: harm, notice
   meaning: cannot update the Application file cleanly
   cause: >-
     The file is unreadable, belongs to something else, or holds other resources that would be lost; or the Application
@@ -166,6 +186,7 @@ rules:
 
 - id: artifacts-not-rendered
   severity: error
+  class: unchecked
   meaning: no input to update the artifacts from
   cause: >-
     The repo has resources of `-artifacts` releases, but this run has neither their charts nor their rendered output.
@@ -176,6 +197,7 @@ rules:
 
 - id: charts-repo-unknown
   severity: error
+  class: unchecked
   meaning: cannot determine the Application's sources
   cause: >-
     An app was enabled, and there is no Application file to copy the repos from. Or the registry names a chart that is

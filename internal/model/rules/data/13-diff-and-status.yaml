@@ -2,6 +2,7 @@ topic: Diff and status
 rules:
 - id: live-not-synced
   severity: error
+  class: unchecked
   meaning: the app has never been synced
   cause: Argo CD has applied nothing yet, so there are no live values to compare.
   fix: Find out why the app does not sync, then compare again.
@@ -10,6 +11,7 @@ rules:
 
 - id: live-commit-missing
   severity: error
+  class: unchecked
   meaning: cannot read values at the synced commit
   cause: >-
     The cluster runs a commit that is not in this clone or lacks a value file, or `--repo` is not a git repository.
@@ -19,6 +21,7 @@ rules:
 
 - id: preview-failed
   severity: error
+  class: futile
   meaning: the app does not render after the change
   cause: >-
     With `--base`, and in `validate` outside App Platform: Helm fails, a value file or a folder is missing, a file or the Application is invalid, or the render
@@ -29,6 +32,7 @@ rules:
 
 - id: app-unchecked
   severity: warning
+  class: notice
   meaning: the app cannot be rendered here, and is not checked
   cause: >-
     In `validate`, outside App Platform: the app needs a plugin, a generator that asks a server, or a feature that is not
@@ -40,6 +44,7 @@ rules:
 
 - id: app-at-risk
   severity: warning
+  class: futile
   meaning: the objects of the app may not run as they are
   cause: >-
     In `validate`, outside App Platform: an object refers to one that is missing, or Pod Security refuses its pods.
@@ -49,6 +54,7 @@ rules:
 
 - id: preview-input
   severity: warning
+  class: notice
   meaning: the app was rendered from other input than Argo CD gets
   cause: >-
     With `--base`: a chart came from the cache or from a stand-in, or a schema's remote `$ref` was not checked.
@@ -58,6 +64,7 @@ rules:
 
 - id: argocd-differs
   severity: warning, info
+  class: notice
   meaning: only some versions of Argo CD render the app
   cause: >-
     The version of Argo CD is not known, or lacks its patch number. The app needs something that only newer versions have, such as
@@ -69,6 +76,7 @@ rules:
 
 - id: entry-unmatched
   severity: warning
+  class: futile
   meaning: an entry of a kustomization matches nothing
   cause: >-
     With `--base`, and in `validate`: Kustomize skips an entry of `images`, or a patch whose `target` selects no object. Often a
@@ -82,6 +90,7 @@ rules:
 
 - id: change-overridden
   severity: warning, info
+  class: futile
   meaning: a changed value reaches no object
   cause: >-
     With `--base`: the change edits a value, and another place wins over it in every app that reads the file. That can be a later
@@ -93,6 +102,7 @@ rules:
 
 - id: template-not-rendered
   severity: info
+  class: notice
   meaning: the assumed values do not render the changed lines
   cause: >-
     With `--base`: the chart's Application is not in git, so the chart got its default values. The real ones may switch
@@ -103,6 +113,7 @@ rules:
 
 - id: manifests-unknown
   severity: error
+  class: unchecked
   meaning: cannot compare manifests
   cause: >-
     With `--manifests`: the chart is unavailable or does not render with the repo's values, or `ignoreDifferences` is
@@ -113,6 +124,7 @@ rules:
 
 - id: object-unknown
   severity: error
+  class: unchecked
   meaning: cannot compare a resource with the cluster
   cause: >-
     With `--manifests`: you may not read the resource, the cluster does not serve its kind (the CRD may be new), or a
@@ -123,6 +135,7 @@ rules:
 
 - id: field-kept
   severity: warning
+  class: notice
   meaning: a field that git lacks stays in the cluster
   cause: >-
     With `--manifests --server-side`: Helm or Argo CD has set the field, and the chart no longer renders it. A sync leaves it,
@@ -135,6 +148,7 @@ rules:
 
 - id: object-immutable
   severity: error, warning
+  class: futile
   meaning: an immutable field would change
   cause: >-
     The API server rejects changes to fields such as selectors, a StatefulSet's volume claims or a binding's role, so
@@ -148,6 +162,7 @@ rules:
 
 - id: object-refused
   severity: warning, info
+  class: futile
   meaning: the API server refuses a resource
   cause: >-
     A field has the wrong type or an invalid value, a required one is missing, or server-side apply meets an unknown
@@ -159,6 +174,7 @@ rules:
 
 - id: object-dropped
   severity: warning
+  class: futile
   meaning: the API server drops an unknown field
   cause: >-
     With `--base` or `--manifests`: a resource gains a field that its kind does not have. The sync succeeds, but the
@@ -168,12 +184,13 @@ rules:
     kubectl explain deployment.spec
 
 - id: object-suspect
-  severity: warning
+  severity: error, warning
+  class: futile
   meaning: an object may not arrive as it is written
   cause: >-
     One of these: an app renders an object twice, and Argo CD applies only the last copy; `resource.exclusions`
     or `resource.inclusions` of argocd-cm keeps Argo CD from applying its kind;
-    a list has an entry twice, which client-side apply mishandles; an object has the fields of a built-in
+    a list gets an entry twice, which client-side apply mishandles; an object has the fields of a built-in
     kind, but another API group; a custom resource without a known CRD has an older version than the others of its kind; a
     new Application is in another namespace than all others; a field of `metadata` stands beside it; one of Kubernetes' own
     API groups has no such kind; an image name is missing or invalid; a manifest has only
@@ -181,14 +198,31 @@ rules:
     a DaemonSet leaves nodes; an operator leaves the existing claims as they are; Pod Security forbids the pods; a SealedSecret has the
     encrypted data of another name or namespace; or the API server refuses an object under a condition that only
     the cluster knows.
+
+
+    An amount that is too small to work, such as the memory `512m`, cannot be meant. In an edit, it is an error.
   fix: Follow the advice of the finding, and compare with the live object.
   example: |-
     env:
     - {name: LEVEL, value: info}
     - {name: LEVEL, value: debug}   # the pods can keep info
 
+- id: list-had-duplicate
+  severity: warning
+  class: notice
+  meaning: a changed list had an entry twice
+  cause: >-
+    The list had two entries with one name before the change. Client-side apply mishandles such a list: it can leave the old
+    value, or remove both entries.
+  fix: Keep one entry for each name, and check the live object after the sync.
+  example: |-
+    env:
+    - {name: LEVEL, value: info}    # of the base
+    - {name: LEVEL, value: debug}   # appended by a patch
+
 - id: object-shared
   severity: warning, info
+  class: notice
   meaning: two apps apply the same object
   cause: >-
     With `--base`: the change adds an object that another app has too. Each sync then takes it from the other app, and
@@ -199,6 +233,7 @@ rules:
 
 - id: namespace-unknown
   severity: warning, info
+  class: notice
   meaning: nothing in git creates an object's namespace
   cause: >-
     With `--base`: an added object is in a namespace that no app creates or uses. Its sync fails unless the cluster has
@@ -211,6 +246,7 @@ rules:
 
 - id: project-unknown
   severity: info
+  class: notice
   meaning: git does not have an Application's project
   cause: >-
     With `--base`: an Application gets a project that git does not have, and that no other app uses. It does not sync
@@ -221,6 +257,7 @@ rules:
 
 - id: replicas-autoscaled
   severity: warning
+  class: futile
   meaning: an autoscaler overrules the new number of replicas
   cause: >-
     A HorizontalPodAutoscaler or a KEDA ScaledObject of the same app targets the workload.
@@ -231,6 +268,7 @@ rules:
 
 - id: image-digest-stale
   severity: warning
+  class: futile
   meaning: a new tag keeps the old digest, so the old image runs
   cause: >-
     A node pulls an image by its digest, and ignores the tag beside it.
@@ -239,8 +277,32 @@ rules:
   example: |-
     image: shop:1.5.0@sha256:1a2b...   # the digest of 1.4.0
 
+- id: number-exponent
+  severity: warning
+  class: futile
+  meaning: a number renders with an exponent
+  cause: >-
+    Helm reads each number of a value file as a float, and a template prints one of a million or more with an exponent. The
+    change brings such a text into an object.
+  fix: Write the number as a string, in quotes or with `--set-string`.
+  example: |-
+    buffer: 8388608   # renders as 8.388608e+06
+
+- id: change-ignored
+  severity: warning
+  class: futile
+  meaning: ignoreDifferences keeps this change from syncing
+  cause: >-
+    The app has `RespectIgnoreDifferences=true`, and its `ignoreDifferences` covers a field that the edit changes. A sync keeps the
+    live value of that field.
+  fix: Take the field out of `ignoreDifferences`, or change it where it is managed.
+  example: |-
+    ignoreDifferences:
+    - {group: apps, kind: Deployment, jsonPointers: [/spec/replicas]}
+
 - id: variables-await-restart
   severity: info
+  class: notice
   meaning: the pods get the new variables only when they restart
   cause: >-
     A workload reads a changed ConfigMap with `envFrom`, and its pod template stays the same. In an edit, this is a
@@ -252,6 +314,7 @@ rules:
 
 - id: sync-not-started
   severity: info
+  class: notice
   meaning: this change starts no sync
   cause: >-
     Only hooks change, and Argo CD does not compare those. Or no changed file is in the Application's
@@ -266,6 +329,7 @@ rules:
 
 - id: sync-manual
   severity: info
+  class: notice
   meaning: the app has to be synced by hand
   cause: >-
     The objects of an app change, and its Application has no `syncPolicy.automated`, or has it switched off. Or
@@ -277,6 +341,7 @@ rules:
 
 - id: rollout-held
   severity: info
+  class: notice
   meaning: running pods do not get this change
   cause: >-
     The pod template of a workload changes, but the workload is paused, or has the update strategy `OnDelete`. Or a
@@ -289,6 +354,7 @@ rules:
 
 - id: image-updater
   severity: info
+  class: notice
   meaning: the new image can be replaced by Image Updater
   cause: >-
     The Application's `image-list` annotation, or an ImageUpdater in the repo, names a changed image. What that tool
@@ -300,6 +366,7 @@ rules:
 
 - id: null-dropped
   severity: warning
+  class: futile
   meaning: a null in valuesObject does not reach the cluster
   cause: >-
     Client-side apply takes a null for the removal of its key. The app then shows Synced, and keeps the value that the
@@ -312,6 +379,7 @@ rules:
 
 - id: null-depends-on-helm
   severity: warning
+  class: notice
   meaning: a removal does not hold under Helm 4
   cause: >-
     Helm 4 drops a null in a chart's own values.yaml, so the default of its dependency stays. Argo CD has Helm 4 from
@@ -323,6 +391,7 @@ rules:
 
 - id: application-unapplied
   severity: info
+  class: notice
   meaning: the edited Application has to be applied by hand
   cause: >-
     No known app applies the changed file of an Application or an ApplicationSet. In an edit, this is a warning.
@@ -333,6 +402,7 @@ rules:
 
 - id: file-not-own
   severity: warning
+  class: notice
   meaning: apps outside git may read the edited file
   cause: >-
     No file of the app's own can take the edit, so it goes to a lower file, such as a base or a common value file. No other
@@ -347,6 +417,7 @@ rules:
 
 - id: branch-not-followed
   severity: warning
+  class: notice
   meaning: the app follows another branch
   cause: >-
     The edited app, or the owner of its Application, follows another branch. The branch that is checked out is the
@@ -358,6 +429,7 @@ rules:
 
 - id: reference-misspelt
   severity: warning
+  class: notice
   meaning: a new reference seems to be a slip
   cause: >-
     With `--base`: an object names a Secret, a key, a port, a variable or the like that no app provides. Git has one
@@ -370,6 +442,7 @@ rules:
 
 - id: reference-unknown
   severity: info
+  class: notice
   meaning: no app provides what a new reference names
   cause: >-
     With `--base`: an object names another that nothing in git provides, such as a Secret that was created by hand.
@@ -379,6 +452,7 @@ rules:
 
 - id: value-file-skipped
   severity: warning, info
+  class: notice
   meaning: a value file does not exist, and Argo CD skips it
   cause: >-
     With `--base`: an app with `ignoreMissingValueFiles` starts to lack a file of `helm.valueFiles`. It is a warning if
@@ -389,6 +463,7 @@ rules:
 
 - id: key-without-effect
   severity: warning
+  class: futile
   meaning: the chart does not read a new key
   cause: >-
     With `--base`: the change adds a key that the chart's defaults lack, and the chart renders the same objects without
@@ -401,6 +476,7 @@ rules:
 
 - id: object-pruned
   severity: warning
+  class: harm
   meaning: a sync could prune a resource worth keeping
   cause: >-
     With `--manifests`: the chart no longer renders a resource that holds data, has volumes or is marked with
@@ -412,6 +488,7 @@ rules:
 
 - id: object-random
   severity: info
+  class: notice
   meaning: field changes on every render
   cause: >-
     With `--manifests`: the chart generates the value, such as a password, so it was not compared.
@@ -421,6 +498,7 @@ rules:
 
 - id: root-app-failing
   severity: warning
+  class: futile
   meaning: the sync of the root app fails
   cause: >-
     Argo CD is retrying a failed sync of the root app, or has given up on the current commit. Changed Application files
@@ -433,6 +511,7 @@ rules:
 
 - id: status-no-repo
   severity: info
+  class: notice
   meaning: no values repo was checked
   cause: Without a clone, `status` cannot show overrides, drift or unpushed changes.
   fix: Pass a clone with `--repo`.
@@ -441,6 +520,7 @@ rules:
 
 - id: status-operator-unknown
   severity: info
+  class: notice
   meaning: cannot tell whether apl-operator is running
   cause: The operator's state could not be read. If it is running, it restores the old `spec.source` of migrated apps, and its rounds may fail unnoticed.
   fix: Ask someone with access to check.
@@ -449,6 +529,7 @@ rules:
 
 - id: controller-stopped
   severity: warning
+  class: notice
   meaning: apl-controller has stopped
   cause: >-
     A controller has run in this cluster, but none has renewed its Lease in the last minute. Nothing commits what
@@ -461,6 +542,7 @@ rules:
 
 - id: controller-failing
   severity: warning
+  class: notice
   meaning: the last round of apl-controller failed
   cause: It could not read its Secret, reach git, push, or write to the cluster. The message has the error.
   fix: Fix the cause. The controller tries again at least once a minute, and reads its Secret each time.
@@ -469,6 +551,7 @@ rules:
 
 - id: operator-failing
   severity: warning
+  class: notice
   meaning: apl-operator does not apply the settings
   cause: >-
     Its last round has failed, or it has upgraded itself but no app yet. Changes from the console and upgrades then reach
@@ -479,6 +562,7 @@ rules:
 
 - id: controller-suspended
   severity: warning
+  class: notice
   meaning: apl-controller is suspended
   cause: >-
     Someone ran kubectl apl controller suspend. The controller still counts the apps that are behind, but it commits,

@@ -2,6 +2,7 @@ topic: Chart upgrades
 rules:
 - id: chart-key-gone
   severity: error, warning
+  class: futile
   meaning: the new chart no longer has this key
   cause: The key is in the old chart only. This is an error if the new schema rejects it.
   fix: Find the files that set it, and remove or rename it there.
@@ -10,6 +11,7 @@ rules:
 
 - id: chart-key-narrowed
   severity: error
+  class: futile
   meaning: the new schema may accept fewer values
   cause: The key's constraints are stricter, or changed in a way that cannot be compared.
   fix: Pass `--repo` to check the files that set it.
@@ -19,6 +21,7 @@ rules:
 
 - id: chart-refuses-itself
   severity: error
+  class: futile
   meaning: the new chart's defaults fail its own schema
   cause: The chart cannot be installed unless your values replace the invalid or missing default.
   fix: Set the value in the custom file, or report it to the chart's maintainers.
@@ -27,6 +30,7 @@ rules:
 
 - id: chart-kube-version
   severity: error, warning
+  class: futile, notice
   meaning: the new chart drops Kubernetes versions
   cause: >-
     Its `kubeVersion` excludes versions that the old chart allowed. This is an error if it excludes `--kube-version`.
@@ -37,6 +41,7 @@ rules:
 
 - id: chart-crd-unread
   severity: error
+  class: unchecked
   meaning: cannot compare the chart's CRDs
   cause: A file in `crds/` cannot be read or compared, so the effect on its resources is unknown.
   fix: Fix the file in the chart, or compare the definitions by hand.
@@ -45,6 +50,7 @@ rules:
 
 - id: subchart-off
   severity: error
+  class: harm
   meaning: a subchart is removed or disabled
   cause: >-
     The subchart was enabled, and the new chart drops it or disables it by default. A sync with pruning deletes all of
@@ -56,6 +62,7 @@ rules:
 
 - id: chart-nothing-compared
   severity: error
+  class: unchecked
   meaning: the charts have nothing to compare
   cause: Neither has a schema, default values or CRDs, so an empty diff proves nothing.
   fix: Check that both arguments are the right charts, with all their files.
@@ -64,6 +71,7 @@ rules:
 
 - id: custom-breaks
   severity: error
+  class: futile
   meaning: the new chart rejects the app's values
   cause: A custom value that was valid fails in the new chart's schema or templates, or a newly required value is missing.
   fix: Update the custom file before you upgrade the chart.
@@ -72,6 +80,7 @@ rules:
 
 - id: managed-breaks
   severity: error, warning
+  class: futile, notice
   meaning: the new chart rejects a managed value
   cause: The managed file was computed for the old chart. It is an error if a template fails on the value.
   fix: Run `reconcile` with the new platform version to regenerate it.
@@ -80,6 +89,7 @@ rules:
 
 - id: upgrade-loses-data
   severity: error
+  class: harm
   meaning: an upgrade ends an override, and would delete data
   cause: >-
     The new chart does not read a key of the custom file, and leaves out an object that holds data, such as a claim. The
@@ -93,6 +103,7 @@ rules:
 
 - id: custom-retyped
   severity: warning
+  class: notice
   meaning: the default for an override changes type
   cause: >-
     Your value has the type of the old default. The new default has another type, and no schema says which is valid.
@@ -102,6 +113,7 @@ rules:
 
 - id: null-without-effect
   severity: warning
+  class: notice
   meaning: a null no longer removes a default
   cause: The new chart has no default for this key, so its templates receive the null itself.
   fix: Remove the key.
@@ -111,6 +123,7 @@ rules:
 
 - id: custom-takes-effect
   severity: info
+  class: notice
   meaning: an unused override starts to take effect
   cause: The new chart defines this key, and the old one neither defines nor reads it.
   fix: Check that you still want the value.
@@ -120,6 +133,7 @@ rules:
 
 - id: custom-unknown
   severity: info
+  class: notice
   meaning: neither chart defines this key
   cause: The key is in the defaults and schema of neither chart, and removing it changes no rendered object.
   fix: Correct or remove it. It may be a typo or a leftover.
@@ -128,6 +142,7 @@ rules:
 
 - id: custom-droppable
   severity: info
+  class: notice
   meaning: an override equals the new default
   cause: The new chart sets the same value by itself.
   fix: Remove the override, unless you want to pin the value.
@@ -136,6 +151,7 @@ rules:
 
 - id: application-unread
   severity: error
+  class: unchecked
   meaning: cannot read an Application file
   cause: It is unknown whether this app uses the chart, so its values were not checked.
   fix: Fix the file. `validate` shows what is wrong.

@@ -2,6 +2,7 @@ topic: Submissions
 rules:
 - id: submission
   severity: error, warning
+  class: futile, notice
   meaning: the submission is invalid or cannot take effect
   cause: >-
     The ConfigMap must be in namespace `apl-submissions`, have the `apl.io/values` label and the `apl.io/app`
@@ -18,6 +19,7 @@ rules:
 
 - id: submission-verdict
   severity: error, warning
+  class: futile, notice
   meaning: message from the webhook
   cause: >-
     `submit` received a denial or warning that names no rule, and passes it on.
@@ -27,6 +29,7 @@ rules:
 
 - id: submission-conflict
   severity: error
+  class: harm
   meaning: the submission could overwrite changes in git
   cause: >-
     The custom file changed after the submitter saw it, or the submission does not record which version it is based on.
@@ -39,6 +42,7 @@ rules:
 
 - id: submission-unwritable
   severity: error
+  class: futile
   meaning: cannot write the custom file
   cause: The file has uncommitted changes in the clone, or git would alter the text when storing it.
   fix: Commit or discard the changes, or check the file's git attributes. Then collect again.
@@ -48,6 +52,7 @@ rules:
 
 - id: submission-twice
   severity: error
+  class: harm
   meaning: conflicting submissions for one app
   cause: Several ConfigMaps submit different values for the app.
   fix: Keep one ConfigMap and delete the others.
@@ -56,6 +61,7 @@ rules:
 
 - id: submission-excluded
   severity: error
+  class: futile
   meaning: the app is excluded in .apl.yaml
   cause: >-
     `collect` does not write files of an excluded app.
@@ -67,6 +73,7 @@ rules:
 
 - id: submission-not-moved
   severity: error
+  class: futile
   meaning: the app has no custom file in git
   cause: The app is not migrated yet, or HEAD is older than its migration.
   fix: Update the clone, or migrate the app.
@@ -76,6 +83,7 @@ rules:
 
 - id: submission-no-app
   severity: error
+  class: futile
   meaning: the app has no Application in the cluster
   cause: The Application names the chart, so the values cannot be validated without it.
   fix: Check `--context`. If the app was removed, delete the submission's ConfigMap.
@@ -84,6 +92,7 @@ rules:
 
 - id: submission-changed
   severity: error, warning
+  class: harm, notice
   meaning: the submission changed during collection
   cause: It was updated or withdrawn after `collect` read it, or, as an error, while `submit --wait` was waiting for it.
   fix: Run `collect` again to pick up the newer version. A submitter checks the file with `submit --current`.
@@ -92,6 +101,7 @@ rules:
 
 - id: schema-broken
   severity: warning
+  class: notice
   meaning: a published chart's schema does not compile
   cause: >-
     `schema publish` publishes the chart, but the webhook cannot validate values against this schema. Its
@@ -102,6 +112,7 @@ rules:
 
 - id: chart-not-publishable
   severity: error
+  class: futile
   meaning: cannot publish the chart to the webhook
   cause: >-
     `schema publish` cannot pack the chart's schemas and defaults into ConfigMaps, usually because they exceed a size or

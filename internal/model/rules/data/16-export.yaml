@@ -2,6 +2,7 @@ topic: Export
 rules:
 - id: export-file-edited
   severity: error
+  class: harm
   meaning: the file has changes that export would overwrite
   cause: It differs from the cluster and is not what an earlier export wrote, so it is left unchanged.
   fix: If the cluster is right, update the file by hand, or remove it and export again.
@@ -12,6 +13,7 @@ rules:
 
 - id: export-object
   severity: error, warning
+  class: leak, notice
   meaning: cannot export the resource safely
   cause: >-
     It cannot be written as equivalent YAML, contains a Secret, or was named but is not something that `export` handles.
@@ -23,6 +25,7 @@ rules:
 
 - id: export-object-gone
   severity: warning
+  class: notice
   meaning: exported resource is gone, or no longer approved
   cause: An earlier export wrote the file. Applying it would recreate the resource, or approve the machine again.
   fix: Remove the file, unless you want the resource back.
@@ -31,6 +34,7 @@ rules:
 
 - id: export-tracked
   severity: warning
+  class: notice
   meaning: resource is already managed by Argo CD or Flux
   cause: Applying the export would add a second owner, and each would undo the other's changes.
   fix: Remove the resource from its current source first, or do not apply the exported file.
@@ -40,6 +44,7 @@ rules:
 
 - id: export-tracking-unknown
   severity: warning
+  class: notice
   meaning: cannot determine Argo CD's tracking method
   cause: >-
     `argocd-cm` is unreadable or names an unknown method. Ownership is detected only from the tracking annotation and
@@ -50,6 +55,7 @@ rules:
 
 - id: export-incomplete
   severity: warning, info
+  class: notice
   meaning: a kind was not read in all namespaces
   cause: >-
     You may not list it there. Instances were not exported, or the Applications outside Argo CD's namespace were not

@@ -2,6 +2,7 @@ topic: Rollback
 rules:
 - id: rollback-gone
   severity: error
+  class: futile
   meaning: the Application no longer exists
   cause: >-
     `rollback` restores Applications in place, to keep their uid and history. It does not create them.
@@ -11,6 +12,7 @@ rules:
 
 - id: rollback-deleting
   severity: error
+  class: futile
   meaning: the Application is being deleted
   cause: It has a `metadata.deletionTimestamp`, so a rollback would not last.
   fix: Find out who deleted it. Wait until it is gone, or remove its finalizers to keep its resources.
@@ -20,6 +22,7 @@ rules:
 
 - id: rollback-form
   severity: error
+  class: futile
   meaning: the backup has no pre-migration Application
   cause: The Application in the backup already has `spec.sources`, or has no `spec.source`.
   fix: Use the backup from the run that migrated the app.
@@ -28,6 +31,7 @@ rules:
 
 - id: rollback-owner-unknown
   severity: error
+  class: unchecked
   meaning: the original owner of spec.source is unknown
   cause: >-
     `rollback` restores the field under its original field manager, but neither the backup nor the cluster records one.
@@ -37,6 +41,7 @@ rules:
 
 - id: rollback-tracked
   severity: error
+  class: futile
   meaning: an Application other than the root app syncs this app
   cause: That Application could undo the rollback.
   fix: If it is your root app, name it with `--root-app`.
@@ -45,6 +50,7 @@ rules:
 
 - id: rollback-changed
   severity: error, warning
+  class: harm, notice
   meaning: the live Application changed after migration
   cause: >-
     It matches neither the backup nor the migrated version, so a rollback would lose the changes. Without a backup,
@@ -55,6 +61,7 @@ rules:
 
 - id: rollback-files-changed
   severity: error, warning
+  class: harm, notice
   meaning: rollback could lose changes made in git
   cause: >-
     The app's files changed after migration, or the backup cannot show whether they did. With `--force` this is a
@@ -65,6 +72,7 @@ rules:
 
 - id: rollback-root-app
   severity: error
+  class: futile
   meaning: the root app could undo the rollback
   cause: >-
     Without `--push`: it auto-syncs and still has this app's file, or it is being synced or deleted. With `--push`: it
@@ -76,6 +84,7 @@ rules:
 
 - id: rollback-operator
   severity: error, warning
+  class: futile, notice
   meaning: apl-operator could undo the rollback
   cause: >-
     The operator is running, or its state is unknown. It turns the root app's auto-sync back on about every five
@@ -88,6 +97,7 @@ rules:
 
 - id: rollback-recreated
   severity: error, warning
+  class: harm, notice
   meaning: the Application's uid differs from the backup
   cause: >-
     The backup is from another cluster, or the Application was deleted and recreated. With `--force` this is a warning.
@@ -97,6 +107,7 @@ rules:
 
 - id: rollback-chart
   severity: error, warning
+  class: harm, notice
   meaning: the rollback would change the chart's revision
   cause: >-
     The backup or `spec.source` names another revision than the one that runs. An older chart may not read the data of a
@@ -109,6 +120,7 @@ rules:
 
 - id: rollback-values
   severity: warning
+  class: notice
   meaning: the rollback changes or deletes values of an app
   cause: >-
     The inline values lack what the custom file sets, or differ from the managed file. The finding names the keys, or
@@ -122,6 +134,7 @@ rules:
 
 - id: rollback-source
   severity: error, warning
+  class: harm, notice
   meaning: spec.source is missing, or may be out of date
   cause: >-
     Without a backup, an app goes back to the `spec.source` that apl-operator keeps writing. It was removed, or the

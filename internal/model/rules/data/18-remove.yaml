@@ -2,6 +2,7 @@ topic: Remove
 rules:
 - id: remove-not-platform
   severity: error
+  class: harm
   meaning: not a platform app
   cause: >-
     `remove` does not delete team apps, gitops apps or other Applications outside the platform.
@@ -11,6 +12,7 @@ rules:
 
 - id: remove-other-app
   severity: error
+  class: harm
   meaning: the Application deploys a different app
   cause: Its name matches, but its namespace and release name are not the ones you gave.
   fix: Check the `namespace/releaseName` argument.
@@ -20,6 +22,7 @@ rules:
 
 - id: remove-owner
   severity: error
+  class: futile
   meaning: an ApplicationSet owns the Application
   cause: The ApplicationSet would recreate it.
   fix: Remove the app from the ApplicationSet instead.
@@ -28,6 +31,7 @@ rules:
 
 - id: remove-in-git
   severity: error, warning
+  class: futile, notice
   meaning: the Application file is still in git
   cause: >-
     The file is in the working tree, in HEAD or on the remote branch as last fetched, so the root app would recreate the
@@ -40,6 +44,7 @@ rules:
 
 - id: remove-gate-on
   severity: error, warning
+  class: futile, notice
   meaning: the app is still enabled
   cause: The platform has the app enabled and would install it again.
   fix: Disable it in the settings, run `kubectl apl reconcile`, and push.
@@ -50,6 +55,7 @@ rules:
 
 - id: remove-root-app
   severity: error, warning
+  class: futile, notice
   meaning: the root app could recreate the Application
   cause: >-
     The Application that syncs this app still saw its file in the last comparison, or is syncing now. The rule also
@@ -61,6 +67,7 @@ rules:
 
 - id: remove-operator
   severity: error, warning
+  class: futile, notice
   meaning: apl-operator could recreate the Application
   cause: >-
     The operator creates an Application for every release enabled in its checkout. This is an error if neither the
@@ -71,6 +78,7 @@ rules:
 
 - id: remove-writer
   severity: warning
+  class: notice
   meaning: another tool could recreate the Application
   cause: A field manager outside the platform has written its spec.
   fix: Identify the tool, and remove the Application from its configuration.
@@ -80,6 +88,7 @@ rules:
 
 - id: remove-project
   severity: error, warning
+  class: harm, notice
   meaning: the app's AppProject is missing
   cause: Argo CD deletes nothing without the project, so the deletion would hang.
   fix: Recreate the AppProject, or pass `--orphan` to delete only the Application.
@@ -88,6 +97,7 @@ rules:
 
 - id: remove-argocd
   severity: error, warning
+  class: harm, notice
   meaning: the app is Argo CD itself
   cause: Argo CD cannot finish deleting its own controller.
   fix: Pass `--orphan`, then delete its resources yourself.
@@ -96,6 +106,7 @@ rules:
 
 - id: remove-data
   severity: warning
+  class: harm
   meaning: removal deletes data or other apps' resources
   cause: Some of the app's resources hold data, or take other resources with them, as a namespace or CRD does.
   fix: Review the list and back up what you need. `--orphan` keeps all resources.
@@ -104,6 +115,7 @@ rules:
 
 - id: remove-unseen
   severity: warning
+  class: notice
   meaning: a removal check is incomplete
   cause: >-
     The app's resources, its AppProject or the remote branch could not be checked. The app may target another cluster or
@@ -115,6 +127,7 @@ rules:
 
 - id: remove-left
   severity: warning
+  class: notice
   meaning: some resources remain after removal
   cause: >-
     The Application is gone, but these resources are protected, still terminating or also deployed by another app.
@@ -124,6 +137,7 @@ rules:
 
 - id: remove-unknown
   severity: warning
+  class: notice
   meaning: app not found
   cause: The cluster has no Application for it, and the repo has no value files.
   fix: Check the spelling. Apps are named `namespace/releaseName`, as `status` lists them.
@@ -132,6 +146,7 @@ rules:
 
 - id: remove-stuck
   severity: warning
+  class: notice
   meaning: timed out waiting for the deletion
   cause: >-
     The Application still exists. Either a finalizer has not finished, its AppProject is missing, or it has no

@@ -2,6 +2,7 @@ topic: Environments
 rules:
 - id: environment-invalid
   severity: error, warning
+  class: futile, notice
   meaning: a file that defines environments is invalid
   cause: >-
     `cicd.yaml`, `cluster-defaults.yaml`, a request or an `identity.yaml` does not parse, or does not give each environment one
@@ -16,6 +17,7 @@ rules:
 
 - id: environment-render
   severity: error, warning
+  class: futile, notice
   meaning: the environment cannot be rendered
   cause: >-
     Its value files cannot be read, a template fails on its values, or the chart renders no object. It is a warning where the values
@@ -26,6 +28,7 @@ rules:
 
 - id: validator-image
   severity: error
+  class: futile
   meaning: the validator image does not match the default chart
   cause: The image has its own copy of the chart, so with another tag it checks values against a chart that nothing renders.
   fix: >-
@@ -35,6 +38,7 @@ rules:
 
 - id: environment-request
   severity: warning
+  class: notice
   meaning: cicd.yaml and the request disagree
   cause: A Flight environment gets its chart from its ApplicationEnvironment request. `cicd.yaml` only asks for one.
   fix: Run `chart sync`, and merge its branch. Create the request first if there is none.
@@ -43,6 +47,7 @@ rules:
 
 - id: environment-left-over
   severity: warning
+  class: notice
   meaning: an Application has outlived its environment
   cause: The ApplicationSets never delete an Application, so that a lost file cannot delete workloads.
   fix: Restore the environment, or delete the Application, which deletes its workloads too.
@@ -51,6 +56,7 @@ rules:
 
 - id: chart-repo-denied
   severity: error, warning, info
+  class: futile, notice
   meaning: the AppProject may not allow the chart's repo
   cause: >-
     Argo CD stops syncing an Application whose project does not list the repo. It is a warning where the project was found neither
@@ -63,6 +69,7 @@ rules:
 
 - id: upgrade-unproven
   severity: error, warning
+  class: unchecked, notice
   meaning: the old and the new chart were not compared
   cause: >-
     One side fails to render, or renders no object; two empty renders prove nothing. Or the tenants repo names an app's repo that is
@@ -74,6 +81,7 @@ rules:
 
 - id: upgrade-pin-kept
   severity: error, warning, info
+  class: futile, notice
   meaning: a pin to the new default stays
   cause: >-
     `--finish` removes a pin only if the environment then gets the default that it moves. One on another cluster is a note.
@@ -84,6 +92,7 @@ rules:
 
 - id: upgrade-breaking
   severity: error, warning
+  class: futile
   meaning: the new chart cannot be applied as it is
   cause: >-
     It drops or changes a stored version of a CRD, or the API server would refuse one of its objects (error).
@@ -94,6 +103,7 @@ rules:
 
 - id: adopt-not-generated
   severity: error
+  class: harm
   meaning: the new ApplicationSet may not generate every app
   cause: >-
     An Application that the new ApplicationSet does not generate under the same name would be left without an owner. Only list, git,
@@ -106,6 +116,7 @@ rules:
 
 - id: adopt-changes
   severity: error, warning
+  class: harm, notice
   meaning: the new ApplicationSet changes an Application
   cause: >-
     It rewrites each Application from its own template. Another destination or release name would create the workloads again,
@@ -116,6 +127,7 @@ rules:
 
 - id: adopt-project
   severity: error, warning
+  class: futile, notice
   meaning: an AppProject of the new ApplicationSet is missing
   cause: >-
     The ApplicationSet controller skips an Application whose project does not exist, so it would be left without an owner.
@@ -126,6 +138,7 @@ rules:
 
 - id: adopt-unproven
   severity: warning
+  class: harm
   meaning: an Application's objects were not compared
   cause: >-
     The new ApplicationSet changes its sources, and one side cannot be fetched or rendered, renders no object, or has a changed source that
@@ -134,8 +147,30 @@ rules:
   example: |-
     kubectl apl chart adopt old new.yaml --yes
 
+- id: adopt-objects
+  severity: warning
+  class: harm
+  meaning: the new ApplicationSet changes objects
+  cause: An Application renders other objects from the new template. Argo CD syncs them as soon as the Application is adopted.
+  fix: Give the new ApplicationSet the same values, or read the listed changes and confirm.
+  example: |-
+    kubectl apl chart adopt old new.yaml --yes
+
+- id: adopt-prunes
+  severity: warning
+  class: harm
+  meaning: the new ApplicationSet turns pruning on
+  cause: >-
+    The Application has not pruned by itself so far. Its next sync deletes each object that it once deployed and no longer renders,
+    also one that holds data.
+  fix: See what would go with `argocd app diff APP`. Then confirm, or leave `prune` out of the new template.
+  example: |-
+    syncPolicy:
+      automated: {prune: true}
+
 - id: adopt-value-file
   severity: error, warning
+  class: harm, notice
   meaning: the new ApplicationSet drops a value file
   cause: >-
     What the file sets, such as the image, would fall back to the chart's default, and later edits to it would do nothing.
@@ -146,6 +181,7 @@ rules:
 
 - id: adopt-owner
   severity: error, warning
+  class: harm, notice
   meaning: something else owns an ApplicationSet or its app
   cause: >-
     A parent Application that prunes the old ApplicationSet deletes its Applications and their workloads, and one that heals it creates it

@@ -26,11 +26,6 @@ type Compared struct {
 	Random      []string           `json:"random,omitempty"`
 }
 
-// MayChangeObjects reports whether any Application has objects that differ, or that could not be compared.
-func (p *Plan) MayChangeObjects() bool {
-	return slices.ContainsFunc(p.Compared, func(c Compared) bool { return c.Result == Differs || c.Result == Unproven })
-}
-
 // compare renders the live Application and the one that the new set generates. The old set is not evaluated: it may use
 // any generator, and it no longer exists when a run resumes.
 func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compared {
@@ -55,6 +50,7 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 	out := Compared{Application: now.Name(), Result: Equal, Differences: result.Differences, Random: result.Random}
 	if result.Count > 0 {
 		out.Result = Differs
+		p.add(ruleObjects, finding.Warning, now.Name(), "its objects change", "")
 	}
 	for _, text := range slices.Concat(result.Breaking, result.Immutable) {
 		p.add(ruleChanges, finding.Warning, now.Name(), "this change cannot be applied in place: "+text, "keep it the same in "+p.New)

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
@@ -36,6 +37,8 @@ const (
 
 	ruleMissing   = "adopt-not-generated"
 	ruleChanges   = "adopt-changes"
+	ruleObjects   = "adopt-objects"
+	rulePrunes    = "adopt-prunes"
 	ruleOwner     = "adopt-owner"
 	ruleProject   = "adopt-project"
 	ruleUnproven  = "adopt-unproven"
@@ -200,6 +203,10 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 	if target(live) != target(next) {
 		p.add(ruleChanges, finding.Error, live.Name(), target(live)+" would become "+target(next), "keep both the same in "+p.New)
 		return
+	}
+	if syncrules.PolicyOf(next).Prunes && !syncrules.PolicyOf(live).Prunes {
+		p.add(rulePrunes, finding.Warning, live.Name(), p.New+" turns pruning on, so the next sync deletes what the app no longer renders",
+			"see what that is with argocd app diff "+phrase.ShellQuote(live.Name()))
 	}
 	before, after := kubefields.NestedMap(appspec.NormalizeSpec(live.Object()), "spec"), kubefields.NestedMap(appspec.NormalizeSpec(next.Object()), "spec")
 	changed := slices.DeleteFunc(values.Keys(before, after), func(key string) bool { return values.Equal(before[key], after[key]) })

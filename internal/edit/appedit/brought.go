@@ -1,0 +1,75 @@
+package appedit
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// ruleIgnored is the rule for a changed field whose live value a sync keeps.
+const ruleIgnored = "change-ignored"
+
+// Brought returns the findings and the risks that an accepted edit brings, for package decision. With a push, they include those of
+// the earlier commits that it publishes.
+func (e *Edits) Brought() (found []finding.Finding) {
+	if e.Refused() {
+		return nil
+	}
+	for _, edited := range e.Apps {
+		if edited.Changes {
+			found = slices.Concat(found, edited.Change.Findings, edited.unreadKeys())
+		}
+	}
+	if effect, _ := e.OwnEffect(); effect != nil {
+		found = slices.Concat(found, effect.Brought(), ignoredFields(effect))
+		if !e.isTooLarge {
+			found = append(found, effect.Unchecked()...)
+		}
+	}
+	if e.allowsImmutable {
+		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule == string(syncrisk.Immutable) })
+	}
+	return severity.BelowError(e.Apps[0].After.Config).Apply(found)
+}
+
+// unreadKeys returns a warning for each key that the edit gives a value, although the chart does not read it. An edit that only
+// removes a part of such a key has none.
+func (e *EditResult) unreadKeys() (found []finding.Finding) {
+	for _, unread := range e.Unknown {
+		isWritten := slices.ContainsFunc(e.writtenKeys, func(key values.Path) bool { return key.HasPrefix(unread.At) || unread.At.HasPrefix(key) })
+		if isWritten && e.changes(unread.At) {
+			found = append(found, finding.Finding{
+				Rule: check.RuleUnknownKey, Severity: finding.Warning, App: e.App, Path: unread.Path, Message: "the chart does not use " + unread.Path,
+			})
+		}
+	}
+	return found
+}
+
+// changes reports whether the edit gives a key of the user's values another value. An unknown key counts as changed.
+func (e *EditResult) changes(key values.Path) bool {
+	before, after := e.before.Custom(), e.After.Custom()
+	if key == nil || before == nil || after == nil {
+		return true
+	}
+	return tree.Differs(before.Values, after.Values, key)
+}
+
+// ignoredFields returns a warning for each app in which a sync keeps the live value of a changed field.
+func ignoredFields(effect *result.Report) (found []finding.Finding) {
+	keepsLiveValue := func(o result.Object) bool {
+		return slices.ContainsFunc(o.Fields, func(f result.Field) bool { return f.NotSynced })
+	}
+	for _, a := range effect.Apps {
+		if slices.ContainsFunc(a.Objects, keepsLiveValue) {
+			found = append(found, finding.Finding{Rule: ruleIgnored, Severity: finding.Warning, App: a.Name, Message: "a sync keeps the live value of a changed field"})
+		}
+	}
+	return found
+}

@@ -1,0 +1,77 @@
+package rules
+
+import "strings"
+
+// Class says what a finding means for a write. Package decision turns classes into the decision of every command.
+type Class string
+
+// The classes.
+const (
+	// Leak means that a secret would get into git.
+	Leak Class = "leak"
+	// Unchecked means that a check could not run, as without the chart.
+	Unchecked Class = "unchecked"
+	// Harm means that data or work is lost, or that something which runs stops.
+	Harm Class = "harm"
+	// Futile means that the change fails, or has no effect.
+	Futile Class = "futile"
+	// Notice means that git cannot tell whether the result is unwanted.
+	Notice Class = "notice"
+)
+
+// Classes returns all classes, worst first.
+func Classes() []Class { return []Class{Leak, Unchecked, Harm, Futile, Notice} }
+
+// ErrorClass returns the class of the rule's errors.
+func (r Rule) ErrorClass() Class {
+	class, _, _ := strings.Cut(r.Class, ", ")
+	return Class(class)
+}
+
+// WarningClass returns the class of the rule's warnings. For "leak, notice", that is Notice.
+func (r Rule) WarningClass() Class {
+	_, class, differs := strings.Cut(r.Class, ", ")
+	if !differs {
+		return r.ErrorClass()
+	}
+	return Class(class)
+}
+
+// OnWrite says in sentences what the rule's findings do to a command that writes.
+func (r Rule) OnWrite() string {
+	var sentences []string
+	if strings.Contains(r.Severity, "error") {
+		sentences = append(sentences, "An error ("+string(r.ErrorClass())+") "+onError(r.ErrorClass()))
+	}
+	if strings.Contains(r.Severity, "warning") {
+		sentences = append(sentences, "A warning ("+string(r.WarningClass())+") "+onWarning(r.WarningClass()))
+	}
+	if strings.Contains(r.Severity, "info") {
+		sentences = append(sentences, "A note (notice) stops no write.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+func onError(class Class) string {
+	if class == Leak {
+		return "refuses the write, also with `--yes`. Only an exception in `.apl.yaml` accepts a secret."
+	}
+	return "refuses the write, also with `--yes`."
+}
+
+func onWarning(class Class) string {
+	const asks = "makes a command ask before it writes, if the change brings it. Without a terminal, the answer is No, unless you pass `--yes`. "
+	const unattended = "`reconcile`, `collect` and the controller hold the app"
+	switch class {
+	case Leak:
+		return onError(class)
+	case Unchecked:
+		return "refuses the write, also with `--yes`. " + unattended + ", if it has overrides."
+	case Harm:
+		return asks + unattended + "."
+	case Futile:
+		return asks + unattended + ", if it has overrides."
+	default:
+		return "stops no write."
+	}
+}

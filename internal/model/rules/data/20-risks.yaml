@@ -1,0 +1,113 @@
+topic: Risks
+rules:
+- id: data-loss
+  severity: error, warning
+  class: harm
+  meaning: the change deletes data
+  cause: >-
+    The sync deletes an object that holds data, such as a claim or a database cluster, or creates it again.
+    `reconcile`, `collect` and the controller report this as an error.
+  fix: >-
+    Keep the object, or back up its data. Then confirm, or pass `--yes`. For `reconcile` and `collect`, pass `--accept-risks=APP`.
+  example: |-
+    kubectl apl values wiki --set persistence.enabled=false --write --yes
+
+- id: refused
+  severity: warning
+  class: futile
+  meaning: the sync can fail
+  cause: >-
+    The API server or Argo CD refuses an object. An edit reports a refusal that is certain as an error, under `values-refused`.
+    It asks about one that depends on the cluster.
+  fix: >-
+    Correct the field that the report names.
+  example: |-
+    replicas: many
+
+- id: immutable
+  severity: warning
+  class: futile
+  meaning: an immutable field changes, so the sync can fail
+  cause: >-
+    The API server refuses to update the field, so the object has to be created again.
+  fix: >-
+    Keep the old value. Or pass `--allow-immutable` to the edit, and follow the steps that it prints.
+  example: |-
+    kubectl apl values wiki --set persistence.storageClass=fast --write --allow-immutable
+
+- id: broken-reference
+  severity: warning
+  class: futile
+  meaning: an object refers to one that will be missing
+  cause: >-
+    The change removes or renames a Secret, a key, a Service or a port that another object uses. Or a Service selects no pods any more.
+  fix: >-
+    Change the reference too, or keep the object.
+  example: |-
+    secretKeyRef: {name: login, key: password}   # the change renames login
+
+- id: pod-security
+  severity: warning
+  class: futile
+  meaning: the namespace forbids the new pods
+  cause: >-
+    The sync succeeds, but the Pod Security level of the namespace admits no new pod of the workload.
+  fix: >-
+    Change the pod, or the label `pod-security.kubernetes.io/enforce` of the namespace.
+  example: |-
+    securityContext: {privileged: true}
+
+- id: breaking-crd
+  severity: warning
+  class: harm
+  meaning: a CRD change breaks its stored resources
+  cause: >-
+    A CustomResourceDefinition loses a served version, or changes its storage version or its scope.
+  fix: >-
+    Migrate the stored resources first.
+  example: |-
+    versions: [{name: v2}]   # v1 is gone
+
+- id: leaves-nodes
+  severity: warning
+  class: harm
+  meaning: a DaemonSet leaves nodes
+  cause: >-
+    A new node selector or affinity takes the pods of a DaemonSet off some nodes for good.
+  fix: >-
+    Check that those nodes do not need it, and confirm.
+  example: |-
+    nodeSelector: {pool: infra}
+
+- id: prune
+  severity: warning
+  class: notice
+  meaning: the sync deletes an object
+  cause: >-
+    The app no longer renders an object that holds no data.
+  fix: >-
+    Nothing, if the object is meant to go.
+  example: |-
+    ingress: {enabled: false}
+
+- id: restart
+  severity: warning
+  class: notice
+  meaning: a workload restarts
+  cause: >-
+    The pod template of a workload changes, so its pods are replaced.
+  fix: >-
+    Push at a time at which the workload may restart.
+  example: |-
+    resources: {limits: {memory: 2Gi}}
+
+- id: image
+  severity: warning
+  class: notice
+  meaning: a container gets another image
+  cause: >-
+    The change gives a container another image, tag or digest.
+  fix: >-
+    Nothing, if the image is meant.
+  example: |-
+    image: shop:1.5.0
