@@ -19,7 +19,7 @@ import (
 //go:embed base cert-manager default instances mode policy
 var tree embed.FS
 
-// Modes returns the webhook's enforcement modes, from strictest to most lenient. The first is the default.
+// Modes returns the webhook's enforcement modes for Applications, from strictest to most lenient. The first is the default.
 func Modes() []string { return []string{"enforce", "warn", "audit"} }
 
 // Options customizes the manifests. The zero value renders config/default unchanged.

@@ -57,7 +57,7 @@ func TestOptions(t *testing.T) {
 	}{
 		"as it stands": {"it enforces", config.Options{}, []string{"value: enforce", "image: apl-webhook", "failurePolicy: Fail"}},
 		"enforce":      {"the default by its name", config.Options{Mode: "enforce"}, []string{"value: enforce", "failurePolicy: Fail"}},
-		"warn":         {"it stops nobody, being down neither", config.Options{Mode: "warn"}, []string{"value: warn", "failurePolicy: Ignore"}},
+		"warn":         {"it stops no Application, being down neither", config.Options{Mode: "warn"}, []string{"value: warn", "failurePolicy: Ignore"}},
 		"audit": {"a mode goes with every folder", config.Options{Mode: "audit", CertManager: true},
 			[]string{"value: audit", "failurePolicy: Ignore", "- --certificates=provided"}},
 		"image": {"a registry with a port, a tag and a digest", config.Options{Image: "registry.example.test:5000/apl/apl-webhook:v1.0.0@sha256:00ff"},
@@ -85,7 +85,7 @@ func TestOptions(t *testing.T) {
 
 // TestWebhooks holds what a webhook that is down, applied again or asked by a dry run must not break.
 func TestWebhooks(t *testing.T) {
-	for _, o := range []config.Options{{}, {CertManager: true}, {Mode: "warn"}} {
+	for _, o := range []config.Options{{}, {CertManager: true}, {Mode: "warn"}, {Mode: "audit"}} {
 		documents := bytes.Split(manifests(t, o), []byte("\n---\n"))
 		if !bytes.Contains(documents[0], []byte("\nkind: Namespace\n")) {
 			t.Error("the namespaces do not come first")
@@ -105,6 +105,9 @@ func TestWebhooks(t *testing.T) {
 		}
 		if got := c.Webhooks[0].ObjectSelector.MatchLabels[submission.Label]; got != submission.LabelCustom {
 			t.Errorf("submissions are selected by %q", got)
+		}
+		if got := *c.Webhooks[0].FailurePolicy; got != admissionregistrationv1.Fail {
+			t.Errorf("in mode %q, submissions have the failure policy %s", o.Mode, got)
 		}
 		if got := c.Webhooks[1].NamespaceSelector.MatchLabels["kubernetes.io/metadata.name"]; got != argocd.Namespace {
 			t.Errorf("Applications are selected in namespace %q", got)

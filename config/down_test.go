@@ -142,7 +142,7 @@ func testDown(t *testing.T, c *testcluster.Cluster) {
 	for _, mode := range []string{"warn", "audit"} {
 		c.Webhooks(t, manifests(t, config.Options{Mode: mode}), nowhere, nil)
 		if err := patch("large-large", `{"spec":{"project":"`+mode+`"}}`)(t.Context()); err != nil {
-			t.Errorf("mode %s stops somebody while the webhook is down: %v", mode, err)
+			t.Errorf("mode %s stops an Application while the webhook is down: %v", mode, err)
 		}
 	}
 	c.DeleteAll(t, testcluster.Applications())

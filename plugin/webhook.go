@@ -42,8 +42,8 @@ func NewCmdWebhookManifests(streams Streams) *cobra.Command {
 		Use:   "manifests [--mode MODE] (--image IMAGE | --policy)",
 		Short: "Print the manifests of apl-webhook, for kubectl apply -f -",
 		Long: `Prints the objects that install apl-webhook. Start with --mode audit, which
-refuses nothing, even while the webhook is down.`,
-		Example: `  # Install the webhook, and refuse nothing yet
+refuses no Application. Submissions are enforced in every mode.`,
+		Example: `  # Install the webhook, and refuse no Application yet
   kubectl apl webhook manifests --mode audit --image a.test/apl:v1 |
     kubectl apply -f -
 
@@ -51,7 +51,7 @@ refuses nothing, even while the webhook is down.`,
   kubectl apl webhook manifests --mode enforce --policy | kubectl apply -f -`,
 		Args: exactArgs(),
 	})
-	f.StringVar(&options.Mode, "mode", config.Modes()[0], "what a violation does: "+strings.Join(config.Modes(), ", "))
+	f.StringVar(&options.Mode, "mode", config.Modes()[0], "what a violation in an Application does: "+strings.Join(config.Modes(), ", "))
 	f.complete("mode", cobra.FixedCompletions(config.Modes(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringVar(&options.Image, "image", "", "image with registry and tag, as pushed by make image")
 	f.BoolVar(&options.CertManager, "cert-manager", false, "have cert-manager issue the certificate")

@@ -5,6 +5,7 @@ package webhook
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -37,7 +38,9 @@ type asking func(ctx context.Context, client dynamic.Interface, dry []string) er
 //test:race
 func TestAdmissions(t *testing.T) {
 	cluster := testcluster.Start(t)
-	cases := append(applicationCases(t, cluster), submissionCases(t, cluster)...)
+	ofApplications := applicationCases(t, cluster)
+	ofSubmissions := submissionCases(t, cluster)
+	cases := slices.Concat(ofApplications, ofSubmissions)
 	policy, err := config.Manifests(config.Options{Policy: true, Mode: "warn"})
 	if err != nil {
 		t.Fatal(err)
@@ -66,16 +69,24 @@ func TestAdmissions(t *testing.T) {
 		t.Errorf("only %d requests", len(cases))
 	}
 	for _, mode := range []Mode{ModeWarn, ModeAudit} {
-		t.Run(string(mode), func(t *testing.T) { testMode(t, cluster, mode, cases) })
+		t.Run(string(mode), func(t *testing.T) { testMode(t, cluster, mode, ofApplications, ofSubmissions) })
 	}
 }
 
-// testMode sends all that was refused to a webhook in another mode, as dry runs: all of it is allowed, and told or not.
-func testMode(t *testing.T, cluster *testcluster.Cluster, mode Mode, cases []admissionCase) {
+// testMode sends all that was refused to a webhook in another mode, as dry runs. The Applications are allowed, and told or not. The
+// submissions are still denied.
+func testMode(t *testing.T, cluster *testcluster.Cluster, mode Mode, ofApplications, ofSubmissions []admissionCase) {
 	r := start(t, cluster, func(o *Options) { o.Mode = mode })
 	eventually(t, "ready", r.ready)
 	configure(t, cluster, r.options.Port)
-	for _, c := range cases {
+	for _, c := range ofSubmissions {
+		if c.denied == "" {
+			continue
+		}
+		client := newAskingClient(t, cluster, c.as)
+		client.expect(t, c, c.do(t.Context(), client, []string{metav1.DryRunAll}))
+	}
+	for _, c := range ofApplications {
 		if c.denied == "" {
 			continue
 		}

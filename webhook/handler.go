@@ -46,10 +46,10 @@ type handler struct {
 }
 
 // reviewHandler returns the HTTP handler for one resource, with a deadline per request and a gate on memory use.
-func reviewHandler(r reviewer, o Options, resource string, m *metrics) http.Handler {
+func reviewHandler(r reviewer, mode Mode, o Options, resource string, m *metrics) http.Handler {
 	logger := logr.FromSlogHandler(o.Log.Handler()).WithName(resource)
 	webhook := &ctrladmission.Webhook{
-		Handler:        &handler{reviewer: r, mode: o.Mode, log: o.Log, now: o.Now, observe: m.observer(resource)},
+		Handler:        &handler{reviewer: r, mode: mode, log: o.Log, now: o.Now, observe: m.observer(resource)},
 		LogConstructor: func(logr.Logger, *ctrladmission.Request) logr.Logger { return logger },
 	}
 	return withDeadline(newGate(m.turnAway).wrap(webhook))
@@ -74,7 +74,6 @@ func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctr
 		response = respond(h.mode, verdict)
 		switch {
 		case isProbe(&request.AdmissionRequest): // an expected denial, not a violation
-			response.AuditAnnotations = nil
 		case len(verdict.Denied) > 0:
 			result = resultDenied
 		case len(verdict.Warnings) > 0:

@@ -92,23 +92,20 @@ func TestHandlerProbe(t *testing.T) {
 		return admission.Verdict{Denied: []finding.Finding{{Rule: "submission", Message: "nobody reads the key"}}}, nil
 	})
 	for name, test := range map[string]struct {
-		reason  string
-		mode    Mode
-		dry     bool
-		allowed bool
-		result  string
+		reason string
+		dry    bool
+		result string
 	}{
-		"enforce": {"the refusal is the answer", ModeEnforce, true, false, resultAllowed},
-		"audit":   {"the audit log has violations only", ModeAudit, true, true, resultAllowed},
-		"no dry":  {"what would be kept is a violation, whatever it holds", ModeEnforce, false, false, resultDenied},
+		"dry run": {"the refusal is the answer", true, resultAllowed},
+		"no dry":  {"what would be kept is a violation, whatever it holds", false, resultDenied},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var observed string
-			h := &handler{refusal, test.mode, slog.New(slog.DiscardHandler), time.Now, func(result string, _ time.Duration) { observed = result }}
+			h := &handler{refusal, ModeEnforce, slog.New(slog.DiscardHandler), time.Now, func(result string, _ time.Duration) { observed = result }}
 			raw := []byte(`{"data":{"` + submission.ProbeKey + `":""}}`)
 			response := h.Handle(t.Context(), ctrladmission.Request{AdmissionRequest: admissionv1.AdmissionRequest{DryRun: &test.dry, Object: runtime.RawExtension{Raw: raw}}})
-			if response.Allowed != test.allowed || observed != test.result || len(response.AuditAnnotations) > 0 {
-				t.Errorf("%s: allowed %t, observed %q, audit log %q", test.reason, response.Allowed, observed, response.AuditAnnotations)
+			if response.Allowed || observed != test.result {
+				t.Errorf("%s: allowed %t, observed %q", test.reason, response.Allowed, observed)
 			}
 		})
 	}

@@ -136,7 +136,7 @@ func loadHandler(t *testing.T, name string, log *slog.Logger) http.Handler {
 	case serveHostile:
 		r = loadReviewer(t, hostileCharts()...)
 	}
-	return reviewHandler(r, Options{Mode: ModeEnforce, Log: log, Now: time.Now}, "configmaps", m)
+	return reviewHandler(r, ModeEnforce, Options{Log: log, Now: time.Now}, "configmaps", m)
 }
 
 // loadReviewer knows charts, and for each an Application of the app that is called as the chart.

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Mode controls how the webhook responds to violations, also in dry runs. For a gradual rollout, use audit, then warn,
-// then enforce.
+// Mode controls how the webhook responds to an Application that violates a rule, also in dry runs. For a gradual
+// rollout, use audit, then warn, then enforce. Submissions are enforced in every mode.
 type Mode string
 
 // The modes.

@@ -22,7 +22,7 @@ import (
 func TestReviews(t *testing.T) {
 	options := DefaultOptions()
 	options.Log, options.Now = slog.New(slog.DiscardHandler), time.Now
-	server := httptest.NewServer(reviewHandler(applications{}, options, "applications", newMetrics()))
+	server := httptest.NewServer(reviewHandler(applications{}, options.Mode, options, "applications", newMetrics()))
 	defer server.Close()
 
 	bad := files("C", "M")

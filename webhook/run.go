@@ -140,17 +140,19 @@ func (s *server) serveWebhooks(ctx context.Context) error {
 	mux := http.NewServeMux()
 	for _, hook := range []struct {
 		path, resource string
+		mode           Mode
 		reviewer       reviewer
 	}{
-		{pathApplications, "applications", applications{}},
-		{pathSubmissions, "configmaps", &submissions{
+		{pathApplications, "applications", o.Mode, applications{}},
+		// Only the webhook knows who submits, so no later check could make up for a submission that it has let through.
+		{pathSubmissions, "configmaps", ModeEnforce, &submissions{
 			judge: s.judge, catalog: s.catalog.store.Catalog, access: newAccess(o.Now, ask),
 			live: func(ctx context.Context, name string) (*argocd.Application, error) {
 				return liveApplication(ctx, s.manager.GetCache(), s.manager.GetAPIReader(), name)
 			},
 		}},
 	} {
-		mux.Handle(hook.path, reviewHandler(hook.reviewer, o, hook.resource, s.metrics))
+		mux.Handle(hook.path, reviewHandler(hook.reviewer, hook.mode, o, hook.resource, s.metrics))
 	}
 	if o.Instances {
 		if err := s.runInstances(mux); err != nil {

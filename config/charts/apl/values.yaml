@@ -5,7 +5,8 @@ image:
   # The default is the chart's appVersion. Quote a tag that looks like a number, or use --set-string.
   tag: ""
 
-# What the webhook does with a violation: audit records it, warn also shows it to the client, enforce denies it.
+# What the webhook does with an Application that violates a rule: audit records it, warn also shows it to the client,
+# enforce denies it. Submissions are enforced in every mode.
 mode: audit
 
 # Turn this off to install into namespaces that exist: apl-webhook, apl-submissions and apl-controller. Namespaces that
@@ -14,7 +15,7 @@ createNamespaces: true
 
 webhook:
   enabled: true
-  # With one replica there is no PodDisruptionBudget, and in enforce mode writes fail while its node is drained.
+  # With one replica there is no PodDisruptionBudget, and the writes that it enforces fail while its node is drained.
   replicaCount: 2
   # The Helm that Argo CD runs: 3, 4, or auto for the one that was found when the schemas were published.
   helmVersion: auto

@@ -1,5 +1,5 @@
-# Nothing is refused, not even while the webhook is down: the step before the next mode. Add it to config/default,
-# config/cert-manager or config/policy as a component.
+# No Application is refused, not even while the webhook is down: the step before the next mode. Submissions are enforced
+# in every mode. Add it to config/default, config/cert-manager or config/policy as a component.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -28,8 +28,7 @@ patches:
       metadata:
         name: apl-webhook
       webhooks:
-        - name: values.apl.io
-          failurePolicy: Ignore
+        - name: values.apl.io # named only to keep the order of the list
         - name: applications.apl.io
           failurePolicy: Ignore
   - target:

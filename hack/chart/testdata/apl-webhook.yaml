@@ -23,7 +23,7 @@ tests:
           - exp_labels: {namespace: apl-webhook, severity: critical}
             exp_annotations:
               summary: No replica of apl-webhook is serving.
-              description: Writes are rejected in enforce mode, and unchecked in the others. Run kubectl get pods -n apl-webhook.
+              description: Submissions are rejected. Applications are rejected in enforce mode, and unchecked in the others. Run kubectl get pods -n apl-webhook.
 
   - name: no replica has a certificate
     interval: 1m

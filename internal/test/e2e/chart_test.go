@@ -46,21 +46,21 @@ stringData: {name: eu_1, server: "https://kubernetes.default.svc"}
 			if err := errors.Join(errApp, err); err != nil {
 				return err
 			}
-			hook := configuration.Webhooks[0]
+			hook := configuration.Webhooks[1]
 			return errors.Join(contains(field(app, "status", "sync", "status"), "Synced"),
 				contains(fmt.Sprintf("%s %s <%s>", hook.Name, *hook.FailurePolicy, hook.ClientConfig.CABundle), want))
 		}
 	}
 	labelCluster("apl-mode: audit")
-	f.eventually(synced("values.apl.io Ignore <>"))
+	f.eventually(synced("applications.apl.io Ignore <>"))
 
 	t.Log("self-heal and a new mode keep the caBundle, and the Application changes while the webhook is down")
-	patch(`{"name": "values.apl.io", "failurePolicy": "Fail", "clientConfig": {"caBundle": "Q0E="}}`)
-	f.eventually(synced("values.apl.io Ignore <CA>"))
+	patch(`{"name": "applications.apl.io", "failurePolicy": "Fail", "clientConfig": {"caBundle": "Q0E="}}`)
+	f.eventually(synced("applications.apl.io Ignore <CA>"))
 	labelCluster("apl-mode: enforce")
-	f.eventually(synced("values.apl.io Fail <CA>"))
+	f.eventually(synced("applications.apl.io Fail <CA>"))
 	labelCluster("apl-mode: warn")
-	f.eventually(synced("values.apl.io Ignore <CA>"))
+	f.eventually(synced("applications.apl.io Ignore <CA>"))
 
 	t.Log("without the label, the Application goes and the install stays")
 	labelCluster("")

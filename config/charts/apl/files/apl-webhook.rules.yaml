@@ -10,7 +10,7 @@ groups:
           severity: {{ or (eq .Values.mode "enforce") .Values.instances.enabled | ternary "critical" "warning" }}
         annotations:
           summary: No replica of apl-webhook is serving.
-          description: Writes are rejected in enforce mode, and unchecked in the others. Run kubectl get pods -n apl-webhook.
+          description: Submissions are rejected. Applications are rejected in enforce mode, and unchecked in the others. Run kubectl get pods -n apl-webhook.
       # The webhook and cert-manager both renew it 30 days before its end.
       - alert: AplWebhookCertificateExpiring
         expr: min(apl_webhook_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400

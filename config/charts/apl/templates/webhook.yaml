@@ -59,8 +59,8 @@
 
   {{- /* It has no caBundle, so Helm and Argo CD never own that field, and leave it as the webhook wrote it. */}}
   {{- else if eq $object.kind "ValidatingWebhookConfiguration" }}
-    {{- if ne $.Values.mode "enforce" }}
-      {{- range $object.webhooks }}
+    {{- range $object.webhooks }}
+      {{- if and (eq .name "applications.apl.io") (ne $.Values.mode "enforce") }}
         {{- $_ := set . "failurePolicy" "Ignore" }}
       {{- end }}
     {{- end }}
