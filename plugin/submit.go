@@ -96,8 +96,7 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 		}
 	}
 	if o.dryRun == cluster.DryRunClient {
-		s, faults := collect.NewSubmission(o.request)
-		return o.show(&collect.Receipt{Object: s.ConfigMap(), Findings: faults, Refused: len(faults) > 0}, nil)
+		return o.show(collect.Prepare(o.request), nil)
 	}
 	return o.submit(ctx)
 }
@@ -212,16 +211,16 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *move.Outcome) 
 	}), failed, ending)
 }
 
-// warnAbout prints the warnings for a submission. One says that apl-webhook has not enforced its rules. The other says
+// warnAbout prints the warnings for a submission. One says that apl-webhook has not validated it. The other says
 // that the base is unknown. The base is the version of the custom file that the user started from.
 func (o *submitOptions) warnAbout(r *collect.Receipt) {
-	switch r.Judged {
-	case collect.Nobody:
-		o.warn("not validated: apl-webhook is not installed, or in audit mode; the values are validated when they are collected")
-	case collect.Warned:
-		o.warn("apl-webhook only warns here; values that break a rule are refused when they are collected")
+	if o.dryRun == cluster.DryRunClient {
+		return
 	}
-	if r.Object.Annotations[submission.BaseAnnotation] == "" && o.dryRun != cluster.DryRunClient {
+	if !r.Validated {
+		o.warn("not validated: apl-webhook is not installed, or does not enforce its rules; the values are validated when they are collected")
+	}
+	if r.Object.Annotations[submission.BaseAnnotation] == "" {
 		o.warn("the base of these values is unknown, so they can replace only a custom file without values; "+
 			"start from kubectl apl submit %s --current", o.request.App)
 	}

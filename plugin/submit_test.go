@@ -101,17 +101,19 @@ webhooks:
     clientConfig: {service: {name: none, namespace: none, path: /submissions}}
     rules: [{apiGroups: [""], apiVersions: [v1], resources: [configmaps], operations: [CREATE, UPDATE]}]
     objectSelector: {matchLabels: {` + submission.Label + `: ` + submission.LabelCustom + `}}
+    matchConditions:
+      - name: is-a-submission
+        expression: object.metadata.?labels[?'apl.io/values'].orValue('') == 'custom'
 `
 
-// judge is a command of scripts that has submissions judged, by the rules of apl-webhook and in its words, until the script ends. With --warn nothing is
-// refused, with --down nobody answers.
+// judge is a command of scripts that has submissions judged, by the rules of apl-webhook and in its words, until the script ends. With --down nobody
+// answers.
 //
-//	judge [--warn | --down]
+//	judge [--down]
 func judge(t *testing.T, c *testcluster.Cluster) func(ts *testscript.TestScript, neg bool, args []string) {
 	return func(ts *testscript.TestScript, neg bool, args []string) {
-		usage(ts, neg, len(args) <= 1, "judge [--warn | --down]")
-		warn := len(args) == 1 && args[0] == "--warn"
-		server := httptest.NewTLSServer(reviewer(ts, c, warn))
+		usage(ts, neg, len(args) <= 1, "judge [--down]")
+		server := httptest.NewTLSServer(reviewer(ts, c))
 		ts.Defer(server.Close)
 		ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 		c.Webhooks(t, []byte(valuesWebhook), server.URL, ca)
@@ -140,7 +142,7 @@ func unjudge(ts *testscript.TestScript, c *testcluster.Cluster) {
 }
 
 // reviewer answers admission requests as apl-webhook does, with what the cluster has at that moment.
-func reviewer(ts *testscript.TestScript, c *testcluster.Cluster, warn bool) http.Handler {
+func reviewer(ts *testscript.TestScript, c *testcluster.Cluster) http.Handler {
 	client, err := cluster.New(c.Config)
 	ts.Check(err)
 	rules := &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil), Budget: time.Minute}
@@ -173,14 +175,9 @@ func reviewer(ts *testscript.TestScript, c *testcluster.Cluster, warn bool) http
 			_ = json.Unmarshal(request.OldObject.Raw, asked.Old) // as above
 		}
 		verdict, err := rules.Submission(r.Context(), asked)
-		response := &admissionv1.AdmissionResponse{UID: request.UID, Allowed: err == nil && (warn || len(verdict.Denied) == 0)}
+		response := &admissionv1.AdmissionResponse{UID: request.UID, Allowed: err == nil && len(verdict.Denied) == 0}
 		for _, f := range verdict.Warnings {
 			response.Warnings = append(response.Warnings, admission.Line(f))
-		}
-		for _, f := range verdict.Denied {
-			if warn {
-				response.Warnings = append(response.Warnings, admission.Line(f))
-			}
 		}
 		if !response.Allowed {
 			response.Result = &metav1.Status{Code: http.StatusForbidden, Reason: metav1.StatusReasonForbidden, Message: verdict.Message(4096)}

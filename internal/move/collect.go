@@ -82,6 +82,10 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	if err != nil {
 		return result, err
 	}
+	// This comes before the commit, so that a git host that is down does not leave a secret readable.
+	if err := r.eraseSecrets(ctx, client, request, plan, in.ConfigMaps); err != nil {
+		return result, err
+	}
 	message := collectMessage(plan, request.SkipCI)
 	written, err := r.commit(ctx, commit.Plan{Changes: plan.Changes(), Message: message})
 	plan.Commit = written.Commit
@@ -173,7 +177,7 @@ func (r *run) readSubmissions(ctx context.Context, client *cluster.Client, names
 
 // warnOfUnlabeled names each ConfigMap that looks like a submission, but that neither the webhook nor collect takes for one.
 func (r *run) warnOfUnlabeled(ctx context.Context, client *cluster.Client) error {
-	selector := fmt.Sprintf("%s notin (%s,%s)", submission.Label, submission.LabelCustom, copyLabel)
+	selector := fmt.Sprintf("%s notin (%s,%s,%s)", submission.Label, submission.LabelCustom, copyLabel, erasedLabel)
 	others, err := client.ConfigMaps(ctx, submission.Namespace, selector)
 	if err != nil {
 		return err

@@ -32,8 +32,19 @@ type Outcome struct {
 	Commit   string            `json:"-"` // stored in submission.CollectedAnnotation
 	Action   collect.Action    `json:"action"`
 	Findings []finding.Finding `json:"findings"`
-	// For identifies the base and the text, so that an outcome which outlives them is ignored.
-	For string `json:"for"`
+	// For identifies the base and the text, so that an outcome which outlives them is ignored. It is empty if the values
+	// were erased.
+	For string `json:"for,omitempty"`
+}
+
+// encode returns the value of outcomeAnnotation.
+func (o Outcome) encode() string {
+	var text strings.Builder
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	encoder.SetIndent("", "  ")
+	_ = encoder.Encode(o) // it has only strings and numbers
+	return text.String()
 }
 
 func fingerprint(s *submission.Submission) string { return submission.Digest(s.Base + "\n" + s.Text) }
@@ -45,21 +56,20 @@ func (r *run) recordOutcomes(ctx context.Context, client *cluster.Client, plan *
 		if s.Action != collect.Refused && s.Action != collect.Conflict {
 			continue
 		}
-		live := &list[slices.IndexFunc(list, func(c corev1.ConfigMap) bool { return c.Name == s.ConfigMap })]
+		if len(s.Secrets()) > 0 {
+			continue // eraseSecrets has recorded its outcome.
+		}
+		live := configMapOf(s, list)
 		read, _ := submission.Read(live)
-		var text strings.Builder
-		encoder := json.NewEncoder(&text)
-		encoder.SetEscapeHTML(false)
-		encoder.SetIndent("", "  ")
-		_ = encoder.Encode(Outcome{Action: s.Action, Findings: forOwner(s), For: fingerprint(read)}) // it has only strings and numbers
-		if live.Annotations[outcomeAnnotation] == text.String() {
+		outcome := Outcome{Action: s.Action, Findings: forOwner(s), For: fingerprint(read)}.encode()
+		if live.Annotations[outcomeAnnotation] == outcome {
 			continue
 		}
 		object := read.ConfigMap()
 		object.Name = live.Name
 		object.UID = live.UID
 		object.ResourceVersion = live.ResourceVersion
-		object.Annotations[outcomeAnnotation] = text.String()
+		object.Annotations[outcomeAnnotation] = outcome
 		// Leave a malformed submission as it is: the webhook would deny a change to it.
 		if _, found := live.Data[submission.Key]; !found {
 			object.Data = nil
@@ -67,12 +77,21 @@ func (r *run) recordOutcomes(ctx context.Context, client *cluster.Client, plan *
 		if s.App == "" {
 			delete(object.Annotations, submission.AppAnnotation)
 		}
-		_, _, err := client.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager})
-		if err := r.warnIfDenied(ignoreOvertaken(err), "cannot tell a submitter why the values are not collected"); err != nil {
+		if err := r.applyOutcome(ctx, client, object); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (r *run) applyOutcome(ctx context.Context, client *cluster.Client, object *corev1.ConfigMap) error {
+	_, _, err := client.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager})
+	return r.warnIfDenied(ignoreOvertaken(err), "cannot tell a submitter why the values are not collected")
+}
+
+// configMapOf returns the ConfigMap of a submission, from the list that its plan was made of.
+func configMapOf(s collect.Submission, list []corev1.ConfigMap) *corev1.ConfigMap {
+	return &list[slices.IndexFunc(list, func(c corev1.ConfigMap) bool { return c.Name == s.ConfigMap })]
 }
 
 // forOwner returns a submission's errors, with next steps that need no access to git.
@@ -106,7 +125,7 @@ func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1
 		if err != nil && !errors.Is(err, cluster.ErrNotFound) {
 			return false, err
 		}
-		outcome = outcomeOf(live, submitted.Data[submission.Key])
+		outcome = outcomeOf(live, submitted)
 		return outcome != nil, nil
 	})
 	if err == nil && !done {
@@ -120,20 +139,29 @@ func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1
 }
 
 // outcomeOf returns the result of a submission, or nil while it is pending. live is nil for a deleted ConfigMap.
-func outcomeOf(live *corev1.ConfigMap, text string) *Outcome {
-	if !submission.Is(live) || live.DeletionTimestamp != nil || live.Data[submission.Key] != text {
+func outcomeOf(live, submitted *corev1.ConfigMap) *Outcome {
+	isErased := live != nil && live.Labels[submission.Label] == erasedLabel
+	if isErased && live.Annotations[submission.ByAnnotation] == submitted.Annotations[submission.ByAnnotation] {
+		return recordedOutcome(live, "")
+	}
+	if !submission.Is(live) || live.DeletionTimestamp != nil || live.Data[submission.Key] != submitted.Data[submission.Key] {
 		return &Outcome{Findings: []finding.Finding{{
 			Rule: collect.RuleChanged, Severity: finding.Error, Message: "the submission was replaced or withdrawn",
 			Next: "read the current file with --current, and submit again if your change is missing",
 		}}}
 	}
 	read, _ := submission.Read(live)
-	outcome := &Outcome{Commit: read.Collected}
-	if outcome.Commit != "" {
-		return outcome
+	if read.Collected != "" {
+		return &Outcome{Commit: read.Collected}
 	}
-	if json.Unmarshal([]byte(live.Annotations[outcomeAnnotation]), outcome) == nil && outcome.For == fingerprint(read) {
-		return outcome
+	return recordedOutcome(live, fingerprint(read))
+}
+
+// recordedOutcome returns the outcome in a ConfigMap's annotation, or nil if it has none with the wanted fingerprint.
+func recordedOutcome(live *corev1.ConfigMap, wanted string) *Outcome {
+	outcome := &Outcome{}
+	if json.Unmarshal([]byte(live.Annotations[outcomeAnnotation]), outcome) != nil || outcome.For != wanted {
+		return nil
 	}
-	return nil
+	return outcome
 }

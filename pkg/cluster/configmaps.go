@@ -25,6 +25,17 @@ func (c *Client) ConfigMaps(ctx context.Context, namespace, selector string) ([]
 	})
 }
 
+// PatchConfigMap sends a JSON patch for a ConfigMap, and returns the result. The error wraps ErrChanged if a test
+// operation fails, and ErrNotFound if the ConfigMap no longer exists.
+func (c *Client) PatchConfigMap(ctx context.Context, object *corev1.ConfigMap, operations []Operation, options WriteOptions) (*corev1.ConfigMap, error) {
+	at := c.configMapAt("patch", object.Namespace, object.Name)
+	answer, err := c.patch(ctx, at, operations, options, false)
+	if err != nil {
+		return nil, err
+	}
+	return readConfigMap(at.what, answer.body)
+}
+
 // DeleteConfigMap deletes a ConfigMap if it has not changed since it was read. The error wraps ErrChanged if its UID or
 // resourceVersion differs, and ErrNotFound if it no longer exists. Only options.DryRun is used.
 func (c *Client) DeleteConfigMap(ctx context.Context, object *corev1.ConfigMap, options WriteOptions) error {

@@ -94,7 +94,7 @@ func (s *Submission) refuseChangedSecrets(ctx context.Context, in Input) error {
 		return nil
 	}
 	for _, f := range result.Changed {
-		f.Next = "use a reference (existingSecret, secretKeyRef), or ask a maintainer of the values repo to commit the value"
+		f.Next = secretNext
 		s.refuse(f)
 	}
 	return err

@@ -54,6 +54,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		} else if err := s.decide(ctx, in); err != nil {
 			return nil, err
 		}
+		s.scanRefused(in)
 		p.Submissions = append(p.Submissions, *s)
 	}
 	slices.SortFunc(p.Submissions, func(a, b Submission) int {

@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -46,36 +44,34 @@ type Request struct {
 	DryRun bool
 }
 
-// Judged describes whether the webhook validated a submission.
-type Judged string
-
-// The values of Judged.
-const (
-	// Enforced means that the webhook rejects invalid values.
-	Enforced Judged = "enforced"
-	// Warned means that the webhook only warns about invalid values.
-	Warned Judged = "warned"
-	// Nobody means that no webhook validates submissions.
-	Nobody Judged = "nobody"
-)
-
 // Receipt is the result of Submit.
 type Receipt struct {
 	// Object is the submitted ConfigMap.
 	Object *corev1.ConfigMap
-	// Findings holds the errors and warnings of the webhook, or the errors of NewSubmission.
+	// Findings holds the errors and warnings of the webhook, or the errors that were found without it.
 	Findings []finding.Finding
 	// Refused is true if the values failed validation and were not stored.
 	Refused bool
-	Judged  Judged
+	// Validated is true if the webhook has checked the values.
+	Validated bool
 	// Before is the app's previous submission, or nil.
 	Before *submission.Submission
 
 	sent *corev1.ConfigMap // Object, with the uid and resourceVersion of the existing ConfigMap
 }
 
-// NewSubmission builds the submission for a request, and returns the errors that can be found without a cluster.
-func NewSubmission(r Request) (*submission.Submission, []finding.Finding) {
+// Prepare returns the ConfigMap that Submit would send, and checks it as far as that is possible without a cluster.
+func Prepare(r Request) *Receipt {
+	s, faults := requestedSubmission(r)
+	receipt := &Receipt{Object: s.ConfigMap(), Findings: faults, Refused: len(faults) > 0}
+	if !receipt.Refused {
+		receipt.refuseSecrets()
+	}
+	return receipt
+}
+
+// requestedSubmission builds the submission for a request, and returns the errors in its structure and its syntax.
+func requestedSubmission(r Request) (*submission.Submission, []finding.Finding) {
 	s := &submission.Submission{App: r.App, Text: r.Text, Base: r.Base}
 	_, faults := submission.Read(s.ConfigMap())
 	if _, err := valuesinput.Parse(submission.Key, []byte(r.Text)); err != nil {
@@ -85,12 +81,13 @@ func NewSubmission(r Request) (*submission.Submission, []finding.Finding) {
 }
 
 // Submit stores custom values in the app's ConfigMap. It first sends a server-side dry run, and returns the webhook's
-// verdict in the Receipt. Invalid values set Receipt.Refused and are not an error.
+// verdict in the Receipt. If no webhook answers, Submit scans the values for secrets itself. Invalid values set
+// Receipt.Refused and are not an error.
 //
 // The error wraps ErrWaiting, ErrLeaving or an error of package cluster. With ErrWaiting, Receipt.Before is the
 // uncollected submission.
 func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
-	s, faults := NewSubmission(r)
+	s, faults := requestedSubmission(r)
 	if len(faults) > 0 {
 		return &Receipt{Object: s.ConfigMap(), Findings: faults, Refused: true}, nil
 	}
@@ -164,13 +161,19 @@ func (r *Receipt) dryRun(ctx context.Context, inbox Inbox) error {
 	var denial *cluster.DenialError
 	switch {
 	case errors.As(err, &denial) && denial.Webhook == submission.Webhook && denial.Judged:
-		r.Refused, r.Judged = true, Enforced
+		r.Refused, r.Validated = true, true
 		r.Findings = append(parseVerdict(denial.Message), r.Findings...)
 		return nil
 	case err != nil:
 		return withDenialMessage(err)
 	}
-	return r.probe(ctx, inbox)
+	if err := r.probe(ctx, inbox); err != nil {
+		return err
+	}
+	if !r.Validated {
+		r.refuseSecrets()
+	}
+	return nil
 }
 
 // withDenialMessage appends the webhook's message to a denial. That message never quotes a value.
@@ -182,24 +185,21 @@ func withDenialMessage(err error) error {
 	return fmt.Errorf("%w: %s", err, finding.OneLine(denial.Message))
 }
 
-// probe sets r.Judged by dry-running a submission that is always invalid. Unlike reading the webhook's configuration,
+// probe sets r.Validated by dry-running a submission that is always invalid. Unlike reading the webhook's configuration,
 // this needs no permission beyond submitting.
 func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 	object := r.sent.DeepCopy()
 	object.Data[submission.ProbeKey] = ""
-	_, warnings, err := inbox.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager, DryRun: true})
+	_, _, err := inbox.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager, DryRun: true})
 	var denial *cluster.DenialError
 	switch {
 	case errors.As(err, &denial) && denial.Webhook == submission.Webhook:
-		r.Judged = Enforced
-	case slices.ContainsFunc(warnings, func(w string) bool { return strings.Contains(w, submission.ProbeKey) }):
-		r.Judged = Warned
-	case err == nil, errors.Is(err, cluster.ErrRefused): // accepted, or refused by another webhook
-		r.Judged = Nobody
-	default:
-		return err
+		r.Validated = true
+		return nil
+	case errors.Is(err, cluster.ErrRefused): // by another webhook
+		return nil
 	}
-	return nil
+	return err
 }
 
 // Base returns the digest of an app's custom file in HEAD, for use as Request.Base. It returns an error if HEAD has no
