@@ -33,6 +33,10 @@ type submitOptions struct {
 	filename string
 	current  bool
 	request  collect.Request
+
+	file     string // the content of the file, with the comment that names its base
+	baseLine int    // the line of that comment, or 0
+	fileBase string // the digest in that comment, or ""
 }
 
 // NewCmdSubmit returns the command kubectl apl submit.
@@ -53,7 +57,7 @@ apl collect commits it. Exits 1 if the values are refused or conflict with git.`
 	})
 	f.StringVarP(&o.filename, "filename", "f", "", "file with the custom values, or -")
 	_ = o.cmd.MarkFlagFilename("filename", "yaml", "yml") // the flag exists
-	f.BoolVar(&o.current, "current", false, "print the app's current custom file, as the base of your next submission")
+	f.BoolVar(&o.current, "current", false, "print the app's current custom file, with a comment that names its version")
 	f.mark(excludesRepo, "current")
 	f.Bool("wait", false, "wait until the values are committed or refused")
 	f.Duration("timeout", waitTime, "with --wait, how long to wait")
@@ -85,7 +89,9 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 	if err := eachInput(ctx, "-f", []string{o.filename}, o.streams.In, o.readValues); err != nil {
 		return err
 	}
-	if o.repo.dir != "" {
+	o.request.Text, o.fileBase, o.baseLine = submission.CutBaseLine(o.file)
+	o.request.Base = o.fileBase
+	if o.fileBase == "" && o.repo.dir != "" { // The clone's HEAD may be newer than the version that a file names.
 		repo, err := o.openRepo()
 		if err != nil {
 			return err
@@ -108,13 +114,9 @@ func (o *submitOptions) submit(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	lastRead, err := o.lastRead(ctx, client) // a record of the custom file that --current last printed
-	if err != nil {
-		return err
-	}
+	sent := o.sentRecord(client, o.fileBase)
+	o.request.Continues = sent.digestOf(o.filename)
 	o.request.DryRun = o.dry()
-	// The base identifies the version of the custom file that the user started from. With --repo, it is already set.
-	o.request.Base = cmp.Or(o.request.Base, lastRead.digest())
 	receipt, err := collect.Submit(ctx, client, o.request)
 	if err != nil {
 		return o.withNextStep(receipt, err)
@@ -122,7 +124,7 @@ func (o *submitOptions) submit(ctx context.Context) error {
 	if receipt.Refused || o.dry() {
 		return o.show(receipt, nil)
 	}
-	lastRead.forget()
+	sent.save(o.filename, o.request.Text)
 	if !o.has("wait") {
 		return o.show(receipt, nil)
 	}
@@ -141,7 +143,7 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 	switch data, err := io.ReadAll(io.LimitReader(r, maxSubmission+1)); {
 	case err != nil:
 		return fmt.Errorf("-f %s: %w", name, repotree.WithoutPath(err))
-	case o.request.Text != "":
+	case o.file != "":
 		return errors.New("-f names a folder with several files; pass the app's one custom file")
 	case len(data) > maxSubmission:
 		return fmt.Errorf("-f %s: larger than the %d KiB that a ConfigMap holds", name, maxSubmission>>10)
@@ -154,7 +156,7 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 	case strings.Contains(string(data), "\u0085"): // a server-side apply reads it as a line break, and folds it
 		return fmt.Errorf("-f %s: it has the control character U+0085, which the cluster would alter; remove it", name)
 	default:
-		o.request.Text, o.filename = string(data), name
+		o.file, o.filename = string(data), name
 		return nil
 	}
 }
@@ -167,8 +169,12 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *move.Outcome) 
 		findings = append(collected.Findings, findings...)
 	}
 	for i, f := range findings {
-		if f.File == submission.Key {
-			findings[i].File = o.filename
+		if f.File != submission.Key {
+			continue
+		}
+		findings[i].File = o.filename
+		if o.baseLine > 0 && f.Line >= o.baseLine { // The submitted text lacks that line.
+			findings[i].Line++
 		}
 	}
 	name := o.request.App.String()
@@ -199,7 +205,7 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *move.Outcome) 
 	default:
 		ending = outcome{text: fmt.Sprintf("Committed as %.10s.", collected.Commit)}
 	}
-	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(o.request.Text), nil }, secret.New())
+	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(o.file), nil }, secret.New())
 	r := &report.Report{Verdict: verdict, Groups: report.NonEmpty(report.Group{Findings: findings}), Excerpt: excerpts.Line}
 	o.findingsToStderr(findings)
 	return o.finish(r, printFunc(func(w io.Writer) error {

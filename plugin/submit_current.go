@@ -2,10 +2,10 @@ package plugin
 
 import (
 	"context"
-	"errors"
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// printCurrent prints the app's custom file, and remembers its digest as the base of the user's next submission.
+// printCurrent prints the app's custom file, below a comment that names this version as the base of any edit of it.
 func (o *submitOptions) printCurrent(ctx context.Context) error {
 	client, err := o.connection.client()
 	if err != nil {
@@ -23,56 +23,56 @@ func (o *submitOptions) printCurrent(ctx context.Context) error {
 	if err != nil {
 		return o.withNextStep(nil, err)
 	}
-	seen, err := o.lastRead(ctx, client)
-	if err != nil {
-		return err
-	}
-	if _, err := io.WriteString(o.streams.Out, text); err != nil {
-		return err
-	}
-	digest := submission.Digest(text)
-	if before := seen.digest(); before != "" && before != digest {
-		o.warn("the file has changed since you last read it; submitting an edit of the earlier version would undo that change")
-	}
-	if err := seen.save(digest); err != nil {
-		o.warn("cannot remember which version you read, so your submission may conflict: %v; "+
-			"set XDG_STATE_HOME to a writable folder", err)
-	}
-	return nil
+	// The output may overwrite a file that was submitted from the same version, and would lack that submission's changes.
+	o.sentRecord(client, submission.Digest(text)).forget()
+	_, err = io.WriteString(o.streams.Out, submission.WithBaseLine(text))
+	return err
 }
 
-// readRecord is the path of the local file with the digest that --current last printed, or "" if there is no state
-// directory. The digest cannot travel in the printed file, which has to stay as git has it.
-type readRecord string
+// sentRecord is the path of a local note about one version of an app's custom file: which edited copy of that version was
+// submitted last, and the digest of its text. With the note, the user can go on editing that copy after it is committed,
+// although its comment still names the older version. Without a state directory, the path is "".
+type sentRecord string
 
-// lastRead returns the record of this cluster, user and app.
-func (o *submitOptions) lastRead(ctx context.Context, client *cluster.Client) (readRecord, error) {
-	user, err := client.User(ctx)
+// sentRecord returns the record for a version of the app's custom file in this cluster. base is the version's digest.
+func (o *submitOptions) sentRecord(client *cluster.Client, base string) sentRecord {
 	backups, _ := backup.Folder(o.env.Lookup)
-	if err != nil || backups == "" {
-		return "", err
+	if backups == "" || base == "" {
+		return ""
 	}
-	name := submission.Digest(client.Host() + "\n" + user + "\n" + o.request.App.String())
-	return readRecord(filepath.Join(filepath.Dir(backups), "read", name)), nil
+	name := submission.Digest(client.Host() + "\n" + o.request.App.String() + "\n" + base)
+	return sentRecord(filepath.Join(filepath.Dir(backups), "submitted", name))
 }
 
-// digest returns "" if nothing is recorded.
-func (r readRecord) digest() string {
+// digestOf returns the digest of the text that was last submitted from a file, or "" if the record is about no such file.
+func (r sentRecord) digestOf(file string) string {
 	data, _ := os.ReadFile(string(r))
-	return string(data)
+	digest, path, _ := strings.Cut(string(data), " ")
+	if path == "" || path != regularPath(file) {
+		return ""
+	}
+	return digest
 }
 
-func (r readRecord) save(digest string) error {
-	if r == "" {
-		return errors.New("no home folder")
+// save notes that a text was submitted from a file. It ignores errors, because a missing record can only cause a conflict.
+func (r sentRecord) save(file, text string) {
+	if r == "" || os.MkdirAll(filepath.Dir(string(r)), 0o700) != nil {
+		return
 	}
-	if err := os.MkdirAll(filepath.Dir(string(r)), 0o700); err != nil {
-		return err
-	}
-	return os.WriteFile(string(r), []byte(digest), 0o600)
+	_ = os.WriteFile(string(r), []byte(submission.Digest(text)+" "+regularPath(file)), 0o600)
 }
 
-// forget removes the record once a submission carries the base. The user's next one derives its base from that.
-func (r readRecord) forget() {
-	_ = os.Remove(string(r)) // a record that stays can only cause a conflict
+func (r sentRecord) forget() {
+	_ = os.Remove(string(r)) // Usually there is none.
+}
+
+// regularPath returns the absolute path of a regular file. It returns "" for standard input or a pipe, whose name does
+// not tell one text from another.
+func regularPath(file string) string {
+	info, err := os.Stat(file)
+	if err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	path, _ := filepath.Abs(file) // "" if it fails
+	return path
 }

@@ -38,6 +38,9 @@ type Request struct {
 	// Base is the digest of the custom file that the submitter has read. If it is empty, Submit derives it from the
 	// same user's previous submission.
 	Base string
+	// Continues is the digest of an earlier submitted text that Text is a further edit of, or empty. If that text is the
+	// same user's previous submission, Submit derives the base from it, in place of Base.
+	Continues string
 	// Replace overwrites another user's uncollected submission.
 	Replace bool
 	// DryRun only validates the values on the server, and stores nothing.
@@ -99,7 +102,10 @@ func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Base = cmp.Or(s.Base, baseOf(before, r.App, s.By))
+	continuesBefore := before != nil && submission.Digest(before.Text) == r.Continues
+	if s.Base == "" || continuesBefore {
+		s.Base = cmp.Or(baseOf(before, r.App, s.By), s.Base)
+	}
 	out := &Receipt{Object: s.ConfigMap(), Before: before}
 	out.sent = out.Object.DeepCopy()
 	out.sent.ResourceVersion = cluster.NoVersion

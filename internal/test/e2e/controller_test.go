@@ -204,7 +204,8 @@ func (u *unattended) submit() {
 	before, custom := u.git.Head(u.t), u.git.File(u.t, path)
 	asOwner := "KUBECONFIG=" + u.login("docs", "owner") + " kubectl-apl "
 	read := u.run(asOwner + "submit docs/wiki --current")
-	if diff := cmp.Diff(custom, read); diff != "" {
+	_, text, _ := strings.Cut(read, "\n") // The first line names the version.
+	if diff := cmp.Diff(custom, text); diff != "" {
 		u.t.Fatalf("the owner reads another file than git has:\n%s", diff)
 	}
 	u.write("wiki.yaml", read+"search: {enabled: true}\n")
