@@ -12,7 +12,7 @@ cd "$dir/values"
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY GIT_COMMON_DIR GIT_NAMESPACE
 
 # The exit code is 1, because three apps are blocked.
-kubectl-apl migrate -f ../live --keep-going --backup ../backup.yaml >/dev/null || [ $? -eq 1 ]
+kubectl-apl migrate -f ../live --charts ../apl-core --keep-going --backup ../backup.yaml >/dev/null || [ $? -eq 1 ]
 "$scripts/charts.sh"
 git init -q --bare -b main --template= ../values.git
 git remote add origin "$dir/values.git"

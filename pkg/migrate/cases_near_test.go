@@ -126,10 +126,6 @@ func TestNearCasesArgoCD(t *testing.T) {
 			reason: "in a list neither",
 			inline: "a: 1\n", change: parameter("sizes", "{1,-1000000}"), blocked: true, rules: []string{"error application-parameter " + first},
 		},
-		"B5Whole": {
-			reason: "templates that have only seen the int64 of --set can fail on the float64 of a file",
-			change: parameter("size", "5"), rules: []string{"warning application-parameter"}, said: "becomes a float64", means: given("size: 5"), custom: "size: 5\n",
-		},
 		"B5Less":     {reason: "smaller numbers look alike", chart: "size: 1\n", change: parameter("size", "999999"), means: given("size: 999999"), custom: "size: 999999\n"},
 		"B5LongText": {reason: "and so does what is no number to Helm", change: parameter("size", "01000000"), means: given(`size: "01000000"`), custom: "size: \"01000000\"\n"},
 		"B9Empty": {

@@ -137,6 +137,7 @@ func (d *decision) run(ctx context.Context) error {
 	if d.options.Verify == VerifyManifests {
 		d.needChart(ctx)
 	}
+	d.checkIntegers(ctx)
 	return d.compose(ctx, form)
 }
 

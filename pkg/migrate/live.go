@@ -44,9 +44,6 @@ func (d *decision) readLive(ctx context.Context) error {
 		return nil
 	}
 	d.live = doc
-	if doc != nil {
-		d.checkNumbers(ctx)
-	}
 	return err
 }
 

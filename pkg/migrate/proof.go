@@ -23,7 +23,8 @@ type Verify string
 
 // The verification methods.
 const (
-	// VerifyValues compares the values that the chart's templates get (see docs/design/values.md).
+	// VerifyValues compares the values that the chart's templates get (see docs/design/values.md). It renders the chart
+	// only for an app with an integer parameter.
 	VerifyValues Verify = "values"
 	// VerifyManifests renders the chart with the live and with the new values, and compares the objects.
 	VerifyManifests Verify = "manifests"

@@ -23,7 +23,7 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	}
 	written := values.Merge(d.managed.Values, d.custom) // readBack checked that the files hold these values
 	c := proof.Comparison{
-		Before:   proof.Side{Name: "the live values", Input: helmtemplate.Input{Chart: d.loaded, Rendering: d.rendering(d.live.Values)}},
+		Before:   proof.Side{Name: "the live values", Input: helmtemplate.Input{Chart: d.loaded, Rendering: d.rendering(d.withIntegers(d.live.Values))}},
 		After:    proof.Side{Name: "managed and custom", Input: helmtemplate.Input{Chart: d.loaded, Rendering: d.rendering(written)}},
 		Detector: d.detector, Layers: []map[string]any{d.managed.Values, d.custom},
 		MayBeEmpty: d.isArtifacts(d.id) && artifactapps.Empty(d.id, d.live.Values) && artifactapps.Empty(d.id, written),
@@ -58,7 +58,9 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	return p
 }
 
-// rendering returns the options that Argo CD would use to render the app with the given values.
+// rendering returns the options that Argo CD would use to render the app with the given values. Without
+// Input.Capabilities, they have only what the Application says about its cluster.
 func (d *decision) rendering(user map[string]any) chart.Rendering {
-	return live.Rendering(d.source, d.id, user, d.in.Capabilities.KubeVersion, d.in.Capabilities.APIVersions)
+	cluster := cmp.Or(d.in.Capabilities, &Capabilities{})
+	return live.Rendering(d.source, d.id, user, cluster.KubeVersion, cluster.APIVersions)
 }

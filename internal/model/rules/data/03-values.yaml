@@ -125,8 +125,10 @@ rules:
   severity: error
   class: unchecked
   meaning: cannot verify that manifests stay the same
-  cause: With `--verify=manifests`, the chart failed to render, or rendered nothing on one side of the comparison.
-  fix: Fix the render error, or compare only the values with `--verify=values`.
+  cause: >-
+    With `--verify=manifests`, the chart failed to render, or rendered nothing on one side of the comparison. An app with
+    an integer in `helm.parameters` is also rendered with `--verify=values`.
+  fix: Fix the render error. Otherwise compare only the values with `--verify=values`, or nothing with `--verify=none`.
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core --verify=values
 

@@ -180,12 +180,15 @@ rules:
   meaning: a Helm parameter may behave differently in a file
   cause: >-
     Errors: the parameter is not a single assignment, its result depends on the random order in which Argo CD applies
-    parameters, or it is an integer of a million or more, which templates would print with an exponent.
+    parameters, or it is an integer that renders differently from a file. Templates get an int64 from a parameter, but a
+    float64 from a file. A float64 of a million or more prints with an exponent. `printf "%d"` prints no float64, and
+    `gt` cannot compare a float64 with an integer.
 
 
-    Warning: it is an integer, and the chart has no integer default for it. A file supplies it as a float, which can
-    break comparisons in templates.
-  fix: Move the parameter to `helm.values`. For the warning, check the result with `--verify=manifests`.
+    Warning: the app has an integer parameter, and the chart that is needed to verify it is missing.
+  fix: >-
+    Move the parameter to `helm.values`, and check the app. For an integer, first have the chart's templates convert it
+    with `int`. For the warning, pass `--charts DIR`.
   example: |-
     parameters:
     - {name: maxBytes, value: "10000000"}   # prints as 1e+07 from a file
