@@ -4,6 +4,7 @@ kind: Component
 resources:
   - apps.vworkspace.io_applicationinstances.yaml
   - ops.vworkspace.io_operations.yaml
+  - keep.yaml
   - rbac.yaml
 patches:
   - target: {kind: Deployment, name: apl-webhook}

@@ -146,12 +146,10 @@ func (p *Problems) checkChartName(old *apps.ApplicationInstance, c *apps.Chart, 
 	p.Refuse(true, "spec.chart.name", "cannot be changed: the release would lose its objects and their data", next)
 }
 
-// WarnOfArgoCD returns the ways in which a release on Argo CD can lose data that Helm would keep. Whether a chart is
+// WarnOfArgoCD warns that a release on Argo CD can lose a password that Helm would keep. Whether a chart is
 // affected is unknown, because admission does not fetch it.
 func WarnOfArgoCD(path string) (p Problems) {
 	p.add(finding.Warning, path, "on Argo CD, lookup finds nothing, so a password that the chart generates changes with each upgrade",
 		"use the chart's option for an existing Secret")
-	p.add(finding.Warning, path, "Argo CD prunes an object that the chart no longer renders, despite helm.sh/resource-policy: keep",
-		"annotate it with argocd.argoproj.io/sync-options: Prune=false")
 	return p
 }

@@ -53,6 +53,7 @@ func TestWithEngines(t *testing.T) {
 		w.run("names", testArgoNames)
 		w.run("ownership", testArgoOwnership)
 		w.run("warnings", testArgoWarnings)
+		w.run("kept objects", testKeptObjects)
 		w.run("stored values", testStoredConfigMap)
 
 		// A release stays with its engine, and --cluster-releases lifts the limits of both.

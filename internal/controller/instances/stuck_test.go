@@ -102,13 +102,12 @@ func testChartName(w world) {
 	}
 }
 
-// testArgoWarnings has the warnings whose truth internal/test/e2e shows.
+// testArgoWarnings has the warning whose truth internal/test/e2e shows.
 func testArgoWarnings(w world) {
 	for _, o := range []*object{w.managed(), w.operation("Upgrade", "targetVersion: 2.0.0")} {
 		var warnings lines
 		w.as("", &warnings).create(o)
 		w.check(contains(&warnings, "lookup finds nothing"))
-		w.check(contains(&warnings, "despite helm.sh/resource-policy: keep"))
 	}
 }
 

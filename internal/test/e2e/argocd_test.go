@@ -70,11 +70,7 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 	}
 	a.Install(t, a.read("testdata/argocd.yaml"))
 
-	kubeconfig := a.Kubeconfig(t)
-	config, err := clientcmd.LoadFromFile(kubeconfig)
-	a.check(err)
-	config.Contexts[config.CurrentContext].Namespace = "argocd"
-	a.check(clientcmd.WriteToFile(*config, kubeconfig))
+	kubeconfig := a.inArgoCDNamespace(a.Kubeconfig(t))
 	home := t.TempDir()
 	a.env = []string{
 		"PATH=" + assets + string(os.PathListSeparator) + os.Getenv("PATH"),
@@ -101,9 +97,21 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 	a.waitForPort(repoServer)
 	a.repoServer = "127.0.0.1:" + repoServer
 	a.redis = "127.0.0.1:" + redis
-	a.serve("env ARGOCD_BINARY_NAME=argocd-application-controller argocd --namespace argocd --self-heal-timeout-seconds 2" +
+	// The policy that keeps an instance's objects knows Argo CD by its user name.
+	a.serve("env KUBECONFIG='" + a.inArgoCDNamespace(a.ArgoCDKubeconfig(t)) + "'" +
+		" ARGOCD_BINARY_NAME=argocd-application-controller argocd --namespace argocd --self-heal-timeout-seconds 2" +
 		" --repo-server-plaintext --repo-server 127.0.0.1:" + repoServer + " --redis 127.0.0.1:" + redis + " --metrics-port " + a.freePort())
 	return a
+}
+
+// inArgoCDNamespace returns the path of a copy of a kubeconfig, whose context has the namespace argocd.
+func (a *argoCD) inArgoCDNamespace(kubeconfig string) string {
+	config, err := clientcmd.LoadFromFile(kubeconfig)
+	a.check(err)
+	config.Contexts[config.CurrentContext].Namespace = "argocd"
+	path := filepath.Join(a.t.TempDir(), "admin.kubeconfig")
+	a.check(clientcmd.WriteToFile(*config, path))
+	return path
 }
 
 // socketPath returns a path for a Unix socket. One in t.TempDir has the test's name, and can exceed the limit of 104 bytes.

@@ -116,7 +116,7 @@ func testRestored(install func(...string) instance) {
 	}
 	i.delete()
 	_, err := i.Client.AppsV1().Deployments(i.name).Get(i.t.Context(), i.name, metav1.GetOptions{})
-	i.check(contains(fmt.Sprint(err), "not found"))
+	i.check(err)
 }
 
 func testLateKind(install func(...string) instance) {
@@ -202,14 +202,21 @@ func testEndlessHook(install func(...string) instance) {
 	i.delete()
 }
 
-// testLostData shows that the warnings of admission are true, and that their advice works.
+// testLostData shows that the warning of admission is true, that an upgrade deletes no object that Helm would keep, and
+// that the advice of that refusal works.
 func testLostData(install func(...string) instance) {
 	const secret = `{"apiVersion":"v1","kind":"Secret","metadata":{"name":%q,"annotations":{%s}}}`
 	i := install(fmt.Sprintf(secret, "kept", `"helm.sh/resource-policy":"keep"`), fmt.Sprintf(secret, "advised", `"argocd.argoproj.io/sync-options":"Prune=false"`))
 	i.becomes(inline(`{"generate":true}`), isReady, "")
 	before, err := i.secret("generated")
 	i.check(err)
-	i.becomes(inline(`{"extra":null}`), isReady, "") // although it stays OutOfSync
+	i.becomes(inline(`{"extra":null}`), hasFailed, "annotate it with argocd.argoproj.io/sync-options=Prune=false")
+	kept, err := i.secret("kept")
+	i.check(err)
+	kept.Annotations["argocd.argoproj.io/sync-options"] = "Prune=false"
+	_, err = i.Client.CoreV1().Secrets(kept.Namespace).Update(i.t.Context(), kept, metav1.UpdateOptions{})
+	i.check(err)
+	i.becomes(`{}`, isReady, "") // although it stays OutOfSync
 	after, err := i.secret("generated")
 	i.check(err)
 	if bytes.Equal(before.Data["password"], after.Data["password"]) {

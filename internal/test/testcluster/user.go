@@ -22,6 +22,16 @@ func (c *Cluster) Kubeconfig(t testing.TB) string {
 	return c.user(t, envtest.User{Name: "admin", Groups: []string{"system:masters"}})
 }
 
+// ArgoCDAccount is the user name of Argo CD's application controller in a real cluster.
+const ArgoCDAccount = "system:serviceaccount:argocd:argocd-application-controller"
+
+// ArgoCDKubeconfig returns the path of a kubeconfig for an administrator with the name ArgoCDAccount. The path has colons,
+// so it cannot stand in KUBECONFIG.
+func (c *Cluster) ArgoCDKubeconfig(t testing.TB) string {
+	t.Helper()
+	return c.user(t, envtest.User{Name: ArgoCDAccount, Groups: []string{"system:masters"}})
+}
+
 // UserKubeconfig creates a user with only the given rules, cluster-wide, and returns the path of its kubeconfig.
 func (c *Cluster) UserKubeconfig(t testing.TB, name string, rules ...rbacv1.PolicyRule) string {
 	t.Helper()

@@ -12,7 +12,7 @@
   {{- $files = append $files "generated/default/certificate.yaml" }}
 {{- end }}
 {{- if .Values.instances.enabled }}
-  {{- range $file, $_ := .Files.Glob "generated/instances/{rbac,*.vworkspace.io_*}.yaml" }}
+  {{- range $file, $_ := .Files.Glob "generated/instances/{keep,rbac,*.vworkspace.io_*}.yaml" }}
     {{- $files = append $files $file }}
   {{- end }}
   {{- $args = append $args "--instances" }}
