@@ -60,7 +60,7 @@ func testInstances(t *testing.T, c *testcluster.Cluster) {
 
 // testEmergencyPatch holds that the guide's patch leaves the webhooks that check rights, and only those.
 func testEmergencyPatch(t *testing.T, c *testcluster.Cluster) {
-	page, err := os.ReadFile("../docs/guide/instances.md")
+	page, err := os.ReadFile("../docs/guide/recover.md")
 	patch := regexp.MustCompile(`\{"webhooks".*\}`).Find(page)
 	if patch == nil {
 		t.Fatalf("the guide has no patch: %v", err)
@@ -70,7 +70,11 @@ func testEmergencyPatch(t *testing.T, c *testcluster.Cluster) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if left := patched.Webhooks; len(left) != 2 || left[0].Name != "applicationinstances.apl.io" || left[1].Name != "operations.apl.io" {
+	var left []string
+	for _, hook := range patched.Webhooks {
+		left = append(left, hook.Name)
+	}
+	if strings.Join(left, " ") != "applicationinstances.apl.io operations.apl.io values.apl.io" {
 		t.Errorf("left %v", left)
 	}
 }

@@ -131,8 +131,8 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		o.logStep(a.App, string(s.Name), s.Text)
 	})
 	if errors.Is(err, cluster.ErrWebhook) {
-		err = fmt.Errorf("%w; check apl-webhook with kubectl get pods -n %s, or in an emergency, unless it serves instances, turn it off with "+
-			"kubectl delete validatingwebhookconfiguration %[2]s", err, catalog.Namespace)
+		err = fmt.Errorf("%w; check apl-webhook with kubectl get pods -n %s, or in an emergency turn off its check of Applications with "+
+			`kubectl patch validatingwebhookconfiguration %[2]s -p '{"webhooks":[{"name":"applications.apl.io","$patch":"delete"}]}'`, err, catalog.Namespace)
 	}
 	begun = begun || plan.Commit != "" || o.lastPush != nil
 	ending := o.clusterOutcome(ctx, err, begun, "Restored.")
