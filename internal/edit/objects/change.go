@@ -119,16 +119,35 @@ func (a *appChange) prove(ctx context.Context, edits *appedit.Edits) error {
 	for _, w := range a.reached {
 		if w.built != nil {
 			a.built = edited.Previewed
-			if lacking := w.built.Lacks(edited.Previewed); lacking != nil {
-				return fmt.Errorf("%s would not get %s, and nothing was written; look for a patch of it in %s", w.Name(), a.shownPath(lacking[0]), a.Argo.Source())
-			}
-			continue
 		}
-		if lacking := w.want.Lacks(documents); lacking != nil {
-			return fmt.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
+		if err := a.proveObject(w, documents); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// proveObject returns an error unless an object has its wanted fields and lists. documents is the render of the edited app.
+func (a *appChange) proveObject(w wantedObject, documents []manifest.Text) error {
+	want := w.want
+	if w.built != nil {
+		want, documents = *w.built, a.built
+	}
+	if lacking := want.Lacks(documents); lacking != nil {
+		return fmt.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
+	}
+	if list := want.OtherList(documents); list != nil {
+		return fmt.Errorf("%s would get other items or another order in %s; %s", w.Name(), a.shownPath(list), a.stepAfterOtherList(w))
+	}
+	return nil
+}
+
+// stepAfterOtherList says what to do if the edited files do not give an object a list as it is wanted.
+func (a *appChange) stepAfterOtherList(w wantedObject) string {
+	if a.Chart == nil {
+		return "edit " + a.Argo.Source() + " by hand"
+	}
+	return "put a new item where the template " + w.template + " prints the items of its values"
 }
 
 // whyNotPreviewed says why the preview of an edit lacks the objects of an app without a chart, and what to do.
@@ -149,6 +168,9 @@ func (a *appChange) whyNotPreviewed(edits *appedit.Edits) string {
 // stepAfterFailedProof says what to do if the edited files do not give an object a field. Only an app with uncommitted changes can
 // have the edits of a killed run.
 func (a *appChange) stepAfterFailedProof(w wantedObject, field treediff.Path) string {
+	if w.built != nil {
+		return "look for a patch of it in " + a.Argo.Source()
+	}
 	if a.Argo == nil || len(a.Argo.Uncommitted()) > 0 {
 		return "commit or discard the changes of its files"
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
@@ -74,7 +75,7 @@ func (t Target) changedLike(other wantedObject) wantedObject {
 	}
 	after := t.Object.Tree
 	for _, change := range other.want.Fields() {
-		edit, fits := valuesedit.EditFor(after, other.Object.Tree, change)
+		edit, fits := t.editLike(other, change, after)
 		if !fits {
 			return refused
 		}
@@ -88,6 +89,26 @@ func (t Target) changedLike(other wantedObject) wantedObject {
 		}
 	}
 	return wantedObject{Target: t, want: t.wantAs(after)}
+}
+
+// editLike returns the edit that repeats one change of another object in the target, which the earlier changes have turned into
+// edited. It reports false if a list differs too much between the two objects to tell which order is meant.
+func (t Target) editLike(other wantedObject, change treediff.Change, edited map[string]any) (edit valuesedit.ItemEdit, fits bool) {
+	if change.IsOfWholeList() && !t.agreesAt(other.Target, change.Path) {
+		return edit, false
+	}
+	edit, fits = valuesedit.EditFor(t.Object.Tree, other.Object.Tree, change)
+	if edit.Operation != valuesedit.Append {
+		return edit, fits
+	}
+	own, _ := treediff.At(edited, edit.Path).([]any)
+	others, _ := treediff.At(other.Object.Tree, edit.Path).([]any)
+	items, isLast := valuesedit.WithItem(own, change, other.want.After)
+	_, isLastInOther := valuesedit.WithItem(others, change, other.want.After)
+	if isLast {
+		return edit, isLastInOther
+	}
+	return valuesedit.ItemEdit{Operation: valuesedit.Set, Path: edit.Path, Value: items}, true
 }
 
 // text returns the object as a user edits it.

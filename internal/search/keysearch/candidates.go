@@ -156,11 +156,15 @@ func (s *search) guessedRoutes(g *goal) []route {
 		return append(s.routesByName(g, presentShape), s.routesByValue(g)...)
 	}
 	// For a field that has no scalar yet, try the keys that share content with the map or list around it.
-	around := treediff.At(g.objectBefore, parentOf(g.Path))
+	holder := parentOf(g.Path)
+	if g.IsOfWholeList() {
+		holder = g.Path
+	}
+	around := treediff.At(g.objectBefore, holder)
 	var neighbours []route
 	for _, n := range s.nodes {
 		if sharesContent(n.value, around) {
-			neighbours = append(neighbours, route{valuesPath: itempath.Of(n.key), depth: len(g.Path) - 1})
+			neighbours = append(neighbours, route{valuesPath: itempath.Of(n.key), depth: len(holder)})
 		}
 	}
 	return append(s.routesByName(g, presentShape), neighbours[:min(len(neighbours), maxCandidates)]...)

@@ -164,7 +164,7 @@ func (g *goal) restoringSteps(o option, renderWithOption *output) (steps []step)
 	p := o.steps[0].probe
 	controlledByKey := g.Path[:p.depth]
 	rendered := renderWithOption.object(g.object)
-	for _, c := range changesBetween(rendered, g.objectAfter) {
+	for _, c := range withSplitMaps(treediff.Changes(rendered, g.objectAfter)) {
 		isMissingInRender := treediff.IsAbsent(c.Before) && !tree.IsEmpty(c.After) // An empty map equals a missing one.
 		if isMissingInRender && isBelow(c.Path, controlledByKey) && g.hadOriginally(c) {
 			steps = append(steps, step{probe: p, change: c})

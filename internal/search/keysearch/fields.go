@@ -40,27 +40,7 @@ func (w Want) Fields() []treediff.Change {
 	if w.Only != nil {
 		return w.Only
 	}
-	return withReplacedItems(changesBetween(asObject(w.Before), asObject(w.After)))
-}
-
-// withReplacedItems joins the removal of a string from a list, and the addition of another one at its index, into one change.
-// A template can make such an item of one key, as with a route's host name.
-func withReplacedItems(changes []treediff.Change) (joined []treediff.Change) {
-	removedAt := map[string]int{} // It holds the index in joined, by the item's path.
-	for _, c := range changes {
-		_, wasText := c.Before.(string)
-		_, isText := c.After.(string)
-		path := itempath.String(c.Path)
-		if i, wasRemoved := removedAt[path]; wasRemoved && isText && treediff.IsAbsent(c.Before) {
-			joined[i].After = c.After
-			continue
-		}
-		if endsInIndex(c.Path) && wasText && treediff.IsAbsent(c.After) {
-			removedAt[path] = len(joined)
-		}
-		joined = append(joined, c)
-	}
-	return joined
+	return withSplitMaps(treediff.ChangesToMake(asObject(w.Before), asObject(w.After)))
 }
 
 // Without returns the wanted object without the changes of some fields.
@@ -99,17 +79,17 @@ func (g *goal) isBoolean() bool {
 	return wasBoolean || becomesBoolean
 }
 
-// changesBetween is like treediff.Changes, but splits the addition of a map into one change for each entry, because a
-// different key of the values may set each entry. A new item of a list is not split.
-func changesBetween(before, after map[string]any) (changes []treediff.Change) {
-	for _, change := range treediff.Changes(before, after) {
+// withSplitMaps splits the addition of a map into one change for each entry, because a different key of the values may set
+// each entry. A new item of a list is not split.
+func withSplitMaps(whole []treediff.Change) (changes []treediff.Change) {
+	for _, change := range whole {
 		entries, _ := change.After.(map[string]any)
 		isNewMap := len(entries) > 0 && treediff.IsAbsent(change.Before)
 		if !isNewMap || treediff.IsItem(change.Path) {
 			changes = append(changes, change)
 			continue
 		}
-		for _, inner := range changesBetween(map[string]any{}, entries) {
+		for _, inner := range withSplitMaps(treediff.Changes(map[string]any{}, entries)) {
 			inner.Path = slices.Concat(change.Path, inner.Path)
 			changes = append(changes, inner)
 		}
@@ -154,7 +134,7 @@ func (g *goal) isMetBy(object map[string]any) bool {
 }
 
 // hasWantedItemCounts reports whether the goal's old and new list item each occur in a rendered object as often as in the
-// wanted object. Their positions do not matter, because the chart decides on the order.
+// wanted object. Want.OtherList looks at their positions, once all changes are made.
 func (g *goal) hasWantedItemCounts(object map[string]any) bool {
 	list := parentOf(g.Path)
 	rendered, _ := treediff.At(object, list).([]any)

@@ -102,6 +102,13 @@ func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c treed
 	}
 	present := treediff.At(helmValues, r.valuesPath)
 	belowKey := treediff.Change{Path: s.pathBelowKey(g, r, c), Before: c.Before, After: c.After}
+	items, _ := treediff.At(present, belowKey.Path).([]any)
+	switch {
+	case c.IsOfWholeList() && len(items) > 0: // The items keep their template actions, and those of the template stay out.
+		belowKey.After = valuesedit.AsWritten(c.After, c.Before, items)
+	case c.IsOfWholeList() && g.isMasked(c):
+		return valuesedit.ItemEdit{}, false
+	}
 	switch r.shape {
 	case asLines:
 		return editLines(r.valuesPath, present, c)
@@ -110,8 +117,22 @@ func (s *search) valuesEdit(helmValues map[string]any, g *goal, r route, c treed
 	case asEntries, asObjectEntries:
 		return editEntries(helmValues, r, belowKey)
 	default:
-		return editInPlace(helmValues, r.valuesPath, belowKey)
+		edit, ok := editInPlace(helmValues, r.valuesPath, belowKey)
+		return g.withItemInPlace(helmValues, edit, c), ok
 	}
+}
+
+// withItemInPlace turns the append of a new item into an edit of its list, if the item is wanted before another one of that list.
+func (g *goal) withItemInPlace(helmValues map[string]any, edit valuesedit.ItemEdit, c treediff.Change) valuesedit.ItemEdit {
+	isWanted := values.Equal(treediff.At(g.objectAfter, c.Path), c.After) // A marker is not.
+	if edit.Operation != valuesedit.Append || !isWanted {
+		return edit
+	}
+	items, isLast := valuesedit.WithItem(itemsAt(helmValues, edit.Path), c, g.objectAfter)
+	if isLast {
+		return edit
+	}
+	return valuesedit.ItemEdit{Operation: valuesedit.Replace, Path: edit.Path, Value: items}
 }
 
 // editEntries returns the edit for a key that holds the named items of a list as a map, such as environment variables. It

@@ -137,7 +137,7 @@ func (s *search) traceEmpty(ctx context.Context, field treediff.Path, blank goal
 	}
 	for _, example := range examples {
 		// Search as if the user wanted to add the example at the field.
-		change := changesBetween(map[string]any{}, map[string]any{name: example})[0]
+		change := withSplitMaps(treediff.Changes(map[string]any{}, map[string]any{name: example}))[0]
 		change.Path = slices.Concat(parentOf(field), change.Path)
 		g := blank.with(change)
 		s.goals = []*goal{g}

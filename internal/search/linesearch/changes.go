@@ -5,7 +5,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
@@ -60,19 +59,6 @@ func indexOf(items []any, item any) int {
 	})
 }
 
-// withItem returns a list with the new item of a change, before the items that follow it in the wanted object.
-func withItem(items []any, c treediff.Change, wanted map[string]any) []any {
-	all := listAround(wanted, c.Path)
-	own, _ := itempath.Resolve(wanted, c.Path) // The change was read from this object.
-	at := len(items)
-	for _, later := range slices.Backward(all[own[len(own)-1].Index+1:]) {
-		if at > 0 && indexOf(items[at-1:at], later) == 0 {
-			at--
-		}
-	}
-	return slices.Insert(slices.Clone(items), at, c.After)
-}
-
 // withChange returns an object with a change that was read from an earlier version of it. The wanted object gives a new item its
 // place.
 func withChange(object map[string]any, c treediff.Change, wanted map[string]any) (map[string]any, error) {
@@ -89,9 +75,9 @@ func editOf(written, rendered map[string]any, c treediff.Change, wanted map[stri
 	switch {
 	case edit.Operation == valuesedit.Append:
 		edit.Operation = valuesedit.Set
-		edit.Value = withItem(listAround(written, c.Path), c, wanted)
-	case isReordering(c):
-		edit.Value = asWritten(c.After, c.Before, treediff.At(written, c.Path))
+		edit.Value, _ = valuesedit.WithItem(listAround(written, c.Path), c, wanted)
+	case c.IsOfWholeList():
+		edit.Value = valuesedit.AsWritten(c.After, c.Before, treediff.At(written, c.Path))
 	}
 	return edit, fits
 }

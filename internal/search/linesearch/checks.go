@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -67,7 +68,8 @@ func (a attempt) checkInPlace(after map[string]any) error {
 		return nil
 	}
 	isSame := func(a, b any) bool { return indexOf([]any{a}, b) == 0 }
-	if !slices.EqualFunc(listAround(after, c.Path), withItem(listAround(a.before.Tree, c.Path), c, a.want.After), isSame) {
+	expected, _ := valuesedit.WithItem(listAround(a.before.Tree, c.Path), c, a.want.After)
+	if !slices.EqualFunc(listAround(after, c.Path), expected, isSame) {
 		return errOtherOrder
 	}
 	return nil
@@ -85,7 +87,7 @@ func (a attempt) checkOther(option candidate, id manifest.ID, other treediff.Cha
 	switch {
 	case isWanted && isSameValue(target, other.After), mayFollow:
 		return nil
-	case isReordering(other):
+	case other.IsOfWholeList():
 		return errOtherOrder
 	case id == a.want.ID && option.form != addedEntry:
 		return errOtherFields
@@ -124,7 +126,7 @@ func (s state) changesUntil(next state) map[manifest.ID][]treediff.Change {
 // its items to the front of their lists, which matters only among containers.
 func realChanges(before, after map[string]any) []treediff.Change {
 	return slices.DeleteFunc(treediff.Changes(tree.AsInFile(before), tree.AsInFile(after)), func(c treediff.Change) bool {
-		return isSameValue(c.Before, c.After) || (isReordering(c) && !isContainerList(c.Path))
+		return isSameValue(c.Before, c.After) || (c.IsOfWholeList() && !isContainerList(c.Path))
 	})
 }
 
@@ -136,16 +138,11 @@ func isSameValue(a, b any) bool {
 	return (isHollow(a) && isHollow(b)) || isSame(a, b)
 }
 
+func isSame(a, b any) bool { return values.Equal(tree.AsInFile(a), tree.AsInFile(b)) }
+
 // isHollow reports whether a value has no scalar, as {limits: {}} has none.
 func isHollow(value any) bool {
 	return !slices.ContainsFunc(itempath.Leaves(value, nil), func(leaf itempath.Leaf) bool { return treediff.IsScalar(leaf.Value) })
-}
-
-// isReordering reports whether a result of treediff.Changes is a list whose items only have another order.
-func isReordering(c treediff.Change) bool {
-	_, wasList := c.Before.([]any)
-	_, isList := c.After.([]any)
-	return wasList && isList
 }
 
 // isContainerList reports whether a list holds containers. Init containers run in their order, and kubectl takes the first

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,7 +23,7 @@ import (
 
 var (
 	errReplacesList = errors.New("a patch would replace a whole list of the custom resource; write a JSON patch by hand")
-	errReordersList = errors.New("only the order of a list changes; write that patch by hand")
+	errReordersList = errors.New("a patch cannot move the items of this list; write a JSON patch by hand")
 )
 
 // patchWriter collects the edits that give a patch one change.
@@ -68,8 +69,8 @@ func (w *patchWriter) writeBelow(at values.Path, steps int) {
 	switch {
 	case steps < len(field):
 		w.writeInList(at, steps)
-	case isReordering(w.change):
-		w.result.err = rejection{errReordersList}
+	case w.change.IsOfWholeList():
+		w.writeWholeList(at)
 	case treediff.IsAbsent(w.change.After):
 		w.set(at, nil) // A null removes the field.
 	default:
@@ -77,10 +78,21 @@ func (w *patchWriter) writeBelow(at values.Path, steps int) {
 	}
 }
 
+// writeWholeList writes a change of a whole list, unless a patch would merge its items.
+func (w *patchWriter) writeWholeList(at values.Path) {
+	list := w.change.Path
+	key, isKnown := w.mergeKeyOf(slices.Concat(list, treediff.Path{{IsIndex: true}}))
+	if key != "" {
+		w.result.err = rejection{errReordersList}
+		return
+	}
+	w.replaceList(at, list, isKnown)
+}
+
 // writeInList writes a change of an item, or of a field inside it. The first steps of the change's path lead to its list.
 func (w *patchWriter) writeInList(at values.Path, steps int) {
 	list, item := w.change.Path[:steps], w.change.Path[:steps+1]
-	key, isKnown := w.mergeKeyOf(list)
+	key, isKnown := w.mergeKeyOf(item)
 	if key == "" {
 		w.replaceList(at, list, isKnown)
 		return
@@ -117,7 +129,7 @@ func (w *patchWriter) replaceList(at values.Path, list treediff.Path, isKnownKin
 	written, hasList := values.Lookup(w.written, at)
 	switch {
 	case hasList:
-		w.set(at, asWritten(items, rendered, written))
+		w.set(at, valuesedit.AsWritten(items, rendered, written))
 	case tree.IsEmpty(rendered):
 		w.set(at, items)
 	case isKnownKind:
@@ -200,14 +212,15 @@ func identityOf(item any, key string) map[string]any {
 	return identity
 }
 
-// mergeKeyOf returns the field by which a patch merges the items of a list, or "" if it replaces the list. It reports whether the
+// mergeKeyOf returns the field by which a patch merges an item into its list, or "" if it replaces the list. It reports whether the
 // kind is a built-in one. For another kind, Kustomize merges only with a schema from the field openapi.
-func (a attempt) mergeKeyOf(list treediff.Path) (key string, isKnown bool) {
+func (a attempt) mergeKeyOf(item treediff.Path) (key string, isKnown bool) {
+	list := item[:len(item)-1]
 	typed, _ := apitypes.New(schema.FromAPIVersionAndKind(kubefields.NestedString(a.before.Tree, "apiVersion"), a.want.ID.Kind), 0)
 	if typed == nil {
 		hasSchema := slices.ContainsFunc(a.documents("openapi"), func(d *document) bool { return d.Values["openapi"] != nil })
-		if hasSchema && a.change.Path[len(list)].Item != nil {
-			return a.change.Path[len(list)].Item[0].Name, false
+		if hasSchema && item[len(list)].Item != nil {
+			return item[len(list)].Item[0].Name, false
 		}
 		return "", false
 	}
@@ -217,7 +230,7 @@ func (a attempt) mergeKeyOf(list treediff.Path) (key string, isKnown bool) {
 		var err error
 		switch {
 		case treediff.IsItem(list[:i+1]):
-		case treediff.IsItem(a.change.Path[:i+2]):
+		case treediff.IsItem(item[:i+2]):
 			fields, meta, err = fields.LookupPatchMetadataForSlice(step.Key)
 		default:
 			fields, meta, err = fields.LookupPatchMetadataForStruct(step.Key)
@@ -227,4 +240,20 @@ func (a attempt) mergeKeyOf(list treediff.Path) (key string, isKnown bool) {
 		}
 	}
 	return meta.GetPatchMergeKey(), true
+}
+
+// copyOf returns the wanted value of a field that a patch copies from below. The copy starts from the object's manifest, unless the
+// attempt has copiesRendered. That is for a value which a patch or a transformer between the two has changed.
+func (w *patchWriter) copyOf(field treediff.Path, wanted any) any {
+	if w.copiesRendered {
+		return wanted
+	}
+	for _, m := range w.manifestsOf(w.want.ID) {
+		if p, hasItems := m.below(field); hasItems && !treediff.IsAbsent(p.value()) {
+			copied := valuesedit.AsWritten(wanted, treediff.At(w.before.Tree, field), p.value())
+			w.result.copiesManifest = !isSame(copied, wanted)
+			return copied
+		}
+	}
+	return wanted
 }

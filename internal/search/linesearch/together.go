@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -87,7 +88,7 @@ func (s state) has(want keysearch.Want) bool {
 	if want.Lacks(s.objects) != nil || workload.CheckVariableOrder(want.Before, object) != nil {
 		return false
 	}
-	return !slices.ContainsFunc(realChanges(want.After, object), isReordering)
+	return !slices.ContainsFunc(realChanges(want.After, object), treediff.Change.IsOfWholeList)
 }
 
 // hasOnlyWanted reports whether each change since an earlier state is a wanted one.

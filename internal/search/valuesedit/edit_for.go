@@ -1,7 +1,10 @@
 package valuesedit
 
 import (
+	"slices"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -31,4 +34,21 @@ func EditFor(object, other map[string]any, change treediff.Change) (edit ItemEdi
 		return ItemEdit{Operation: Delete, Path: change.Path}, true
 	}
 	return edit, true
+}
+
+// WithItem returns a list with the new item of a change, and reports whether that item is the last. It goes before the first
+// item that follows it in the wanted object, which the change was read from.
+func WithItem(items []any, change treediff.Change, wanted map[string]any) (_ []any, isLast bool) {
+	all, _ := treediff.At(wanted, change.Path[:len(change.Path)-1]).([]any)
+	own, _ := itempath.Resolve(wanted, change.Path) // The change was read from this object.
+	index := own[len(own)-1].Index
+	others := slices.Delete(slices.Clone(all), index, index+1)
+	at := len(items)
+	for _, partner := range treediff.Pair(items, others)[index:] {
+		if partner != treediff.None {
+			at = partner
+			break
+		}
+	}
+	return slices.Insert(slices.Clone(items), at, change.After), at == len(items)
 }
