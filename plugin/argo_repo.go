@@ -11,7 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 )
 
 // argoFlags are the flags for an Argo CD repository that is no values repo.
@@ -59,10 +63,11 @@ func (o *repoOptions) addArgoEditFlags(f flags) {
 	f.complete("file", cobra.FixedCompletions([]string{"yaml", "yml", "json"}, cobra.ShellCompDirectiveFilterFileExt))
 }
 
-// refusePlatformFlags returns an error if a flag is set that only a values repo takes.
-func (o *repoOptions) refusePlatformFlags() error {
+// platformFlag returns the first flag that is set and that only App Platform's own apps take, with what to do for another app.
+// It returns "" if there is none.
+func (o *repoOptions) platformFlag() (name, instead string) {
 	if o.skipCharts {
-		return errForPlatform("--skip-charts", "leave it out")
+		return "--skip-charts", "leave it out"
 	}
 	for _, flag := range []struct{ name, instead string }{
 		{"root-app", "leave it out"},
@@ -71,10 +76,10 @@ func (o *repoOptions) refusePlatformFlags() error {
 		{"follow", "no file follows another here"}, {"keep", "no file follows another here"},
 	} {
 		if o.cmd.Flags().Changed(flag.name) {
-			return errForPlatform("--"+flag.name, flag.instead)
+			return "--" + flag.name, flag.instead
 		}
 	}
-	return nil
+	return "", ""
 }
 
 // refuseArgoFlags returns an error if one of some flags is set in a values repo.
@@ -119,30 +124,34 @@ func (o *repoOptions) namedFile(tree *repotree.Tree) (string, error) {
 // completeApp completes the name of an app in either kind of repository. platform is the completion for a values repo.
 func (o *repoOptions) completeApp(platform cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-		if names, isArgoRepo := o.completeArgoApps(cmd, args, word); isArgoRepo {
-			return names, cobra.ShellCompDirectiveNoFileComp
+		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
+		defer cancel()
+		if o.findArgoRepo(ctx) != "" {
+			return o.completeArgoApps(ctx, args, word), cobra.ShellCompDirectiveNoFileComp
 		}
-		return platform(cmd, args, word)
+		names, directive := platform(cmd, args, word)
+		if dir, err := findRepo(o.repo.dir); err == nil && hasAny(dir, repofiles.AddOnsDir+"/[^.]*") {
+			names = group.Once(append(names, o.completeArgoApps(ctx, args, word)...))
+		}
+		return names, directive
 	}
 }
 
-// completeArgoApps returns the apps that start with a word and are not named yet, and reports whether this is no values repo.
-func (o *repoOptions) completeArgoApps(cmd *cobra.Command, named []string, word string) (names []string, isArgoRepo bool) {
-	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
-	defer cancel()
-	if o.findArgoRepo(ctx) == "" {
-		return nil, false
-	}
+// completeArgoApps returns the apps that start with a word and are not named yet. In a values repo, those are its add-ons.
+func (o *repoOptions) completeArgoApps(ctx context.Context, named []string, word string) (names []string) {
 	all := *o
 	all.argo.apps = nil
 	repo, err := all.openForCompletion(ctx)
 	if err != nil {
-		return nil, true
+		return nil
 	}
 	defer repo.Close()
 	for _, ref := range repo.Deployed() {
 		names = append(names, ref.Name)
 	}
+	if _, isPlatform := repo.PlatformFiles(); isPlatform {
+		names = argoapps.Names(appedit.AddOnsAmong(repo.Deployed()))
+	}
 	names = withPrefix(names, word)
-	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(named, name) }), true
+	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(named, name) })
 }

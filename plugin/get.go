@@ -7,14 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -100,6 +98,9 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	if o.overrides {
 		return o.printOverrides(overrides, template)
 	}
+	if namesOneApp(names) && len(list.AddOns) > 0 {
+		return o.printSourceList(argoapps.NewList(list.AddOns), template)
+	}
 	var data any = list
 	r := o.view().Apps(list, o.renderer(o.streams.Out).Width)
 	if namesOneApp(names) {
@@ -113,12 +114,13 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 		data = printNames(list)
 	case o.output.noHeaders:
 		r = rowsOnly(o.view().AppTable(list))
+		r.Groups[0].Rows = append(r.Groups[0].Rows, o.view().SourceTable(list.AddOns).Rows...)
 	}
 	findings := list.Findings()
 	if !o.humanReadable() || o.output.noHeaders {
 		o.printStderr(&report.Report{Groups: []report.Group{{Findings: findings}}})
 	}
-	return o.finish(r, data, len(findings) > 0, outcome{})
+	return o.finish(r, data, len(findings) > 0 || argoapps.HasBroken(list.AddOns), outcome{})
 }
 
 // read returns the selected apps and their overrides. Unless --overrides is set, it also adds each app's version and
@@ -133,16 +135,16 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	if err != nil {
 		o.warnWithoutFacts(tree, err)
 	}
-	repo, ids, err := o.selectApps(ctx, tree, names)
+	listed, err := o.listApps(ctx, tree, names, o.namespace)
 	if err != nil {
 		return nil, nil, err
 	}
 	tuneGCForSmallHeap(o.env)
-	list, err := applist.Read(ctx, repo, ids)
+	list, err := applist.Read(ctx, listed.files, listed.ids)
 	if err != nil {
 		return nil, nil, err
 	}
-	overrides, err := o.readOverrides(ctx, tree, repo, list, known)
+	overrides, err := o.readOverrides(ctx, tree, listed.files, list, known)
 	if err != nil || o.overrides {
 		return list, overrides, err
 	}
@@ -151,27 +153,12 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	}
 	showsDetails := namesOneApp(names) || o.format != printer.Table
 	showsMessages := showsDetails && o.format != formatName
-	err = list.AddLastChanges(ctx, tree.Dir, repo, showsMessages)
+	err = list.AddLastChanges(ctx, tree.Dir, listed.files, showsMessages)
 	if err != nil && ctx.Err() == nil {
 		o.warn("the last changes are unknown: %v", err)
 	}
+	list.AddOns = listed.addOns
 	return list, overrides, ctx.Err()
-}
-
-// selectApps returns the repo and the selected apps. The given names and -n make the selection. The name of a workload
-// or a pod selects its app.
-func (o *getOptions) selectApps(ctx context.Context, tree *repotree.Tree, names []string) (inventory.Repo, []app.ID, error) {
-	repo, err := tree.Repo(ctx)
-	if err != nil {
-		return repo, nil, err
-	}
-	repo.Helm = o.helm
-	names, err = o.appsFor(ctx, tree, names)
-	if err != nil {
-		return repo, nil, err
-	}
-	ids, err := applist.Select(repo, names, o.namespace)
-	return repo, ids, err
 }
 
 func namesOneApp(names []string) bool { return len(names) == 1 && !appname.IsPattern(names[0]) }

@@ -51,19 +51,22 @@ func (o *getOptions) readImages(ctx context.Context, names []string) ([]output.A
 		return nil, err
 	}
 	defer tree.Close()
-	repo, ids, err := o.selectApps(ctx, tree, names)
+	listed, err := o.listApps(ctx, tree, names, o.namespace)
 	if err != nil {
 		return nil, err
 	}
 	var deployed []string
-	for _, id := range ids {
-		application, err := applist.Application(repo, id)
+	for _, id := range listed.ids {
+		application, err := applist.Application(listed.files, id)
 		if err != nil {
 			return nil, err
 		}
 		if application != nil {
 			deployed = append(deployed, id.String())
 		}
+	}
+	for _, addOn := range listed.addOns {
+		deployed = append(deployed, addOn.App)
 	}
 	if deployed == nil {
 		return nil, nil

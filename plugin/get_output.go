@@ -15,6 +15,7 @@ import (
 	"k8s.io/kubectl/pkg/cmd/get"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -98,6 +99,6 @@ func printNames(list *applist.List) printFunc {
 				return err
 			}
 		}
-		return nil
+		return printSourceNames(argoapps.NewList(list.AddOns))(out)
 	}
 }

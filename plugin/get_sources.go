@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
 
 	"k8s.io/cli-runtime/pkg/printers"
 
@@ -21,6 +20,11 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 	if err != nil {
 		return err
 	}
+	return o.printSourceList(list, template)
+}
+
+// printSourceList prints apps that are none of App Platform's own. The template can be nil.
+func (o *getOptions) printSourceList(list *argoapps.List, template printers.ResourcePrinter) error {
 	var data any = list.ForScripts()
 	r := o.view().Sources(list, o.renderer(o.streams.Out).Width)
 	switch {
@@ -31,8 +35,7 @@ func (o *getOptions) printSources(ctx context.Context, names []string, template 
 	case o.output.noHeaders:
 		r = rowsOnly(o.view().SourceTable(list.Items))
 	}
-	isBroken := slices.ContainsFunc(list.Items, func(a argoapps.Listed) bool { return a.Broken })
-	return o.finish(r, data, isBroken, outcome{})
+	return o.finish(r, data, argoapps.HasBroken(list.Items), outcome{})
 }
 
 // readSources returns the apps that the names and -n select.

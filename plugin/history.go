@@ -65,7 +65,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return fmt.Errorf("--path: %w", err)
 	}
 	o.streams.busy(ctx, "reading the history")
-	if err := o.refuseInArgoRepo(ctx, "history", "use git log -p on the app's files, which kubectl apl values APP names"); err != nil {
+	if err := o.refuseInArgoRepo(ctx, "history", insteadOfHistory); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)
@@ -145,6 +145,9 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 			return history.Request{}, err
 		}
 	}
+	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory); err != nil {
+		return history.Request{}, err
+	}
 	ids, err := applist.Select(repo, names, "")
 	if err != nil {
 		return history.Request{}, err
@@ -155,3 +158,5 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
 	return history.RequestFor(ids[0], application, o.helm), nil
 }
+
+const insteadOfHistory = "use git log -p on the app's files, which kubectl apl values APP names"

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 // This file opens either kind of repository, and has the advice that depends on its kind.
@@ -112,18 +113,28 @@ func (o *repoOptions) withoutWarnings() *repoOptions {
 	return &quiet
 }
 
-// newRepo returns what the repos of both kinds have, with only the apps of --app.
+// newRepo returns what the repos of both kinds have, with only the apps of --app. After an error, it closes the apps.
 func (o *repoOptions) newRepo(tree *repotree.Tree, apps appedit.Source) (appedit.Repo, error) {
 	deps := move.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}
-	repo, err := appedit.Repo{Source: apps, Deps: deps, Tree: tree, Helm: o.helm}.Only(o.argo.apps)
+	whole := appedit.Repo{Source: apps, Deps: deps, Tree: tree, Helm: o.helm}
+	whole.File, _ = o.namedFile(tree) // Opening the apps has reported the error.
+	repo, err := whole.Only(o.argo.apps)
 	if err != nil {
+		whole.CloseApps()
 		return repo, fmt.Errorf("--app: %w", err)
 	}
 	return repo, nil
 }
 
 func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo appedit.Repo, apps []string, err error) {
-	if err := o.refuseArgoFlags("file", "filename", "repo-map", "kube-version", "api-versions"); err != nil {
+	if err := o.refuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
+		return repo, nil, err
+	}
+	files, err := tree.Repo(ctx)
+	if err != nil {
+		return repo, nil, err
+	}
+	if err := o.refuseAddOnFlags(files); err != nil {
 		return repo, nil, err
 	}
 	apps, err = o.appsFor(ctx, tree, p.names) // This comes before the cluster is asked, because it can clear -n.
@@ -140,7 +151,7 @@ func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree,
 		}
 		o.warnWithoutFacts(tree, err)
 	}
-	repo, err = o.valuesRepo(ctx, tree)
+	repo, err = o.valuesRepo(ctx, tree, files, p)
 	if err != nil {
 		return repo, nil, err
 	}
@@ -167,13 +178,23 @@ func (o *repoOptions) loadFacts(ctx context.Context, tree *repotree.Tree) (facts
 	return o.readRepoFacts(ctx, o.argo.target.Facts().Or(*o.live), nil, tree)
 }
 
-// valuesRepo returns the apps of a values repo with their charts, and without the facts of their cluster.
-func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (appedit.Repo, error) {
-	files, err := tree.Repo(ctx)
+// valuesRepo returns the apps of a values repo with their charts, and without the facts of their cluster. The caller closes them.
+func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree, files inventory.Repo, p purpose) (appedit.Repo, error) {
+	schemas, err := schemaCache(o.schemaDir)
 	if err != nil {
 		return appedit.Repo{}, err
 	}
-	repo, err := o.newRepo(tree, appedit.NewPlatformSource(files))
+	if o.loaded == nil && !o.skipCharts {
+		o.loaded, err = o.charts.withOffer()
+		if err != nil {
+			return appedit.Repo{}, err
+		}
+	}
+	apps, err := o.appsOfValuesRepo(ctx, tree, files, p)
+	if err != nil {
+		return appedit.Repo{}, err
+	}
+	repo, err := o.newRepo(tree, apps)
 	if err != nil {
 		return repo, err
 	}
@@ -183,34 +204,50 @@ func (o *repoOptions) valuesRepo(ctx context.Context, tree *repotree.Tree) (appe
 	// An edit parses the file several times. Each parse can need 60 times the file's size in memory.
 	// So make the garbage collector run more often.
 	repo.BeforeLargeEdit = func() { tuneGC(o.env, 20, 360) }
-	repo.Schemas, err = schemaCache(o.schemaDir)
-	if err != nil || o.skipCharts {
-		return repo, err
+	repo.Schemas = schemas
+	if !o.skipCharts {
+		repo.Charts = o.loaded
+		repo.LocalCharts = o.loaded.cache
 	}
-	if o.loaded == nil {
-		o.loaded, err = o.charts.withOffer()
-		if err != nil {
-			return repo, err
-		}
-	}
-	repo.Charts = o.loaded
-	repo.LocalCharts = o.loaded.cache
 	return repo, nil
 }
 
 func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo appedit.Repo, apps []string, err error) {
-	if err := o.refusePlatformFlags(); err != nil {
-		return repo, nil, err
+	if flag, instead := o.platformFlag(); flag != "" {
+		return repo, nil, errForPlatform(flag, instead)
 	}
-	file, err := o.namedFile(tree)
+	index, err := o.openIndex(ctx, tree, p)
 	if err != nil {
 		return repo, nil, err
+	}
+	repo, err = o.newRepo(tree, appedit.NewArgoSource(index))
+	if err != nil {
+		return repo, nil, err
+	}
+	repo.Schemas = index.Request.Schemas
+	repo.Cluster = index.Request.Cluster
+	repo.Head = p.clone()
+	apps, err = objects.AppsOf(ctx, repo, o.objectNamespace(), p.names)
+	if err != nil {
+		repo.CloseApps()
+	}
+	return repo, apps, err
+}
+
+// openIndex finds the apps of the work tree as the preview does. The caller closes the index.
+func (o *repoOptions) openIndex(ctx context.Context, tree *repotree.Tree, p purpose) (*argoapps.Index, error) {
+	file, err := o.namedFile(tree)
+	if err != nil {
+		return nil, err
 	}
 	options := o.previewOptions(o.charts, o.argo)
 	options.base.schemaDir = o.schemaDir
 	opened, err := options.openPreview(ctx, source.OpenWorkTree)
 	if err != nil {
-		return repo, nil, err
+		return nil, err
+	}
+	if o.argoRoot == "" {
+		opened.request.MayDeclare = isNotOfPlatform
 	}
 	o.helm = opened.request.Helm
 	o.isHelmAssumed = opened.request.IsHelmAssumed
@@ -223,25 +260,7 @@ func (o *repoOptions) openArgoApps(ctx context.Context, tree *repotree.Tree, p p
 	if head := p.clone(); head != nil {
 		in.Committed = head.HeadFile
 	}
-	index, err := argoapps.Open(ctx, in)
-	if err != nil {
-		return repo, nil, err
-	}
-	defer func() {
-		if err != nil {
-			index.Close()
-		}
-	}()
-	repo, err = o.newRepo(tree, appedit.NewArgoSource(index))
-	if err != nil {
-		return repo, nil, err
-	}
-	repo.Schemas = opened.request.Schemas
-	repo.Cluster = opened.request.Cluster
-	repo.File = file
-	repo.Head = p.clone()
-	apps, err = objects.AppsOf(ctx, repo, o.objectNamespace(), p.names)
-	return repo, apps, err
+	return argoapps.Open(ctx, in)
 }
 
 // rootFlags returns the typed flags with which the next command finds the same apps. In a values repo, they mean something else.
@@ -262,7 +281,7 @@ func (c *command) stepAfterPush() string {
 
 // undoCommand returns the command that takes back a pushed edit.
 func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) string {
-	if o.argoRoot != "" {
+	if !edits.AreOfPlatform() {
 		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.pushCommand()
 	}
 	command := history.UndoCommand(commit, edits.Changed()) + " --push"

@@ -63,10 +63,11 @@ func (o *repoOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []
 		return nil, err
 	}
 	quiet.loaded.offered = true // Skip that offer, as if it had been made: an unknown name is usually a typo.
-	repo, err := quiet.valuesRepo(ctx, tree)
+	repo, err := quiet.valuesRepo(ctx, tree, files, purpose{names: names})
 	if err != nil {
 		return nil, err
 	}
+	defer repo.CloseApps()
 	apps, err := objects.AppsOf(ctx, repo, o.objectNamespace(), names)
 	if err != nil {
 		return nil, err

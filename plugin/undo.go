@@ -45,6 +45,8 @@ any app's, in all apps of that commit. Repeat a failed undo to finish it.`,
 	return o.cmd
 }
 
+const insteadOfUndo = "use git revert, and see its effect with kubectl apl diff --base HEAD~"
+
 // commitID matches the start of a commit's ID.
 var commitID = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
 
@@ -58,7 +60,7 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	}
 	silenceHelm()
 	o.streams.busy(ctx, "reading the history")
-	if err := o.refuseInArgoRepo(ctx, "undo", "use git revert, and see its effect with kubectl apl diff --base HEAD~"); err != nil {
+	if err := o.refuseInArgoRepo(ctx, "undo", insteadOfUndo); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)
@@ -113,6 +115,9 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	if len(names) > 0 {
 		names, err = o.appsFor(ctx, tree, names)
 		if err != nil {
+			return nil, err
+		}
+		if err := o.refuseAddOns(ctx, tree, names, insteadOfUndo); err != nil {
 			return nil, err
 		}
 		request.Of, err = applist.Select(repo, names, "")

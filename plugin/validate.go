@@ -53,6 +53,8 @@ type validateOptions struct {
 	unchecked, others int
 	// old holds the findings that the base has too, with each version of Helm. The result of the checks lacks them.
 	old []finding.Finding
+	// addOnFindings holds the findings about the add-ons of a values repo, which the result of the checks has too.
+	addOnFindings []finding.Finding
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -109,13 +111,12 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if o.isInArgoRepo(ctx, paths) {
 		return o.runInArgoRepo(ctx, paths)
 	}
-	if err := o.refuseArgoFlags("repo-map"); err != nil {
-		return err
-	}
 	dir, checksValuesRepo := o.findRepos(paths)
 	open := repotree.Open
 	if checksValuesRepo {
 		open, dir = openTree, o.repo.dir
+	} else if err := o.refuseArgoFlags("repo-map"); err != nil {
+		return err
 	}
 	tree, err := open(cmp.Or(o.stagedDir, dir))
 	if err != nil {
@@ -145,7 +146,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		in, err := o.input(tree)
 		result := &check.Result{}
 		if err == nil && checksValuesRepo {
-			result, err = o.checkPlatform(ctx, in, tree, paths)
+			result, err = o.checkValuesRepo(ctx, in, tree, paths)
 		}
 		if err == nil && !o.inputs.Empty() {
 			err = o.checkEnvironments(ctx, in, result)
@@ -161,12 +162,14 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 				return text, nil
 			}
 		}
-		if !checksValuesRepo { // no values repo: do not open a file that was refused earlier, as it may be a pipe
+		// An add-on's files get no excerpt, as in any Argo CD repository.
+		isOfAddOn := slices.ContainsFunc(o.addOnFindings, func(f finding.Finding) bool { return f.File == name })
+		if !checksValuesRepo || isOfAddOn { // no values repo: do not open a file that was refused earlier, as it may be a pipe
 			return nil, fs.ErrNotExist
 		}
 		return tree.Read(name)
 	}
-	return o.printResult(result, check.Rules(), read)
+	return o.printResult(result, o.rulesOfValuesRepo(), read)
 }
 
 // printResult prints the findings in the chosen format. read returns the files that people see excerpts of.

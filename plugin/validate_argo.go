@@ -58,10 +58,11 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	return o.printResult(result, rulesOf(slices.Concat(result.Findings, o.lowerOld())), noExcerpts)
 }
 
-// checkApps renders and checks the selected apps with one version of Helm.
+// checkApps renders and checks the selected apps with one version of Helm. In a values repo, those are among its add-ons.
 func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, settings *config.Config, names []string) (*check.Result, error) {
 	flags := argoFlags{filenames: o.filenames, repos: o.argo.repos, target: o.target}
 	options := o.previewOptions(o.charts, flags)
+	options.repo.dir = tree.Dir
 	options.base.schemaDir = o.schemaDir
 	p, err := options.openPreview(ctx, o.openChanges)
 	if err != nil {
@@ -72,6 +73,10 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	hasBase := p.repo.Commit != "" // Before the first commit, all apps are new.
 	onlyNew := o.staged || o.onlyNew
 	selection := preview.Selection{OnlyChanged: hasBase && (o.staged || o.changedSince != ""), WithProjects: onlyNew, MayLackCharts: o.skipCharts}
+	if o.argoRoot == "" {
+		selection.OnlyAddOns = true
+		p.request.MayDeclare = isNotOfPlatform
+	}
 	for _, name := range names {
 		switch path, err := tree.Within(name); {
 		case err == nil:

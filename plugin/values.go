@@ -213,6 +213,9 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	if err := o.refuseFlagsForAddOns(repo, apps); err != nil {
+		return err
+	}
 	switch {
 	case o.search != "":
 		return o.searchKeys(ctx, repo, ideschema.Query{Apps: apps, Names: names, Text: o.search, Below: path})

@@ -35,6 +35,8 @@ type Selection struct {
 	// Names, if it has any, selects only the apps that a report lists by these names. The name of a source, such as
 	// shop:redis, selects its app. It may have names that no app has.
 	Names []string
+	// OnlyAddOns leaves out all but the add-ons of a values repo, whose other apps and files have checks of their own.
+	OnlyAddOns bool
 	// OnlyChanged leaves out the apps that have the same input in the base.
 	OnlyChanged bool
 	// WithProjects lets OnlyChanged keep the apps whose AppProject has changed.
@@ -112,12 +114,13 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		v.Close()
 		return nil, err
 	}
-	isWhole := !selection.OnlyChanged && len(request.FetchFor) == 0
+	isWhole := !selection.OnlyChanged && !selection.OnlyAddOns && len(request.FetchFor) == 0
 	if isWhole && len(v.Map.Deployed()) > 0 {
 		v.Others = len(v.Map.Others())
 	}
 	for _, a := range report.Apps {
 		switch c := described[entryKey(a)+a.Application]; {
+		case selection.OnlyAddOns && (c == nil || c.Pair.IsOnDemand()):
 		case c == nil && a.IsFile():
 			v.addUnread(a, selection)
 		case isSelected[a.Name], a.Result != result.NotCompared: // An app that is not selected has an entry if a selected one breaks it.
@@ -154,6 +157,9 @@ func (v *Validation) addUnread(a result.App, selection Selection) {
 
 // has reports whether a pair is selected. graph.Select has marked the pairs of the named apps.
 func (s Selection) has(p *graph.Pair, names []string, changedProjects map[string]bool) bool {
+	if s.OnlyAddOns && !p.IsAddOn() {
+		return false
+	}
 	if len(s.Names) > 0 {
 		return slices.ContainsFunc(s.Names, func(name string) bool { return name == p.Name() || strings.HasPrefix(name, p.Name()+":") })
 	}

@@ -79,7 +79,7 @@ func readDraft(ctx context.Context, repo Repo, name string, path treediff.Path) 
 		return App{}, nil, err
 	}
 	if len(path) == 0 && a.Managed == 0 {
-		return App{}, nil, fmt.Errorf("only App Platform has one file for the overrides of an app; edit an object of %s as KIND/NAME, or one value with --path", a.Name)
+		return App{}, nil, fmt.Errorf("only App Platform's own apps have one file for their overrides; edit an object of %s as KIND/NAME, or one value with --path", a.Name)
 	}
 	if len(path) == 0 {
 		return a, charset.LF(bytes.TrimPrefix(a.last().Text, []byte(charset.ByteOrderMark))), nil

@@ -60,9 +60,12 @@ type Repo struct {
 
 // Close closes the files of the repo.
 func (r Repo) Close() {
-	r.close()
+	r.CloseApps()
 	r.Tree.Close()
 }
+
+// CloseApps is like Close, but leaves the Tree open.
+func (r Repo) CloseApps() { r.close() }
 
 // Only returns the repo with only the apps of some names and patterns. Without names, it returns the repo as it is.
 func (r Repo) Only(names []string) (Repo, error) {

@@ -23,12 +23,13 @@ type Ref struct {
 	// Namespace is that of the app's destination.
 	Namespace string
 
-	// argo is nil in a values repo.
+	// argo is nil for one of App Platform's own apps.
 	argo *argoapps.App
 }
 
 // Source has all that differs between a values repo and any other Argo CD repository: where the apps and their layers come
-// from, and which layer takes an edit. NewPlatformSource and NewArgoSource return the two kinds.
+// from, and which layer takes an edit. NewPlatformSource and NewArgoSource return the two kinds, and NewSourceWithAddOns
+// joins them.
 type Source interface {
 	// Deployed returns the apps that have an Application.
 	Deployed() []Ref

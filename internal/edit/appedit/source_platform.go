@@ -33,7 +33,9 @@ type platformSource struct {
 }
 
 // NewPlatformSource returns the Source of a values repo that has the given files.
-func NewPlatformSource(files inventory.Repo) Source {
+func NewPlatformSource(files inventory.Repo) Source { return newPlatformSource(files) }
+
+func newPlatformSource(files inventory.Repo) platformSource {
 	s := platformSource{files: files, apps: files.Apps(), byName: map[string]app.ID{}, regular: &concurrent.Cache[helmversion.Major, inventory.Repo]{}}
 	for _, id := range s.apps {
 		s.byName[id.String()] = id
@@ -43,6 +45,9 @@ func NewPlatformSource(files inventory.Repo) Source {
 
 // PlatformFiles returns the files of a values repo, and reports whether this is one. It is for advice about the platform itself.
 func (r Repo) PlatformFiles() (inventory.Repo, bool) {
+	if s, hasAddOns := r.Source.(sourceWithAddOns); hasAddOns {
+		return s.platform.files, true
+	}
 	s, isPlatform := r.Source.(platformSource)
 	return s.files, isPlatform
 }

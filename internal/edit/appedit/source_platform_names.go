@@ -72,7 +72,9 @@ func (s platformSource) List(names []string, namespace string) ([]Ref, error) {
 
 func (s platformSource) charts(name string) ([]Ref, error) { return s.Named(name, "") }
 
-func (s platformSource) only(refs []Ref) Source {
+func (s platformSource) only(refs []Ref) Source { return s.narrowed(refs) }
+
+func (s platformSource) narrowed(refs []Ref) platformSource {
 	s.apps = group.Where(s.apps, func(id app.ID) bool { return slices.Contains(refs, refOfID(id)) })
 	return s
 }

@@ -13,8 +13,8 @@ import (
 // refuseOthers refuses an edit without --file if its preview changes an app that was not named, or can affect one. The map keeps
 // an edit out of the files that others read, so this is for what the map cannot know, such as a generator that reads a value file.
 func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest, hasEarlierCommits bool) error {
-	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool { return edited.Changes })
-	if _, isPlatform := repo.PlatformFiles(); isPlatform || repo.File != "" || first < 0 {
+	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool { return edited.Changes && edited.isOfArgoApp() })
+	if repo.File != "" || first < 0 {
 		return nil
 	}
 	effect := e.Effect
@@ -66,7 +66,7 @@ func (e *Edits) mayAffect(entry result.App) bool {
 		return false
 	}
 	var fitting []string
-	for _, edited := range e.Apps {
+	for _, edited := range group.Where(e.Apps, (*EditResult).isOfArgoApp) {
 		if slices.Contains(edited.before.Argo.OwnerNames(), entry.Name) {
 			return false
 		}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
@@ -36,6 +37,8 @@ type List struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Items      []App  `json:"items"`
+	// AddOns holds the administrators' own Applications. Read leaves it empty.
+	AddOns []argoapps.Listed `json:"addOns,omitempty"`
 }
 
 // App describes one app. It has keys, but no values.

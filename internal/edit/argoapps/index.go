@@ -238,6 +238,9 @@ func (a *App) failure() error {
 	return a.Input.Err
 }
 
+// IsAddOn reports whether the app is an add-on of App Platform.
+func (a *App) IsAddOn() bool { return a.Pair.IsAddOn() }
+
 // IsAssumed reports whether no Application in git or in -f is known to deploy the app.
 func (a *App) IsAssumed() bool { return a.Pair.After.Guessed || a.Pair.IsOnDemand() }
 

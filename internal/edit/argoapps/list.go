@@ -24,6 +24,16 @@ type List struct {
 	namedSets []Listed
 }
 
+// NewList returns the list of some known apps.
+func NewList(items []Listed) *List {
+	return &List{APIVersion: apiVersion, Kind: "SourceList", Items: items}
+}
+
+// HasBroken reports whether Argo CD cannot render one of some apps.
+func HasBroken(items []Listed) bool {
+	return slices.ContainsFunc(items, func(item Listed) bool { return item.Broken })
+}
+
 // AddSets records those of some named apps that are sets of which no app is known.
 func (l *List) AddSets(named []*App) {
 	for _, set := range group.Where(named, (*App).lacksApps) {
@@ -79,7 +89,7 @@ type Listed struct {
 
 // ListApps describes some apps. It loads no chart.
 func ListApps(apps []*App) *List {
-	list := &List{APIVersion: apiVersion, Kind: "SourceList", Items: []Listed{}}
+	list := NewList([]Listed{})
 	for _, a := range apps {
 		switch {
 		case a.IsAssumed():

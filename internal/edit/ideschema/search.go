@@ -172,6 +172,15 @@ func (l *KeyList) Add(ctx context.Context, loaded Loaded, query Query) {
 	l.Keys = append(l.Keys, s.found...)
 }
 
+// Join adds the result of the same search in other apps.
+func (l *KeyList) Join(other *KeyList) {
+	l.Keys = append(l.Keys, other.Keys...)
+	l.Findings = append(l.Findings, other.Findings...)
+	l.NotSearched = append(l.NotSearched, other.NotSearched...)
+	l.Searched += other.Searched
+	l.Sort()
+}
+
 // Sort puts the best matches first.
 func (l *KeyList) Sort() {
 	slices.SortStableFunc(l.Keys, func(a, b Key) int { return cmp.Compare(a.match, b.match) })

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
@@ -64,8 +65,8 @@ func Set(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.E
 	if err != nil {
 		return nil, err
 	}
-	if _, isPlatform := repo.PlatformFiles(); isPlatform {
-		edits.Objects.Settings = platformSettings(repo, request.Subcommand, wanted)
+	if ofPlatform := group.Where(wanted, func(w wantedObject) bool { return w.app.Argo == nil }); len(ofPlatform) > 0 {
+		edits.Objects.Settings = platformSettings(repo, request.Subcommand, ofPlatform)
 		edits.Objects.OnlyMoved = len(request.Targets) == 0 && !repo.IsNarrowed
 	}
 	edits.Objects.PassedOver = sparedTargets(request.Change, targets, edits.Objects.Others)

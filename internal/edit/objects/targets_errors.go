@@ -32,8 +32,8 @@ func (e SeveralAppsError) Error() string {
 // ambiguous returns the error for a name that fits several objects.
 func ambiguous(text string, found []Target) error {
 	var choices []string
-	_, isPlatform := found[0].app.repo.PlatformFiles()
-	if apps := group.By(found, func(t Target) string { return t.app.Name }); !isPlatform && len(apps) > 1 {
+	hasArgoApp := slices.ContainsFunc(found, func(t Target) bool { return t.app.Argo != nil })
+	if apps := group.By(found, func(t Target) string { return t.app.Name }); hasArgoApp && len(apps) > 1 {
 		for _, same := range apps {
 			choices = append(choices, phrase.ShellQuote(same[0].app.Name))
 		}

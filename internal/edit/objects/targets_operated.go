@@ -34,7 +34,7 @@ func (t Target) explain(err error) error {
 
 // editCommand returns the command that opens the object in an editor.
 func (t Target) editCommand() string {
-	if _, isPlatform := t.app.repo.PlatformFiles(); !isPlatform {
+	if t.app.Argo != nil {
 		return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " --app " + phrase.ShellQuote(t.app.Name)
 	}
 	return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " -n " + t.namespace()

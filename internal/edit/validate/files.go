@@ -70,7 +70,8 @@ func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 		addFilesOf(entry, get)
 	}
 	work := v.sides.Work.Tree
-	if v.OnlyChanged && len(v.Apps)+len(v.Paths) == 0 {
+	isWholeChange := v.OnlyChanged && len(v.Apps)+len(v.Paths) == 0
+	if isWholeChange && !v.OnlyAddOns {
 		for name := range changeset.New(v.sides).Deployable() {
 			isIgnored := v.Ignored != nil && v.Ignored(name)
 			isEnvFile := envFile.MatchString(name) && changeset.IsInKustomization(work, name)

@@ -1,4 +1,5 @@
-// Package validate checks an Argo CD repository that is no values repo: the objects of its apps, and the files that they read.
+// Package validate checks the apps of an Argo CD repository that is no values repo, and the add-ons of a values repo: their
+// objects, and the files that they read.
 package validate
 
 import (

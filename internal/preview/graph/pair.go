@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -72,6 +73,11 @@ func (p *Pair) IsPassedOver() bool { return p.Root().Doubt != "" && !p.Root().No
 
 // IsOnDemand reports whether the pair is no known app, and is only assumed because a question has led to it.
 func (p *Pair) IsOnDemand() bool { return p.Root().Node().IsOnDemand }
+
+// IsAddOn reports whether the pair is an add-on of App Platform, or is owned by one.
+func (p *Pair) IsAddOn() bool {
+	return p.IsAtOrBelow(func(above *Pair) bool { return repofiles.IsAddOnFile(above.Node().File) })
+}
 
 // IsSet reports whether the pair is an ApplicationSet.
 func (p *Pair) IsSet() bool { return p.Node().isSet() }

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -94,7 +95,8 @@ func (x *index) strayApplication(ctx context.Context, p *graph.Pair) []Problem {
 			own, isNew = o.ID.Namespace, true
 		}
 	}
-	if !isNew || own == "" || own == x.Apps.ArgoNamespace {
+	isWatched := own == x.Apps.ArgoNamespace || (own == repofiles.AddOnsNamespace && p.IsAddOn())
+	if !isNew || own == "" || isWatched {
 		return nil
 	}
 	var peers, all []string

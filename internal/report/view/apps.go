@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -19,7 +20,7 @@ import (
 
 // Apps lists the apps of a values repo. The width is that of the terminal, or 0.
 func (v View) Apps(list *applist.List, width int) *report.Report {
-	if len(list.Items) == 0 {
+	if len(list.Items)+len(list.AddOns) == 0 {
 		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []string{"kubectl apl migrate --dry-run"}}
 	}
 	overridden, urgent := 0, 0
@@ -30,11 +31,20 @@ func (v View) Apps(list *applist.List, width int) *report.Report {
 		urgent += a.NeedAttention
 	}
 	verdict := fmt.Sprintf("%s, %d with overrides.", finding.Count(len(list.Items), "app"), overridden)
+	if len(list.AddOns) > 0 {
+		verdict += " " + finding.Count(argoapps.NewList(list.AddOns).Applications(), "add-on") + "."
+	}
 	table := v.AppTable(list)
 	if width > 0 {
 		narrowApps(table, list.Items, width)
 	}
 	r := newReport(phrase.Join(" ", verdict, attention(urgent)), list.Findings(), table)
+	if len(list.AddOns) > 0 {
+		addOns := v.narrowSources(v.SourceTable(list.AddOns), width)
+		addOns.Title = "ADD-ONS"
+		r.Add(addOns)
+		r.Add(v.sourceProblems(list.AddOns))
+	}
 	r.Next = []string{"kubectl apl values APP --search TEXT"}
 	if urgent > 0 {
 		r.Next = []string{"kubectl apl get --overrides"}

@@ -29,18 +29,23 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 		r.Outcome = AssumedApps(len(list.Assumed), "-o wide")
 	}
 	all := slices.Concat(list.Items, list.Assumed)
+	r.Add(v.sourceProblems(all))
+	r.Next = []string{"kubectl apl get --workloads"}
+	if slices.ContainsFunc(all, func(a argoapps.Listed) bool { return a.HasValues }) {
+		r.Next = []string{"kubectl apl values APP --search TEXT"}
+	}
+	return r
+}
+
+// sourceProblems names the apps that cannot be rendered, by their cause.
+func (v View) sourceProblems(all []argoapps.Listed) report.Group {
 	withProblem := group.Where(all, func(a argoapps.Listed) bool { return a.Problem != "" })
 	problems := report.Group{Title: "CANNOT BE RENDERED"}
 	for _, same := range group.By(withProblem, func(a argoapps.Listed) string { return a.Problem }) {
 		names := report.Distinct(same, func(a argoapps.Listed) string { return a.App })
 		problems.Items = append(problems.Items, v.list(names)+": "+same[0].Problem)
 	}
-	r.Add(problems)
-	r.Next = []string{"kubectl apl get --workloads"}
-	if slices.ContainsFunc(all, func(a argoapps.Listed) bool { return a.HasValues }) {
-		r.Next = []string{"kubectl apl values APP --search TEXT"}
-	}
-	return r
+	return problems
 }
 
 // sourcesHeading returns a report that counts the apps, and says which of them the user can change.

@@ -113,10 +113,26 @@ func Places(id layout.ObjectID) []layout.Object {
 // InPlatformFolder reports whether file is in the folder where the platform expects the object. That folder allows any
 // file name, and several objects in one file.
 func InPlatformFolder(file string, id layout.ObjectID) bool {
-	const addons = "apl-addons" // the namespace for admins' own Applications
-	if id.Namespace == addons {
-		return strings.HasPrefix(file, layout.NamespacesDir+"/"+addons+"/")
+	if id.Namespace == AddOnsNamespace {
+		return IsAddOnFile(file)
 	}
 	place, ok := PlatformFile(id)
 	return ok && strings.HasPrefix(file, path.Dir(place.Path())+"/")
+}
+
+const (
+	// AddOnsNamespace is the second namespace whose Applications the platform's Argo CD watches.
+	AddOnsNamespace = "apl-addons"
+	// AddOnsDir holds the administrators' own Applications, which the platform calls add-ons.
+	AddOnsDir = layout.NamespacesDir + "/" + AddOnsNamespace
+)
+
+// IsAddOnFile reports whether a file lies in the folder of the add-ons.
+func IsAddOnFile(file string) bool { return strings.HasPrefix(file, AddOnsDir+"/") }
+
+// HasAddOns reports whether the folder of the add-ons has a manifest. The platform itself creates it with only a .gitkeep.
+func HasAddOns(files []string) bool {
+	return slices.ContainsFunc(files, func(file string) bool {
+		return IsAddOnFile(file) && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(file))
+	})
 }
