@@ -233,3 +233,33 @@ func TestEditWritesTheSavedListOrNothing(t *testing.T) {
 		}
 	})
 }
+
+// With several apps, the editor shows the list of the first, and the others repeat its changes.
+func TestEditOfAListInSeveralApps(t *testing.T) {
+	savedFile := useEditorThatCopies(t)
+	for name, tc := range map[string]struct{ other, saved, want string }{
+		"a new item goes before the same item":      {"d a b", "a c b", "d a c b"},
+		"an item at the end stays there":            {"d", "a b c", "d c"},
+		"a place that the other list does not have": {"a d", "a c b", ""},
+		"another order of other items":              {"a b d", "b a", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			files := listEdit{layout: listInManifest, field: initContainers, before: []string{"a", "b"}}.files(t)
+			files["apps/test.yaml"] = teamApplication("test", folderSource("test"))
+			inTest := func(words string) string {
+				return strings.Replace(initContainers.deployment(t, initContainers.items(strings.Fields(words))), "namespace: shop", "namespace: test", 1)
+			}
+			files["test/web.yaml"] = inTest(tc.other)
+			r := newRemoteRepo(t, files)
+			r.write(t, savedFile, initContainers.deployment(t, initContainers.items(strings.Fields(tc.saved))))
+			const command = "edit deployment/web --app shop --app test --no-commit"
+			if tc.want == "" {
+				r.expect(t, command, plugin.ExitFinding, "edit it by itself")
+				return
+			}
+			r.expect(t, command, plugin.ExitDone, "^OK")
+			got, want := []byte(r.read(t, "test/web.yaml")), []byte(inTest(tc.want))
+			fixture.Same(t, "the other app", fixture.Must(values.DecodeObject("", got)), fixture.Must(values.DecodeObject("", want)))
+		})
+	}
+}

@@ -27,6 +27,8 @@ type follower struct {
 	customText, choicesText []byte
 	// refusals holds, by key, why a check has refused the new override.
 	refusals map[string]string
+	// newDefaults holds the values of a new chart without the custom file. It is nil unless an override follows one of them.
+	newDefaults map[string]any
 }
 
 // followOverrides plans the custom file and overrides.yaml, and reports the overrides that need attention.
@@ -39,6 +41,7 @@ func (d *decision) followOverrides(ctx context.Context) error {
 		return err
 	}
 	updates, choices := f.app.Follow(ctx, d.managed.Values)
+	updates = append(updates, f.followDefaults(ctx)...)
 	if err := f.planCustomFile(ctx, updates); err != nil {
 		return err
 	}
@@ -53,6 +56,7 @@ func (d *decision) followOverrides(ctx context.Context) error {
 		return err
 	}
 	f.report(ctx)
+	f.reportBehindDefaults(ctx)
 	return nil
 }
 

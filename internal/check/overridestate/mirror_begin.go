@@ -13,14 +13,22 @@ import (
 
 // Mirror makes each override follow the platform that has one of the platform's images at the given mirrors. It is called on
 // an app that set registry has edited, and gets the app from before. It returns the new choices, and each override that has
-// begun to follow or has other mirrors now, with today's tags.
-func (a App) Mirror(ctx context.Context, before App, typed workload.Mirrors) (followed []values.Leaf, choices Choices) {
+// begun to follow or has other mirrors now, with today's tags. An image that the platform does not set follows chartDefault.
+func (a App) Mirror(ctx context.Context, before App, typed workload.Mirrors, chartDefault func(values.Path) any) (followed []values.Leaf, choices Choices) {
 	choices = a.Choices
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
 		key := leaf.Path
 		managed := tree.At(a.Managed.Values, key)
 		_, isKept := a.Choices.keep[key.String()]
-		if isKept || isUnset(managed) || !slices.ContainsFunc(imagesIn(key, leaf.Value), typed.Holds) {
+		if isKept || !slices.ContainsFunc(imagesIn(key, leaf.Value), typed.Holds) {
+			continue
+		}
+		if isUnset(managed) {
+			mirrors := before.mirrorsOfDefault(leaf, chartDefault(key), typed)
+			if mirrors != nil && !slices.Equal(mirrors, a.Choices.mirror[key.String()]) {
+				choices = choices.withMirrors(key, mirrors)
+				followed = append(followed, leaf)
+			}
 			continue
 		}
 		m, canFollow := a.withMirrorsAsEdit(ctx, before, leaf, typed)

@@ -149,6 +149,9 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	if dead, isDead := j.dead(key); isDead {
 		return dead
 	}
+	if j.followsDefault(ctx, leaf) {
+		return j.followedDefault(leaf)
+	}
 	if j.followsPlatform(ctx, key) {
 		return j.followed(ctx, leaf)
 	}
@@ -330,7 +333,7 @@ func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detec
 		old, now := tree.At(before, leaf.Path), tree.At(after, leaf.Path)
 		_, isMap := leaf.Value.(map[string]any)
 		replacesDefault := !isMap && treediff.IsAbsent(tree.At(a.Managed.Values, leaf.Path))
-		isHidden := replacesDefault && !same(now, leaf.Value)
+		isHidden := replacesDefault && !same(now, leaf.Value) && !isSameImage(leaf, now)
 		bothHaveDefault := !treediff.IsAbsent(old) && !treediff.IsAbsent(now)
 		defaultChanges := bothHaveDefault && !same(old, now)
 		if !isHidden || !defaultChanges {

@@ -40,7 +40,7 @@ type Request struct {
 	Follow  []values.Path
 	Items   []ItemEdit
 	Keep    []values.Path
-	// Mirrors makes the overrides follow that have an image of the platform there, also those of earlier edits.
+	// Mirrors makes the overrides follow that have an image of the platform or the chart there, also those of earlier edits.
 	Mirrors workload.Mirrors
 
 	Helm helmversion.Major

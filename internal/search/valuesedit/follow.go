@@ -51,8 +51,7 @@ func (e *editor) recordFollowing(key values.Path, override any) {
 		e.Choices = e.Choices.Recording(key, merged)
 		delete(e.cachedMerges, key.String())
 	}
-	managed := tree.At(e.managed.Values, key)
-	e.Choices = e.Choices.Following(key, managed, override)
+	e.Choices = e.Choices.Following(key, e.followedValue(key, override), override)
 }
 
 // rebase returns the override of a key with the platform's latest changes, and the conflicts between the two. The user's

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // releaseChosenImages ends the following of each image at a mirror that the edit has replaced with one of the user's.
@@ -14,9 +15,18 @@ func (e *editor) releaseChosenImages() {
 		override := tree.At(e.App.Custom.Values, key)
 		isRestored := slices.ContainsFunc(e.request.Restore, func(r overridestate.Restored) bool { return slices.Equal(r.Key, key) })
 		if e.Choices.HasMirrors(key) && !overridestate.IsMergeable(override) && !isRestored {
-			e.Choices = e.Choices.Following(key, tree.At(e.managed.Values, key), override)
+			e.Choices = e.Choices.Following(key, e.followedValue(key, override), override)
 		}
 	}
+}
+
+// followedValue returns the value that an override follows: the managed one, or the chart's default for an image at a mirror
+// that the platform does not set.
+func (e *editor) followedValue(key values.Path, override any) any {
+	if e.isManaged(key) || overridestate.IsMergeable(override) {
+		return tree.At(e.managed.Values, key)
+	}
+	return e.chartDefault(key)
 }
 
 // followAtMirrors applies the request's Mirrors. The given text is the custom file before the edit.
@@ -34,7 +44,7 @@ func (e *editor) followAtMirrors(ctx context.Context, oldText []byte) error {
 	if err != nil {
 		return err
 	}
-	followed, choices := edited.Mirror(ctx, before, e.request.Mirrors)
+	followed, choices := edited.Mirror(ctx, before, e.request.Mirrors, e.chartDefault)
 	e.Choices = choices
 	for _, leaf := range followed {
 		if !slices.ContainsFunc(e.Set, leaf.Path.HasPrefix) {

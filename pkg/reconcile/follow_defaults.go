@@ -1,0 +1,38 @@
+package reconcile
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// followDefaults returns the updates that bring a new chart's default images to their mirrors. It also sets f.newDefaults.
+func (f *follower) followDefaults(ctx context.Context) []values.Leaf {
+	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
+	mayChangeChart := f.plannedChange(layout.ApplicationFile(f.id)) >= 0
+	if !hasCharts || !mayChangeChart || f.app.FollowingDefaults(ctx) == nil {
+		return nil
+	}
+	before, after := loader.AppCharts(ctx, f.id, f.changes)
+	if after == nil { // The review reports a missing chart.
+		return nil
+	}
+	f.newDefaults, _ = after.Effective(f.managed.Values) // The review reports this error too.
+	if before == nil {
+		return nil
+	}
+	oldDefaults, _ := before.Effective(f.app.Managed.Values) // Without them, the overrides stay, and are reported.
+	return f.app.FollowDefaults(ctx, oldDefaults, f.newDefaults)
+}
+
+// reportBehindDefaults warns of each override that has not got the new chart's default image.
+func (f *follower) reportBehindDefaults(ctx context.Context) {
+	if f.newDefaults == nil {
+		return
+	}
+	for _, found := range f.app.BehindDefaults(ctx, f.newDefaults, f.detector) {
+		f.add(found)
+	}
+}
