@@ -27,7 +27,7 @@ func (r *Request) Add(edits ...ItemEdit) {
 }
 
 // Flag returns the flag of the values command that makes the edit. It returns "" for Replace, which only an editor makes.
-// A path that has an index and no selector needs --follow too, for Set.
+// For Set, a path that has an index and no selector needs --follow too, if the list has an override that does not follow.
 func (e ItemEdit) Flag() string {
 	name := itempath.String(e.Path)
 	withValue := phrase.ShellQuote(name + "=" + phrase.EscapeInvisible(phrase.JSON(e.Value)))

@@ -220,7 +220,7 @@ func (e *editor) keep(path values.Path) error {
 }
 
 // afterSet handles the lists and multi-line texts among the keys that have just been set. It records the user's edits of a
-// key that follows the platform, and adds a note about a new override that hides a managed value or copies a default.
+// key that follows the platform. A list of the platform starts to follow if an index has made the assignments copy it.
 func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []values.Assignment) {
 	oldOverrides := sync.OnceValue(func() map[string]any {
 		custom, _ := values.DecodeObject(e.file, oldText) // An earlier step has parsed this text without an error.
@@ -239,9 +239,14 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 			continue
 		}
 		isNewOverride := treediff.IsAbsent(tree.At(oldOverrides(), key))
-		if isNewOverride {
-			e.noteNewOverride(key, assignments)
+		if !isNewOverride {
+			continue
 		}
+		if e.isManaged(key) && setsOnlyItems(assignments, key, override) {
+			e.recordFollowing(key, override)
+			continue
+		}
+		e.noteNewOverride(key, assignments)
 	}
 }
 

@@ -101,3 +101,28 @@ func TestEditsOfAnOverride(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichCopiesFollow(t *testing.T) {
+	for name, tc := range map[string]struct {
+		custom      string
+		assignments []values.Assignment
+		follows     bool
+	}{
+		"an item by its index":        {"", []values.Assignment{{Name: "l[0]", Value: "u"}}, true},
+		"the next index":              {"", []values.Assignment{{Name: "l[2]", Value: "u"}}, true},
+		"a field as JSON":             {"", []values.Assignment{{Name: "l[1].v", Value: "[1]", JSON: true}}, true},
+		"an index after a comma":      {"", []values.Assignment{{Name: "other", Value: "1,l[0]=u"}}, true},
+		"a whole list with brackets":  {"", []values.Assignment{{Name: "l", Value: "{a,u[0]}"}}, false},
+		"an index into a typed list":  {"", []values.Assignment{{Name: "l", Value: "{a,b}"}, {Name: "l[0]", Value: "u"}}, false},
+		"an index of another list":    {"", []values.Assignment{{Name: "l", Value: "{a}"}, {Name: "other[0]", Value: "u"}}, false},
+		"an override that was before": {"l: [a]\n", []values.Assignment{{Name: "l[0]", Value: "u"}}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			managed := fixture.Must(values.Parse("managed", []byte("l: [a, {name: b}]\n")))
+			edit := fixture.Must(valuesedit.Request{Set: tc.assignments}.Apply(t.Context(), inventory.App{Managed: managed}, []byte(tc.custom)))
+			if got := edit.Choices.Follows(values.Path{}.Key("l")); got != tc.follows {
+				t.Errorf("the list follows: %v, want %v", got, tc.follows)
+			}
+		})
+	}
+}

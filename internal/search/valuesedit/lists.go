@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -45,6 +46,22 @@ func (e *editor) prepareLists(assignments []values.Assignment, loaded *chart.Cha
 // mayHaveIndex also looks at the value, because one flag can hold several assignments, as in a=1,b[0]=2.
 func mayHaveIndex(a values.Assignment) bool {
 	return strings.Contains(a.Name, "[") || !a.JSON && strings.Contains(a.Value, "[")
+}
+
+// setsOnlyItems reports whether assignments have made a list by setting items of it, as args[0]=x does, and not the whole list.
+// One flag can hold several assignments, so Helm's parser decides: a further item at the end survives only in the first case.
+func setsOnlyItems(assignments []values.Assignment, key values.Path, result any) bool {
+	items, isList := result.([]any)
+	if !isList || len(assignments) == 0 {
+		return false
+	}
+	longer := append(slices.Clip(items), nil)
+	assigned, err := (&values.Document{Values: tree.Nested(key, longer)}).Set(assignments)
+	if err != nil {
+		return false
+	}
+	left, _ := tree.At(assigned.Values, key).([]any)
+	return len(left) == len(longer)
 }
 
 func mayWriteNull(a values.Assignment) bool {

@@ -224,8 +224,8 @@ rules:
   class: notice
   meaning: an edit copies a value that will not follow
   cause: >-
-    `values --set` with an index or a whole value copies a list or a text to the custom file, where the platform's later
-    changes do not arrive. A default of the chart is always copied. After `--rename`, it is a warning if the key followed.
+    A list or a text that you set as a whole replaces the platform's, so the platform's later changes of it do not arrive.
+    A default of the chart is always copied. After `--rename`, it is a warning if the key followed.
   fix: Add `--follow`, or change a list with `--append`, `--remove` or a path by identity.
   example: |-
     kubectl apl values shop/web --set 'env[name=LEVEL].value=debug'
