@@ -47,8 +47,8 @@ type ReconcileRequest struct {
 	Restore bool
 	// AcceptRisks lists the apps that get their update even if it loses data, fails or could not be checked.
 	AcceptRisks []app.ID
-	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, has
-	// limited time for charts, and writes a commit message that names the apps, the keys and the cause.
+	// History is the history of Deps.Repo. If it is set, the run is unattended: it has limited time for charts, and
+	// writes a commit message that names the apps, the keys and the cause.
 	History commit.History
 }
 
@@ -95,7 +95,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	var controller *unattended // nil if a person runs the command
 	if fromOperator && request.History != nil {
 		controller = &unattended{reviewer: review, history: request.History}
-		platform.Unattended = controller
+		platform.Unattended = true
 	}
 	accept, err := appname.IDs(request.Accept, releaseIDs(in.Registry))
 	if err != nil {

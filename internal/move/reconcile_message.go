@@ -31,6 +31,12 @@ const (
 	maxText     = 200 // characters of a key, a warning or a quoted subject
 )
 
+// unattended writes the commit message for a run of Reconcile that no person watches.
+type unattended struct {
+	*reviewer
+	history commit.History
+}
+
 // appChange is what a commit does to one app. Its texts are safe to print.
 type appChange struct {
 	id       app.ID

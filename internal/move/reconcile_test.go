@@ -2,6 +2,7 @@ package move_test
 
 import (
 	"fmt"
+	"path"
 	"strings"
 	"testing"
 
@@ -46,13 +47,27 @@ func TestRawValues(t *testing.T) {
 			s.round("update")
 			s.wantValues(customFile, "{}")
 		},
-		"a change that the command has committed is completed": func(s *site) {
-			console(s, "{a: 2, b: 1}")
-			operator(s, "{a: 2, b: 1, c: 1}")
+		"the command lets a change and a removal take effect": func(s *site) {
+			console(s, "{a: 2}")
+			operator(s, "{a: 2, c: 1}")
 			s.run(move.ReconcileRequest{Write: move.Write{Push: true}})
-			s.wantValues(customFile, "{a: 1, b: 1}")
+			s.wantValues(customFile, "{}")
+			s.round("same")
+		},
+		"a removal that reaches the clone after the operator's write is completed": func(s *site) {
+			operator(s, "{b: 1, c: 1}")
+			s.round("update custom-hides-update")
+			console(s, "{b: 1}")
 			s.round("update")
 			s.wantValues(customFile, "{b: 1}")
+			s.round("same")
+		},
+		"a kept copy stays": func(s *site) {
+			s.commit(path.Join(path.Dir(customFile), "overrides.yaml"), "{version: 1, keep: {a: 'sha256:6b86b273ff34'}}\n")
+			console(s, "{b: 1}")
+			operator(s, "{b: 1, c: 1}")
+			s.round("update custom-hides-update")
+			s.wantValues(customFile, "{a: 1, b: 1}")
 		},
 		"where both were edited, custom wins": func(s *site) {
 			s.edit(customFile, "a: 1", "a: 7")

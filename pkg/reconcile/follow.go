@@ -22,7 +22,8 @@ const ruleUncommitted = "override-uncommitted"
 // run which was killed between two writes gets the same result again.
 type follower struct {
 	*decision
-	app overridestate.App
+	app     overridestate.App
+	history *overridestate.History
 	// customText is the custom file with the plan's changes so far, and choicesText is overrides.yaml.
 	customText, choicesText []byte
 	// refusals holds, by key, why a check has refused the new override.
@@ -40,12 +41,16 @@ func (d *decision) followOverrides(ctx context.Context) error {
 	if ok, err := f.read(); !ok || err != nil {
 		return err
 	}
-	updates, choices := f.app.Follow(ctx, d.managed.Values)
-	updates = append(updates, f.followDefaults(ctx)...)
-	if err := f.planCustomFile(ctx, updates); err != nil {
+	text, err := f.withoutOutdatedCopies(ctx)
+	if err != nil {
 		return err
 	}
-	choices, err := f.changeForms(ctx, choices)
+	updates, choices := f.app.Follow(ctx, d.managed.Values)
+	updates = append(updates, f.followDefaults(ctx)...)
+	if err := f.planCustomFile(ctx, text, updates); err != nil {
+		return err
+	}
+	choices, err = f.changeForms(ctx, choices)
 	if err != nil {
 		return err
 	}
@@ -89,8 +94,8 @@ func (f *follower) read() (ok bool, err error) {
 	}
 	managed, _ := f.in.Config.Helm.Parse(layout.ManagedFile(f.id), text) // A broken file is replaced, and was never applied.
 	managed = cmp.Or(managed, f.managed)
-	past := overridestate.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
-	f.app = overridestate.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: past}
+	f.history = overridestate.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
+	f.app = overridestate.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: f.history}
 	return true, nil
 }
 
@@ -98,17 +103,18 @@ func (d *decision) plannedChange(path string) int {
 	return slices.IndexFunc(d.changes, func(c gitrepo.Change) bool { return c.Path == path })
 }
 
-// planCustomFile writes as many of the updates as pass the checks of an edit.
-func (f *follower) planCustomFile(ctx context.Context, updates []values.Leaf) error {
+// planCustomFile writes the text start, with as many of the updates as pass the checks of an edit.
+func (f *follower) planCustomFile(ctx context.Context, start []byte, updates []values.Leaf) error {
+	file := layout.CustomFile(f.id)
 	if len(updates) == 0 {
-		return nil
+		return f.replace(file, f.customText, start)
 	}
-	text, refusal, err := f.try(ctx, f.customText, updates...)
+	text, refusal, err := f.try(ctx, start, updates...)
 	if err != nil {
 		return err
 	}
 	if refusal != "" {
-		text = f.customText
+		text = start
 		for _, update := range updates {
 			edited, refusal, err := f.try(ctx, text, update)
 			if err != nil {
@@ -121,7 +127,6 @@ func (f *follower) planCustomFile(ctx context.Context, updates []values.Leaf) er
 			text = edited
 		}
 	}
-	file := layout.CustomFile(f.id)
 	f.app.Custom, err = f.in.Config.Helm.Parse(file, text)
 	if err != nil {
 		return err

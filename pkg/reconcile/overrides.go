@@ -1,16 +1,12 @@
 package reconcile
 
 import (
-	"bytes"
-	"context"
-	"errors"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -49,44 +45,6 @@ func (d *decision) findHidden(old []byte, updated *values.Document) error {
 		d.hidden = append(d.hidden, hiddenValue{leaf, message})
 	}
 	d.custom = custom
-	return nil
-}
-
-// removeStaleCopies lets changed raw values take effect, by removing the copies that migrate made of the old ones. A
-// copy stays in d.hidden if the custom file is a link, or if the key cannot be removed by itself.
-func (d *decision) removeStaleCopies(ctx context.Context) error {
-	if len(d.hidden) == 0 || d.Action == Blocked {
-		return nil
-	}
-	file := layout.CustomFile(d.id)
-	existing, _, err := d.in.Repo.ReadFile(file)
-	if errors.Is(err, gitrepo.ErrUnsafePath) {
-		return nil
-	} else if err != nil {
-		return &readError{file, err}
-	}
-	var leaves []values.Leaf
-	for _, h := range d.hidden {
-		leaves = append(leaves, h.Leaf)
-	}
-	if leaves, err = d.applied.Unattended.StaleCopies(ctx, d.id, leaves); err != nil {
-		return err
-	}
-	text := existing
-	for _, leaf := range leaves {
-		edited, err := rawvalues.Remove(d.custom, text, leaf.Path)
-		if err != nil {
-			continue
-		}
-		if d.custom, err = values.Parse(file, edited); err != nil {
-			return err
-		}
-		text = edited
-		d.hidden = slices.DeleteFunc(d.hidden, func(h hiddenValue) bool { return h.Path.Compare(leaf.Path) == 0 })
-	}
-	if !bytes.Equal(text, existing) {
-		d.write(file, existing, text, reasonRaw)
-	}
 	return nil
 }
 

@@ -1,6 +1,6 @@
 // Package reconcile keeps a migrated values repo up to date with the platform. It plans the changes to managed values,
 // Application files and artifacts as a single commit. It never changes a cluster. In custom values, it updates only followed
-// and removed keys, and for apl-controller the copies of raw values. The caller supplies the platform's releases and values, and the repo, in Input.
+// and removed keys, and the copies of raw values. The caller supplies the platform's releases and values, and the repo, in Input.
 package reconcile
 
 import (

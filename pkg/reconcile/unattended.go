@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-func (p *planner) unattended() bool { return p.applied != nil && p.applied.Unattended != nil }
+func (p *planner) unattended() bool { return p.applied != nil && p.applied.Unattended }
 
 // decideUnattended completes the plan for an app if no person will read it before it is pushed.
 func (d *decision) decideUnattended(ctx context.Context) error {
@@ -20,7 +20,7 @@ func (d *decision) decideUnattended(ctx context.Context) error {
 			return err
 		}
 	}
-	return d.removeStaleCopies(ctx)
+	return nil
 }
 
 // skipDeletedFile drops the plan to restore an Application file that someone has deleted. A rollback begins that way,

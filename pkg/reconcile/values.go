@@ -150,7 +150,6 @@ const (
 	reasonChart       = "chart path or version changed"
 	reasonFields      = "a field of the Application changed"
 	reasonFollows     = "an override follows the platform"
-	reasonRaw         = "a raw value changed"
 )
 
 // keepRawValues blocks an update that would drop one of the app's _rawValues: the old managed file has the value, but

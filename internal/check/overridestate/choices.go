@@ -50,6 +50,12 @@ func (c Choices) Follows(key values.Path) bool {
 	return found
 }
 
+// Decides reports whether a key follows the platform or is kept, even if it was kept for another managed value than today's.
+func (c Choices) Decides(key values.Path) bool {
+	_, isKept := c.keep[key.String()]
+	return isKept || c.Follows(key)
+}
+
 // Answers reports whether the user has already decided about key: either the key follows the platform, or it is kept whole
 // for the value that it has in managed.
 func (c Choices) Answers(key values.Path, managed map[string]any) bool {

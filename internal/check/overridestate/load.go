@@ -68,11 +68,8 @@ func InversionOf(log *filelog.Log, id app.ID, major helmversion.Major, parent, c
 // loadAt reads an app as a commit has it.
 func loadAt(log *filelog.Log, commit string, id app.ID, major helmversion.Major) (a App, err error) {
 	read := func(file string) ([]byte, error) {
-		version, err := log.Version(commit, file)
-		if err != nil || version == "" {
-			return nil, err
-		}
-		return log.Read(version)
+		text, _, err := readAt(log, commit, file)
+		return text, err
 	}
 	parse := func(file string) (*values.Document, error) {
 		text, err := read(file)
@@ -93,4 +90,14 @@ func loadAt(log *filelog.Log, commit string, id app.ID, major helmversion.Major)
 	a.Past = past
 	a.Choices, err = Read(id, read)
 	return a, err
+}
+
+// readAt returns a file as a commit has it, and reports whether the commit has it.
+func readAt(log *filelog.Log, commit, file string) (text []byte, found bool, err error) {
+	version, err := log.Version(commit, file)
+	if err != nil || version == "" {
+		return nil, false, err
+	}
+	text, err = log.Read(version)
+	return text, true, err
 }

@@ -74,12 +74,6 @@ func TestLongHistory(t *testing.T) {
 	if got, err := f.LastChange(t.Context(), "env"); got.ID != "" || err != nil {
 		t.Errorf("beyond the depth: %v, %v", got, err)
 	}
-	versions, err := f.Versions(t.Context(), "apps")
-	for _, file := range []string{"apps/0/values.yaml", "apps/x/values.yaml"} {
-		if want := f.git("log", "--format=%H", "--", file); strings.Join(versions[file], "\n") != want || len(versions) != 4 {
-			t.Errorf("%s: got %d versions of %d files, %v; want\n%s", file, len(versions[file]), len(versions), err, want)
-		}
-	}
 	if ok, err := f.Contains(t.Context(), f.server.Head(t), strings.Repeat("1", 40)); ok || err != nil {
 		t.Errorf("contains an unknown commit: %v, %v", ok, err)
 	}

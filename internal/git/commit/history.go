@@ -17,9 +17,6 @@ type History interface {
 	LastChange(ctx context.Context, paths ...string) (Commit, error)
 	// LastChangeExcept is like LastChange, but passes over the commits with the given subject, which must not be empty.
 	LastChangeExcept(ctx context.Context, subject string, paths ...string) (Commit, error)
-	// Versions maps each file below a folder to the IDs of the commits that change it, newest first. If the history is
-	// truncated, its oldest commit counts as adding all of its files.
-	Versions(ctx context.Context, folder string) (map[string][]string, error)
 	// FileAt returns a file of the commit with the given full ID.
 	FileAt(ctx context.Context, commit, path string) (data []byte, found bool, err error)
 }

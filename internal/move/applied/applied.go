@@ -98,8 +98,8 @@ type Platform struct {
 	Operator *cluster.Operator
 	// Observed returns an Application as it was right after the operator's last write, or nil. It can itself be nil.
 	Observed func(name string) *argocd.Application
-	// Unattended is nil when a person runs reconcile.
-	Unattended Unattended
+	// Unattended is false when a person runs reconcile.
+	Unattended bool
 
 	releases map[app.ID]Release
 }

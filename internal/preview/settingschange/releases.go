@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
@@ -207,7 +208,11 @@ func (a *applier) removeStaleCopies(id app.ID) {
 		return
 	}
 	stale := rawvalues.Outdated(id, values.Leaves(custom.Values, nil), a.before.readFile, a.after.readFile)
+	choices, _ := overridestate.Read(id, func(name string) ([]byte, error) { return fs.ReadFile(a.after.fs, name) }) // The comparison reports it.
 	for _, leaf := range stale {
+		if choices.Decides(leaf.Path) {
+			continue
+		}
 		edited, err := rawvalues.Remove(custom, text, leaf.Path)
 		if err != nil {
 			continue // The controller leaves such a copy too.
@@ -220,6 +225,6 @@ func (a *applier) removeStaleCopies(id app.ID) {
 		a.Work.Files[name] = text
 	}
 	if _, removed := a.Work.Files[name]; removed {
-		a.note(id, "The custom files of these apps have the old copy of an edited raw value. The preview removes it, as apl-controller does; reconcile only reports it")
+		a.note(id, "The custom files of these apps have the old copy of an edited raw value. The preview removes it, as reconcile and apl-controller do")
 	}
 }

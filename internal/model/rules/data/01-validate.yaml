@@ -182,8 +182,9 @@ rules:
     default.
 
 
-    `migrate` copies an app's `_rawValues` to its custom file, which wins. `reconcile` warns while such a copy hides a
-    value that was changed in the console, and when the platform changes a value that the custom file repeats.
+    `migrate` copies an app's `_rawValues` to its custom file, which wins. `reconcile` removes such a copy when the raw value
+    changes in the console. It warns if someone has edited or kept the copy, if the clone lacks the console's commit or the
+    commit of the move, and when the platform changes another value that the custom file repeats.
   fix: >-
     Use `--follow` to get the platform's changes beside your edits, `--keep` if the whole value is meant, or `--unset`
     to remove the override.
