@@ -47,9 +47,12 @@ func (e Edit) undoIdleItems(base, value any) any {
 		isRepetition := slices.Contains(e.Items.Had, labelsOf([]any{item})[0])
 		return holds(e.Items.Add, item) && holds(wanted, item) && !isRepetition
 	})
+	editedTexts := e.Items.editedTexts()
 	for _, c := range e.Items.Change {
+		_, isEditedText := editedTexts[c.Index]
 		changed := slices.IndexFunc(undone, func(item any) bool { return equal(item, c.Value) })
 		switch {
+		case isEditedText: // The base has a newer version of the text, and does not lack it.
 		case IsAbsent(c.Value) && !hasVersionOf(items, c.Was) && !hasVersionOf(wanted, c.Was):
 			undone = slices.Insert(undone, min(c.Index, len(undone)), c.Was)
 		case changed >= 0 && holds(wanted, c.Value) && !holds(items, c.Was):

@@ -28,6 +28,7 @@ func check(t *testing.T, base, user, platform, want any) {
 }
 
 func TestApplyToLists(t *testing.T) {
+	long := strings.Repeat("word ", 20) // The label of such an item is a digest.
 	for name, tc := range map[string]struct {
 		base, user, platform string
 		want                 any
@@ -63,6 +64,16 @@ func TestApplyToLists(t *testing.T) {
 		"no identity, new hosts": {"[{to: [a, b], k: x}]", "[{to: [a, b, u], k: x}]", "[{to: [c, d], k: x}]", "[{to: [c, d, u], k: x}]"},
 		"no identity, replaced":  {"[{k: a, h: x}]", "[{k: a, h: x, v: 1}]", "[{k: b, h: z}]", treediff.Removed},
 		"no identity, doubtful":  {"[{k: a, h: x}, {k: b, h: x}]", "[{k: a, h: x, v: 1}, {k: b, h: x}]", "[{k: c, h: x}]", treediff.Removed},
+
+		"both change a script":      {`["set -e\nwait old\nrun 2"]`, `["set -e\nwait old\nrun 8"]`, `["set -e\nwait new\nrun 2"]`, `["set -e\nwait new\nrun 8"]`},
+		"beside a new item":         {`[a, "set -e\nwait old\nrun 2"]`, `[a, "set -e\nwait old\nrun 8"]`, `[a, b, "set -e\nwait new\nrun 2"]`, `[a, b, "set -e\nwait new\nrun 8"]`},
+		"in the same line":          {`["set -e\nrun 2"]`, `["set -e\nrun 8"]`, `["set -e\nrun 4"]`, treediff.SameLines},
+		"alike":                     {`["` + long + `\nrun 2"]`, `["` + long + `\nrun 8"]`, `["` + long + `\nrun 8"]`, `["` + long + `\nrun 8"]`},
+		"the platform moves it too": {`["set -e\nwait old\nrun 2", a]`, `["set -e\nwait old\nrun 8", a]`, `[a, "set -e\nwait new\nrun 2"]`, treediff.Replaced},
+		"the user rewrites it":      {`["set -e\nwait old"]`, `["sleep 1\nexit"]`, `["set -e\nwait new"]`, treediff.Replaced},
+		"it has one line":           {"[wait old; run 2]", "[wait old; run 8]", "[wait new; run 2]", treediff.Replaced},
+		"both replace a number":     {"[80, 443]", "[81, 443]", "[8080, 443]", treediff.Replaced},
+		"the user adds elsewhere":   {"[a, b]", "[b, u]", "[p, b]", treediff.Removed},
 
 		"both set one flag":      {"[--a=1]", "[--a=1, --b=1]", "[--a=1, --b=2]", treediff.BothChange},
 		"a flag is changed":      {"[--a=1, --b=1]", "[--a=2, --b=1]", "[--c, --a=1, --b=2]", "[--c, --a=2, --b=2]"},

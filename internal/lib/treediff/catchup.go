@@ -78,7 +78,7 @@ func (c *catchUp) fields(fields, old, now map[string]any, at Path) map[string]an
 }
 
 func (c *catchUp) items(items, old, now []any, at Path) []any {
-	nowToOld, toOld, toNow := Pair(old, now), Pair(old, items), Pair(now, items)
+	nowToOld, toOld, toNow := pairWithScripts(old, now), pairWithScripts(old, items), Pair(now, items)
 	oldToNow, steps := nowToOld.inverse(len(old)), Steps(now)
 	result := slices.Clone(items)
 	for i, inOld := range toOld {

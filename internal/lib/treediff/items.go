@@ -88,6 +88,11 @@ type listMerge struct {
 	fromHad, toHad Pairs
 	// gaps holds the gap of each label of Had that no item of now has.
 	gaps map[int]Gap
+	// added has the items of Add, with Absent for each that result has already.
+	added []any
+	// ownGaps and editedTexts are those of the edit's Items.
+	ownGaps     map[int]Gap
+	editedTexts map[int]int
 }
 
 func (a *applier) applyItems(e Edit, value any) any {
@@ -96,14 +101,17 @@ func (a *applier) applyItems(e Edit, value any) any {
 		a.conflict(e.Path, BothChange)
 		return value
 	}
-	m := &listMerge{applier: a, Edit: e, now: now, labels: labelsOf(now), result: slices.Clone(now)}
+	m := &listMerge{
+		applier: a, Edit: e, now: now, labels: labelsOf(now), result: slices.Clone(now),
+		added: slices.Clone(e.Items.Add), ownGaps: e.Items.gaps(), editedTexts: e.Items.editedTexts(),
+	}
 	m.locate()
 	for _, change := range e.Items.Change {
 		m.change(change)
 	}
-	added := m.additions()
+	m.dropGainedAdditions()
 	m.checkNarrowed()
-	merged := m.arrange(added)
+	merged := m.arrange(m.added)
 	bothChange := !slices.Equal(m.labels, e.Items.Had) && !equal(merged, now)
 	hasSeparateValues := IsCommandLine(now) || IsCommandLine(merged)
 	if bothChange && hasSeparateValues {
@@ -146,10 +154,7 @@ func (m *listMerge) change(c ItemChange) {
 	isRemoval := IsAbsent(c.Value)
 	switch {
 	case i == None && isRemoval:
-		isReplaced := slices.ContainsFunc(m.gaps[c.Index].Added, func(added int) bool { return !holds(m.Items.Add, m.now[added]) })
-		if isReplaced {
-			m.conflict(m.Path, Removed)
-		}
+		m.removeMissing(c)
 	case i == None:
 		m.conflict(m.Path, Removed)
 	case isRemoval:
@@ -198,8 +203,8 @@ func (m *listMerge) find(c ItemChange) int {
 	return best
 }
 
-// additions returns the items of Add, with Absent for each that the list has gained by itself.
-func (m *listMerge) additions() []any {
+// dropGainedAdditions drops each added item that the list has gained by itself.
+func (m *listMerge) dropGainedAdditions() {
 	gained := map[string][]int{}
 	for i, item := range m.now {
 		if m.toHad[i] == None {
@@ -207,37 +212,36 @@ func (m *listMerge) additions() []any {
 		}
 	}
 	places, ownPlaces := indexByIdentity(m.now), indexByIdentity(m.Items.Add)
-	added := slices.Clone(m.Items.Add)
-	for n, item := range added {
+	for n, item := range m.Items.Add {
 		content, id := encode(item), identity(item)
 		isUnique := len(places[id]) == 1 && len(ownPlaces[id]) == 1
 		switch {
 		case len(gained[content]) > 0:
 			gained[content] = gained[content][1:]
-			added[n] = Absent{}
+			m.added[n] = Absent{}
 		case isUnique && m.toHad[places[id][0]] == None:
 			m.conflict(m.Path, BothChange)
 			m.result[places[id][0]] = item
-			added[n] = Absent{}
+			m.added[n] = Absent{}
 		}
 	}
-	return added
 }
 
 // checkNarrowed reports a new item in a list that may have been narrowed on purpose.
 func (m *listMerge) checkNarrowed() {
-	if !slices.ContainsFunc(m.Items.Change, func(c ItemChange) bool { return IsAbsent(c.Value) }) {
+	narrows := func(c ItemChange) bool {
+		_, isEdited := m.editedTexts[c.Index]
+		return IsAbsent(c.Value) && !isEdited
+	}
+	if !slices.ContainsFunc(m.Items.Change, narrows) {
 		return
 	}
 	wanted := map[string]bool{}
 	for _, item := range m.Items.Add {
 		wanted[encode(item)] = true
 	}
-	for i, item := range m.now {
-		if m.toHad[i] == None && !wanted[encode(item)] {
-			m.conflict(m.Path, Narrowed)
-			return
-		}
+	if slices.ContainsFunc(m.gained(), func(item any) bool { return !wanted[encode(item)] }) {
+		m.conflict(m.Path, Narrowed)
 	}
 }
 

@@ -41,6 +41,7 @@ const (
 	Removed     Cause = "removes what the override changes, or changes what it removes"
 	Narrowed    Cause = "adds to a list from which the override removes"
 	CommandLine Cause = "changes a command line whose flags and values are separate items"
+	Replaced    Cause = "replaces an item that the override replaces too"
 	SameLines   Cause = "changes the same lines"
 	Structure   Cause = "changes the YAML in the text, so that the edited lines mean something else"
 
@@ -50,7 +51,9 @@ const (
 )
 
 // Decidable reports whether the edit can win such a conflict. Otherwise, a person has to write the result.
-func (c Cause) Decidable() bool { return c != CommandLine && c != SameLines && c != Structure }
+func (c Cause) Decidable() bool {
+	return !slices.Contains([]Cause{CommandLine, Replaced, SameLines, Structure}, c)
+}
 
 // AreDecidable reports whether the result of Apply can be used in spite of its conflicts.
 func AreDecidable(conflicts []Conflict) bool {

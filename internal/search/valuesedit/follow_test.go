@@ -52,6 +52,7 @@ func TestEditsOfAnOverride(t *testing.T) {
 		"a removal answers for a field":  {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p}, b]", item(valuesedit.Remove, "l", "a"), `["b"]`},
 		"but not that of another item":   {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p}, b]", item(valuesedit.Remove, "l", "b"), "has a conflict"},
 		"a command line needs a person":  {"[-l, a]", "[-l, a, -v]", "[-l, b]", follow, "by hand"},
+		"so do two versions of an item":  {"[run old 2]", "[run old 8]", "[run new 2]", follow, "by hand"},
 		"an id keeps its digits":         {"[{name: a, v: x}]", "[{name: a, v: x}]", "[{name: a, v: x}]", item(valuesedit.Set, "l[name=a].v", "3108617"), `[{"name":"a","v":"3108617"}]`},
 		"a list of strings gets strings": {"[a]", "[a]", "[a]", item(valuesedit.Append, "l", "true"), `["a","true"]`},
 
