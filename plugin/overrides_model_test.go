@@ -267,19 +267,23 @@ func (m *model) reconcile() {
 	_, out := m.run(m.main, "get", "--overrides", "--skip-charts", "-o", "json")
 	var list struct {
 		Items []struct {
-			Path           string
-			NeedsAttention bool
+			Path, State, Why string
+			NeedsAttention   bool
 		}
 	}
 	if err := json.Unmarshal([]byte(out), &list); err != nil {
 		m.fail("get --overrides: %v: %s", err, out)
 	}
-	needsAttention := map[string]bool{}
+	needsAttention, inConflict := map[string]bool{}, map[string]bool{}
 	for _, o := range list.Items {
 		needsAttention[o.Path] = o.NeedsAttention
+		inConflict[o.Path] = o.State == "conflict" && !strings.Contains(o.Why, "takes back") // After a squash, any item can be in question.
 	}
 	for _, key := range sortedKeys(m.platform) {
 		want, wishes := m.wanted(key)
+		if inConflict[key] {
+			m.checkArrived(key, want)
+		}
 		if needsAttention[key] {
 			m.attended++
 			if m.random.IntN(2) == 0 {
@@ -291,6 +295,16 @@ func (m *model) reconcile() {
 		m.edited += min(len(wishes), 1)
 		if got, _ := m.effective(m.main, key); !maps.Equal(got, want) {
 			m.fail("%s needs no attention, and has %v; want %v", key, got, want)
+		}
+	}
+}
+
+// checkArrived holds a key that is in conflict to the model: each item that it has, and that the platform has too, is up to date.
+func (m *model) checkArrived(key string, want items) {
+	got, _ := m.effective(m.main, key)
+	for name, value := range got {
+		if wanted, isWanted := want[name]; isWanted && value != wanted {
+			m.fail("%s is in conflict, and has %v; want %v", key, got, want)
 		}
 	}
 }

@@ -172,7 +172,7 @@ func (c appChange) write(body *strings.Builder, findings []finding.Finding, dete
 		case overridestate.RuleStale:
 			f.Message = "the override hides a change of the platform"
 		case overridestate.RuleConflict:
-			f.Message = "the override keeps its last value"
+			f.Message = "the override holds back a change of the platform"
 		}
 		lines = append(lines, "warning ("+f.Rule+"): "+inert(phrase.Join(": ", f.Path, detector.Mask(f.Message))))
 	}

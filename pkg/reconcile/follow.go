@@ -41,6 +41,7 @@ func (d *decision) followOverrides(ctx context.Context) error {
 	if ok, err := f.read(); !ok || err != nil {
 		return err
 	}
+	committed := f.app
 	text, err := f.withoutOutdatedCopies(ctx)
 	if err != nil {
 		return err
@@ -60,7 +61,9 @@ func (d *decision) followOverrides(ctx context.Context) error {
 	if err := f.planChoices(choices); err != nil {
 		return err
 	}
-	f.report(ctx)
+	updated := committed.Updated(f.managed, f.app.Custom)
+	updated.Choices = f.app.Choices
+	f.report(ctx, updated)
 	f.reportBehindDefaults(ctx)
 	return nil
 }
@@ -206,10 +209,9 @@ func (f *follower) replace(file string, before, after []byte) error {
 }
 
 // report adds the states that the overrides have after the update. Those of findHidden say more, and take their place.
-func (f *follower) report(ctx context.Context) {
-	f.hidden = slices.DeleteFunc(f.hidden, func(h hiddenValue) bool { return f.app.Choices.Answers(h.Path, f.managed.Values) })
-	f.app.Managed = f.managed
-	for _, found := range f.app.Findings(ctx, f.detector) {
+func (f *follower) report(ctx context.Context, updated overridestate.App) {
+	f.hidden = slices.DeleteFunc(f.hidden, func(h hiddenValue) bool { return updated.Choices.Answers(h.Path, f.managed.Values) })
+	for _, found := range updated.Findings(ctx, f.detector) {
 		isReported := slices.ContainsFunc(f.hidden, func(h hiddenValue) bool { return overridestate.ShownKey(f.detector, h.Path).String() == found.Path })
 		if refusal := f.refusals[found.Path]; refusal != "" {
 			found.Message = "the override keeps its last value, because the followed one is refused: " + refusal

@@ -76,7 +76,7 @@ tests:
           - exp_labels: {namespace: apl-controller, severity: warning}
             exp_annotations:
               summary: An override no longer follows the platform.
-              description: A list or text keeps its last value, because the platform's change conflicts with an edit. Run kubectl apl status.
+              description: A list or text lacks a change of the platform, because that change conflicts with an edit. Run kubectl apl status.
       - {alertname: AplOverrideConflict, eval_time: 22m}
 
   - name: there is no controller

@@ -28,14 +28,13 @@ func (j *judge) answers(key values.Path, m Merged) string {
 	return j.command("--follow", key) + " to prefer your edits, or --keep to stop following"
 }
 
-// sides holds what the platform and the user have changed, as phrases without secrets.
+// sides holds the changes of the platform and of the user that are in conflict, as phrases without secrets.
 type sides struct {
-	// platform and user list the changes that are in conflict. heldBack lists the other changes of the platform.
-	platform, user, heldBack []string
+	platform, user []string
 }
 
 // describeConflicts returns a message about the conflicts in m. It says where they are, what the platform and the override
-// each change there, and which other changes of the platform are held back until the conflicts are resolved.
+// each change there, and which other changes of the platform the override still lacks, as before reconcile has run.
 func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 	var causes []string
 	for _, c := range m.Conflicts {
@@ -46,10 +45,12 @@ func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 		return text
 	}
 	s := j.sidesOf(leaf, m)
+	isShown := func(change string) bool { return slices.Contains(s.platform, change) }
+	heldBack := slices.DeleteFunc(j.missingChanges(leaf, m.held()), isShown)
 	for _, part := range []struct {
 		intro   string
 		phrases []string
-	}{{"The platform ", s.platform}, {"The override ", s.user}, {"Also held back: the platform ", s.heldBack}} {
+	}{{"The platform ", s.platform}, {"The override ", s.user}, {"Also held back: the platform ", heldBack}} {
 		if len(part.phrases) > 0 {
 			text += ". " + part.intro + joinFirst(part.phrases)
 		}
@@ -60,7 +61,7 @@ func (j *judge) describeConflicts(leaf values.Leaf, m Merged) string {
 // sidesOf describes what the platform and the user have each changed in a merge with conflicts. Secrets are masked.
 func (j *judge) sidesOf(leaf values.Leaf, m Merged) sides {
 	if m.Has(treediff.Undone) {
-		return sides{platform: j.undoneChanges(leaf, m)}
+		return sides{platform: j.missingChanges(leaf, m.Value)}
 	}
 	masked, masker := j.masked(leaf.Path, m.Base, m.Last, m.Managed)
 	versions := maskedMerge{
@@ -70,9 +71,12 @@ func (j *judge) sidesOf(leaf values.Leaf, m Merged) sides {
 	return versions.describe(m.Conflicts)
 }
 
-// undoneChanges describes the changes of the platform that the override lacks. Secrets are masked.
-func (j *judge) undoneChanges(leaf values.Leaf, m Merged) []string {
-	masked, masker := j.masked(leaf.Path, leaf.Value, m.Value)
+// missingChanges describes the changes of the platform that a merged value has, and the override lacks. Secrets are masked.
+func (j *judge) missingChanges(leaf values.Leaf, value any) []string {
+	if same(leaf.Value, value) {
+		return nil
+	}
+	masked, masker := j.masked(leaf.Path, leaf.Value, value)
 	override, merged := masked[0], masked[1]
 	return changePhrases(j.shownKey(leaf), nil, override, merged, masker)
 }
@@ -84,17 +88,13 @@ type maskedMerge struct {
 	masker               *mask.Masker
 }
 
-// describe lists what each side has changed at the conflicts. The platform's other changes are listed as held back.
+// describe lists what each side has changed at the conflicts.
 func (m maskedMerge) describe(conflicts []treediff.Conflict) (s sides) {
 	for _, conflict := range conflicts {
 		byPlatform, byUser := m.changesAt(conflict.Path)
 		s.platform = appendNew(s.platform, byPlatform)
 		s.user = appendNew(s.user, byUser)
 	}
-	var wholeValue treediff.Path
-	allByPlatform := m.changesFromBase(m.platform, wholeValue)
-	isInConflict := func(change string) bool { return slices.Contains(s.platform, change) }
-	s.heldBack = slices.DeleteFunc(allByPlatform, isInConflict)
 	return s
 }
 

@@ -38,6 +38,12 @@ func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 		return recorded, nil
 	}
 	l.loadHistory(origin)
+	if base, isAnswered := l.answeredBase(origin); isAnswered {
+		return foundEdits{edits: l.recordedEdits, base: base}, nil
+	}
+	if base, _, isHeld := l.heldBase(Version{Managed: origin.Managed, Override: l.override}, l.olderVersions); isHeld {
+		return foundEdits{edits: l.recordedEdits, base: base}, nil
+	}
 	// Conflicts are ignored here. Edits that were recorded to resolve a conflict are newer than the override, so they can
 	// conflict with the managed value that the override was written for.
 	result, _ := replay(l.recordedEdits, origin.Managed, l.override)
@@ -47,7 +53,7 @@ func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
 	switch {
 	case givesOverride && platformChangedSince && !matchesOlderVersion:
 		return recorded, nil
-	case !origin.IsExact: // The override may be older than the known history.
+	case !origin.IsExact, l.lacksLastFit(origin): // The override, or its conflict, may be older than the known history.
 		return recorded, ErrNoHistory
 	}
 	return l.allEdits(origin), nil
@@ -128,8 +134,8 @@ func (l *lineage) allEdits(origin Origin) foundEdits {
 // It returns the override and the managed value of that time, and drops the newer versions from l.olderVersions.
 // Without such a conflict, it returns both values unchanged.
 func (l *lineage) backToLastFit(managed any) (override, base any) {
-	// Find the newest managed value to which the recorded edits apply without a conflict.
-	lastFit := slices.IndexFunc(l.olderVersions, func(v Version) bool { return l.editsFit(v.Managed) })
+	l.resolveHeldVersion()
+	lastFit := l.lastFit(l.olderVersions)
 	if lastFit < 0 || l.editsFit(managed) {
 		return l.override, managed
 	}
@@ -213,8 +219,8 @@ func (c platformChange) oldestVersion() Version { return c.versions[len(c.versio
 func (c platformChange) applyTo(override any) (updated any, isInDoubt bool) {
 	if treediff.IsBehind(override, c.before, c.after) {
 		// The override still has something that the platform has changed or removed, so it gets the whole change.
-		isInDoubt = c.wasOnceApplied()
-		return treediff.CatchUp(override, c.before, c.after, everyAddition), isInDoubt
+		updated = treediff.CatchUp(override, c.before, c.after, everyAddition)
+		return updated, c.wasOnceApplied(override, updated)
 	}
 	// The override can lack only additions, which are decided one by one.
 	updated = treediff.CatchUp(override, c.before, c.after, func(addition treediff.Addition) bool {
@@ -228,11 +234,12 @@ func (c platformChange) applyTo(override any) (updated any, isInDoubt bool) {
 // everyAddition makes treediff.CatchUp copy all that the platform has added.
 func everyAddition(treediff.Addition) bool { return true }
 
-// wasOnceApplied reports whether an earlier version of the override was up to date with the platform's change.
-func (c platformChange) wasOnceApplied() bool {
+// wasOnceApplied reports whether an earlier version of the override had the part of the platform's change that leads from
+// override to updated. That version need not have the later parts, which arrive during a conflict.
+func (c platformChange) wasOnceApplied(override, updated any) bool {
 	versionsAfterChange := c.versions[:len(c.versions)-1]
 	return slices.ContainsFunc(versionsAfterChange, func(v Version) bool {
-		return IsMergeable(v.Override) && !treediff.IsBehind(v.Override, c.before, c.after)
+		return IsMergeable(v.Override) && !treediff.IsBehind(v.Override, override, updated)
 	})
 }
 

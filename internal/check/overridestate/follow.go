@@ -60,6 +60,8 @@ type Merged struct {
 	Base, Last any
 
 	edits []treediff.Edit
+	// override is the value of the custom file.
+	override any
 	// mirrors have been applied to Managed and Base.
 	mirrors workload.Mirrors
 }
@@ -90,7 +92,7 @@ func (f foundEdits) mergeInto(managed, override any) Merged {
 	return Merged{
 		Base: oldManaged, Last: editedOld,
 		Managed: baseFor(managed, override), Value: editedNew,
-		Conflicts: conflicts, edits: f.edits,
+		Conflicts: conflicts, edits: f.edits, override: override,
 	}
 }
 
@@ -114,6 +116,9 @@ func (m Merged) Has(cause treediff.Cause) bool {
 func (m Merged) Decided() (any, bool) {
 	if treediff.AreDecidable(m.Conflicts) {
 		return m.Value, true
+	}
+	if m.Has(treediff.CommandLine) {
+		return treediff.MergeOptions(m.Base, m.Last, m.Managed)
 	}
 	// A text can still be resolved by a three-way merge that prefers the user's side.
 	base, isBaseText := m.Base.(string)        // The managed value that the edits last fitted.
@@ -148,17 +153,24 @@ func (m Merged) Settled(edited any) (value any, isAnswer bool) {
 	if isUnanswerable || !treediff.Answers(m.edits, m.Base, m.Managed, edited) {
 		return nil, false
 	}
-	old, now := applyToBoth(m.edits, m.Base, m.Managed)
-	return treediff.CatchUp(edited, old, now, everyAddition), true
+	return treediff.CatchUp(edited, m.override, m.held(), everyAddition), true
 }
 
 // Follow applies the edits of each followed key to the new managed values. It returns the overrides that change, and the
-// choices updated with the edits that were made by hand. A key that has a conflict, or lacks its history, is left as it is.
+// choices updated with the edits that were made by hand. A key that has a conflict gets the changes that are not in
+// conflict. A key that lacks its history is left as it is.
 func (a App) Follow(ctx context.Context, managed map[string]any) (updates []values.Leaf, choices Choices) {
 	choices = a.Choices.For(a.Custom.Values)
 	for _, key := range choices.Followed() {
 		m, err := a.Merge(ctx, key, tree.At(managed, key))
-		if err != nil || len(m.Conflicts) > 0 { // An edit by hand is not lost: the next run finds it again.
+		if err != nil { // An edit by hand is not lost: the next run finds it again.
+			continue
+		}
+		if len(m.Conflicts) > 0 {
+			if value, edits, ok := a.hold(ctx, key, m, managed); ok {
+				updates = append(updates, values.Leaf{Path: key, Value: value})
+				choices = choices.withEdits(key, edits)
+			}
 			continue
 		}
 		choices = choices.Recording(key, m)

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -25,8 +26,10 @@ func key() values.Path { return values.Path{}.Key("server").Key("key") }
 
 // site is an app with one followed key. Like a repo, it keeps only the texts of its files between two runs.
 type site struct {
-	managed, seen   map[string]any // seen is the managed values of the last write of the custom file
+	managed         map[string]any
 	custom, choices []byte
+	// versions has the key after each run, newest first.
+	versions []overridestate.Version
 }
 
 func at(value any) map[string]any {
@@ -39,14 +42,18 @@ func at(value any) map[string]any {
 func follow(managed, override any) *site {
 	const others = "# Mine\nreplicas:   '2' # more readers\nserver:\n  port: 0x50\n"
 	return &site{
-		managed: at(managed), seen: at(managed),
+		managed: at(managed), versions: []overridestate.Version{{Managed: tree.At(at(managed), key()), Override: override}},
 		custom:  fixture.Must(overridestate.Rewrite("custom", []byte(others), values.Leaf{Path: key(), Value: override})),
 		choices: fixture.Must(overridestate.Choices{}.Following(key(), tree.At(at(managed), key()), override).Text()),
 	}
 }
 
-func (s *site) Origin(_ context.Context, key values.Path, _ any) overridestate.Origin {
-	return overridestate.Origin{Managed: tree.At(s.seen, key), IsExact: true}
+func (s *site) Origin(_ context.Context, _ values.Path, override any) overridestate.Origin {
+	age := 0
+	for age < len(s.versions) && values.Equal(s.versions[age].Override, override) {
+		age++
+	}
+	return overridestate.Origin{Managed: s.versions[max(age-1, 0)].Managed, IsExact: true, Older: slices.Values(s.versions[age:])}
 }
 
 func (s *site) app() overridestate.App {
@@ -63,9 +70,8 @@ func (s *site) reconcile(managed any) overridestate.Override {
 	s.custom = fixture.Must(overridestate.Rewrite("custom", s.custom, updates...))
 	s.choices = fixture.Must(choices.Update(a.Choices, s.choices))
 	s.managed = at(managed)
-	if len(updates) > 0 {
-		s.seen = s.managed
-	}
+	written := overridestate.Version{Managed: tree.At(s.managed, key()), Override: tree.At(s.app().Custom.Values, key())}
+	s.versions = slices.Concat([]overridestate.Version{written}, s.versions)
 	all := s.app().Overrides(context.Background(), secret.New())
 	return all[slices.IndexFunc(all, func(o overridestate.Override) bool { return o.Path.Compare(key()) == 0 })]
 }
@@ -130,7 +136,8 @@ func TestFollowing(t *testing.T) {
 		s := follow(base, user)
 		first := *s
 		got := s.reconcile(platform)
-		if got.State != overridestate.Following && (got.State != overridestate.Conflict || !bytes.Equal(s.custom, first.custom)) {
+		_, conflicts := treediff.Apply(treediff.Diff(base, user), platform)
+		if got.State != overridestate.Conflict && (got.State != overridestate.Following || len(conflicts) > 0) {
 			t.Fatalf("the override is %s, and the file is:\n%s", got.State, s.custom)
 		}
 		second := *s

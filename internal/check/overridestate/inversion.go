@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"reflect"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
@@ -171,7 +172,8 @@ func (v Inversion) invertEdits(ctx context.Context, before, after, today keyStat
 	present, presentFits := today.on(ctx, managed)
 
 	hasCommittedEdits := today.hasEntryOf(after) && same(present.Value, committed.Value)
-	hasNoLaterEdit := hasCommittedEdits && treediff.AreDecidable(present.Conflicts)
+	isComparable := treediff.AreDecidable(present.Conflicts) || reflect.DeepEqual(present.edits, committed.edits)
+	hasNoLaterEdit := hasCommittedEdits && isComparable
 	isLastEdit := today.equals(after) || hasNoLaterEdit
 	switch {
 	case isLastEdit && !before.isOverridden():

@@ -3,6 +3,7 @@ package overridestate
 import (
 	"context"
 	"errors"
+	"iter"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
@@ -63,12 +64,18 @@ func (c Choices) addMirrors(name string, entry any) error {
 func (a App) origin(ctx context.Context, key values.Path, override any) Origin {
 	origin := a.Past.Origin(ctx, key, override)
 	origin.Managed = a.Choices.atMirrors(key, origin.Managed)
-	older := origin.Older
-	if older == nil {
-		return origin
+	origin.Older = a.versionsAtMirrors(key, origin.Older)
+	origin.Newer = a.versionsAtMirrors(key, origin.Newer)
+	return origin
+}
+
+// versionsAtMirrors applies the mirrors of a key to each of its versions, which can be nil.
+func (a App) versionsAtMirrors(key values.Path, versions iter.Seq[Version]) iter.Seq[Version] {
+	if versions == nil {
+		return nil
 	}
-	origin.Older = func(yield func(Version) bool) {
-		for version := range older {
+	return func(yield func(Version) bool) {
+		for version := range versions {
 			version.Managed = a.Choices.atMirrors(key, version.Managed)
 			version.Override = a.Choices.atMirrors(key, version.Override)
 			if !yield(version) {
@@ -76,7 +83,6 @@ func (a App) origin(ctx context.Context, key values.Path, override any) Origin {
 			}
 		}
 	}
-	return origin
 }
 
 // isChosenImage reports whether a person has replaced the one-line override of a key that has mirrors, as for another tag.
@@ -110,7 +116,7 @@ func (a App) isChosenImage(ctx context.Context, key values.Path) (bool, error) {
 // mergeImage is Merge for a one-line override, whose only edit is its mirrors. They are applied to the managed value already.
 func (a App) mergeImage(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := tree.At(a.Custom.Values, key)
-	m := Merged{Value: override, Managed: managed, Base: override, Last: override}
+	m := Merged{Value: override, Managed: managed, Base: override, Last: override, override: override}
 	if isUnset(managed) && a.followsDefault(ctx, values.Leaf{Path: key, Value: override}) {
 		m.mirrors = a.Choices.mirror[key.String()]
 		return m, nil

@@ -34,8 +34,8 @@ type Origin struct {
 	Commit *filelog.Commit
 	// IsWithChoices is true if Commit has changed overrides.yaml too. It can then be a squash, or a merge.
 	IsWithChoices bool
-	// Older yields the versions before that moment, newest first. It may be nil.
-	Older iter.Seq[Version]
+	// Older yields the versions before that moment, and Newer those since, each newest first. Both may be nil.
+	Older, Newer iter.Seq[Version]
 }
 
 // Version is a key after a commit that has changed one of the value files. Each value can be treediff.Absent.
@@ -43,6 +43,8 @@ type Version struct {
 	Managed, Override any
 	// IsWithChoices is true if the commit has changed the override and overrides.yaml.
 	IsWithChoices bool
+	// IsCut is true if a shallow clone ends at the commit.
+	IsCut bool
 	// Written is the date of the commit's author, which a rebase keeps. Committed is the committer's date.
 	Written, Committed time.Time
 }
@@ -126,7 +128,7 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 		return today
 	}
 	mayBeOlder := commit.IsCut // A shallow clone ends at this commit.
-	origin := Origin{Managed: managed, IsExact: !mayBeOlder, Commit: &commit}
+	origin := Origin{Managed: managed, IsExact: !mayBeOlder, Commit: &commit, Newer: h.versionsWith(ctx, head, key, override)}
 	if len(commit.Parents) > 0 {
 		origin.IsWithChoices = h.changesChoices(commit)
 		origin.Older = h.versions(ctx, commit.Parents[0], key)
@@ -169,6 +171,17 @@ func (h *History) versions(ctx context.Context, from string, key values.Path) it
 	}
 }
 
+// versionsWith is like versions, but stops at the first version in which key has another override.
+func (h *History) versionsWith(ctx context.Context, from string, key values.Path, override any) iter.Seq[Version] {
+	return func(yield func(Version) bool) {
+		for version := range h.versions(ctx, from, key) {
+			if !same(version.Override, override) || !yield(version) {
+				return
+			}
+		}
+	}
+}
+
 // version returns the managed value and the override of key at the given commit, or nil if a file cannot be read.
 // It also returns the earlier commit to visit next, or "" at the end of the history.
 func (h *History) version(ctx context.Context, commit filelog.Commit, key values.Path) (version *Version, earlier string) {
@@ -180,7 +193,7 @@ func (h *History) version(ctx context.Context, commit filelog.Commit, key values
 	if errManaged != nil || errOverride != nil {
 		return nil, earlier
 	}
-	version = &Version{Managed: managed, Override: override, Written: commit.Date, Committed: commit.Committed}
+	version = &Version{Managed: managed, Override: override, IsCut: commit.IsCut, Written: commit.Date, Committed: commit.Committed}
 	if earlier == "" {
 		return version, ""
 	}

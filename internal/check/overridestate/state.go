@@ -258,7 +258,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	o := Override{State: Conflict, Severity: finding.Warning}
 	switch {
 	case len(m.Conflicts) > 0:
-		o.Why = "the override keeps its last value, because " + j.describeConflicts(leaf, m)
+		o.Why = "the override keeps its own value where it is in conflict: " + j.describeConflicts(leaf, m)
 		o.Next = j.answers(shown, m)
 	case err != nil:
 		o = j.withoutHistory(leaf)

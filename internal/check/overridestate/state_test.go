@@ -13,12 +13,45 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// TestStatesFromHistory runs steps in a repo. A step commits a file, as in "managed: a: [x]", or is a git command.
+// runSteps changes a repo. A step commits a file, as in "managed: a: [x]", or is a git command. The step "reconcile: a: [x]"
+// commits the managed file together with what follows it.
+func runSteps(t *testing.T, repo gittest.Repo, steps []string) {
+	t.Helper()
+	files := map[string]string{"managed": layout.ManagedFile(web()), "custom": layout.CustomFile(web()), "choices": appflags.OverridesFile(web())}
+	for _, step := range steps {
+		if command, isGit := strings.CutPrefix(step, "git "); isGit {
+			repo.Git(t, strings.Fields(command)...)
+			continue
+		}
+		file, text, _ := strings.Cut(step, ": ")
+		if file != "reconcile" {
+			repo.Commit(t, map[string]string{files[file]: text + "\n"})
+			continue
+		}
+		a := loadApp(repo)
+		updates, choices := a.Follow(t.Context(), fixture.Must(values.Parse("managed", []byte(text))).Values)
+		custom := fixture.Must(overridestate.Rewrite("custom", []byte(a.Custom.Text()), updates...))
+		repo.Commit(t, map[string]string{files["managed"]: text + "\n", files["custom"]: string(custom), files["choices"]: string(fixture.Must(choices.Text()))})
+	}
+}
+
+func loadApp(repo gittest.Repo) overridestate.App {
+	clone := fixture.Must(gitrepo.Open(repo.Dir, time.Now, gitrepo.WithEnv(repo.Lookup)))
+	workTree := inventory.Repo{Read: func(file string) ([]byte, error) {
+		text, _, err := clone.ReadFile(file)
+		return text, err
+	}}
+	parsed, _ := workTree.App(web()) // It has no Application.
+	a := fixture.Must(overridestate.Load(workTree, parsed, clone.FileLog()))
+	a.Chart = &overridestate.Chart{Without: func() map[string]any { return nil }}
+	return a
+}
+
 func TestStatesFromHistory(t *testing.T) {
 	const follows = "choices: {version: 1, follow: {a: {add: [mine]}}}"
-	files := map[string]string{"managed": layout.ManagedFile(web()), "custom": layout.CustomFile(web()), "choices": appflags.OverridesFile(web())}
 	for name, tc := range map[string]struct {
 		steps []string
 		want  string // the state of the key a, and a part of the reason
@@ -60,22 +93,8 @@ func TestStatesFromHistory(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			repo := gittest.New(t)
-			for _, step := range append([]string{"managed: a: [x]"}, tc.steps...) {
-				if command, isGit := strings.CutPrefix(step, "git "); isGit {
-					repo.Git(t, strings.Fields(command)...)
-					continue
-				}
-				file, text, _ := strings.Cut(step, ": ")
-				repo.Commit(t, map[string]string{files[file]: text + "\n"})
-			}
-			clone := fixture.Must(gitrepo.Open(repo.Dir, time.Now, gitrepo.WithEnv(repo.Lookup)))
-			workTree := inventory.Repo{Read: func(file string) ([]byte, error) {
-				text, _, err := clone.ReadFile(file)
-				return text, err
-			}}
-			parsed, _ := workTree.App(web()) // It has no Application.
-			a := fixture.Must(overridestate.Load(workTree, parsed, clone.FileLog()))
-			a.Chart = &overridestate.Chart{Without: func() map[string]any { return nil }}
+			runSteps(t, repo, append([]string{"managed: a: [x]"}, tc.steps...))
+			a := loadApp(repo)
 			got := a.Overrides(t.Context(), secret.New())[0]
 			state, why, _ := strings.Cut(tc.want, " ")
 			if string(got.State) != state || !strings.Contains(got.Why, why) || strings.Contains(got.Why, "walnut") {

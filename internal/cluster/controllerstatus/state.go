@@ -41,7 +41,7 @@ type State struct {
 	OperatorError string `json:"operatorError,omitempty"`
 	// Held has one finding for each app whose changes the controller holds back. It gives the cause and the fix.
 	Held []finding.Finding `json:"held,omitempty"`
-	// Conflicts has a finding for each followed override that keeps its last value.
+	// Conflicts has a finding for each followed override that holds back a change of the platform.
 	Conflicts []finding.Finding `json:"conflicts,omitempty"`
 	// Behind lists the apps for which Argo CD has not synced what apl-operator last wrote. It is empty if Error kept the
 	// controller from planning: then nothing is known about any app.

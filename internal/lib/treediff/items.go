@@ -68,13 +68,15 @@ func holds(items []any, wanted any) bool {
 // IsCommandLine reports whether a list has a flag whose value is the next item. No item is the whole of such an option.
 func IsCommandLine(items []any) bool {
 	for i := 1; i < len(items); i++ {
-		isBareFlag := FlagName(items[i-1]) != "" && items[i-1] == any(FlagName(items[i-1]))
-		if isBareFlag && FlagName(items[i]) == "" {
+		if isBareFlag(items[i-1]) && FlagName(items[i]) == "" {
 			return true
 		}
 	}
 	return false
 }
+
+// isBareFlag reports whether an item is a flag without a value, such as --level.
+func isBareFlag(item any) bool { return FlagName(item) != "" && item == any(FlagName(item)) }
 
 // listMerge makes the edit of a list on another version of that list.
 type listMerge struct {

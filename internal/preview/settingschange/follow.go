@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// follow makes the followed edits of an app on its new managed values, as apl-controller does. It leaves a key that is
-// in conflict, and files that cannot be read, to the comparison, which reports them.
+// follow makes the followed edits of an app on its new managed values, as apl-controller does. It leaves a
+// conflict, and files that cannot be read, to the comparison, which reports them.
 func (a *applier) follow(id app.ID) {
 	choices, err := overridestate.Read(id, func(name string) ([]byte, error) { return fs.ReadFile(a.after.fs, name) })
 	if err != nil || len(choices.Followed()) == 0 {

@@ -51,8 +51,8 @@ func TestEditsOfAnOverride(t *testing.T) {
 		"the edit of a field wins":       {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p, w: p}]", follow, `[{"name":"a","v":"u","w":"p"}]`},
 		"a removal answers for a field":  {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p}, b]", item(valuesedit.Remove, "l", "a"), `["b"]`},
 		"but not that of another item":   {"[{name: a, v: x}]", "[{name: a, v: u}]", "[{name: a, v: p}, b]", item(valuesedit.Remove, "l", "b"), "has a conflict"},
-		"a command line needs a person":  {"[-l, a]", "[-l, a, -v]", "[-l, b]", follow, "by hand"},
-		"so do two versions of an item":  {"[run old 2]", "[run old 8]", "[run new 2]", follow, "by hand"},
+		"a flag keeps its value":         {"[-l, a, -h, old]", "[-l, u, -h, old]", "[-l, p, -v, -h, new]", follow, `["-l","u","-v","-h","new"]`},
+		"two versions need a person":     {"[run old 2]", "[run old 8]", "[run new 2]", follow, "by hand"},
 		"an id keeps its digits":         {"[{name: a, v: x}]", "[{name: a, v: x}]", "[{name: a, v: x}]", item(valuesedit.Set, "l[name=a].v", "3108617"), `[{"name":"a","v":"3108617"}]`},
 		"a list of strings gets strings": {"[a]", "[a]", "[a]", item(valuesedit.Append, "l", "true"), `["a","true"]`},
 

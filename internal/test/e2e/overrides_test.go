@@ -49,13 +49,13 @@ func TestOverrides(t *testing.T) {
 	u.conflictsAre(2)
 	events, err := u.Client.CoreV1().Events("argocd").List(t.Context(), metav1.ListOptions{FieldSelector: "reason=OverrideConflict"})
 	u.check(errors.Join(err, contains(fmt.Sprint(events), "collector.env[name=LEVEL].value")))
-	u.collectorHas("HOST=new.example.test LEVEL=debug TRACING=on MINE=yes")
+	u.collectorHas("HOST=third.example.test LEVEL=debug TRACING=on MINE=yes")
 	edit("edge-router-artifacts --keep resources")
 	u.conflictsAre(1)
 	edit("telemetry --set 'collector.env[name=LEVEL].value=error'")
 	u.conflictsAre(0)
 	u.collectorHas("HOST=third.example.test LEVEL=error TRACING=on MINE=yes")
-	u.routeIs("console.new.example.test platform/console:8080")
+	u.routeIs("console.third.example.test platform/console:8080")
 }
 
 // platformSets has the operator compute other values, in a round of its own.

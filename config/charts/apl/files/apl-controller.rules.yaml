@@ -28,7 +28,7 @@ groups:
           severity: warning
         annotations:
           summary: An override no longer follows the platform.
-          description: A list or text keeps its last value, because the platform's change conflicts with an edit. Run kubectl apl status.
+          description: A list or text lacks a change of the platform, because that change conflicts with an edit. Run kubectl apl status.
       # A running controller releases an app at its deadline. Of one that is gone, only the last values are left.
       - alert: AplPauseOverdue
         expr: >-

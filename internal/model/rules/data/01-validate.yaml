@@ -422,10 +422,11 @@ rules:
   cause: >-
     The platform has changed what an edit of a followed list or text changes, or has stopped setting it. Or the override takes
     back a change of the platform, as after a squash, or a check has refused the merged value.
-    The key keeps its last good value, and gets no change of the platform until you answer. `status` exits 1.
+    The items or lines in question keep your value, and the platform's other changes arrive. After a refusal, the whole key
+    keeps its last good value. `status` exits 1 until you answer.
   fix: >-
     Use `--follow` to prefer your edits and take the rest, set the value in question, or use `--keep` to stop following.
-    `edit --path` opens both sides between git's conflict markers, which is the way for a command line.
+    `edit --path` opens both sides between git's conflict markers, which is the way for an item that both sides replace.
   example: |-
     kubectl apl values shop/web --follow env --write
 
