@@ -99,7 +99,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 			did.undo = "with the old ApplicationSet's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
 		}
 		if d := o.decide(plan.Findings); o.dry() {
-			return o.finish(withCause(o.view().Adopt(plan), d), plan, false, foretell(did, d))
+			return o.finish(withCause(o.view().Adopt(plan), d), plan, false, o.foretell(did, d))
 		}
 	}
 	return o.finish(o.view().Adopt(plan), plan, finding.HasError(plan.Findings), did)

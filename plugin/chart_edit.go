@@ -54,7 +54,7 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 	case o.dry():
 		d := o.decide(plan.Brought())
 		r = withCause(r, d)
-		result = foretell(o.commitPlan(ctx, plan, r), d)
+		result = o.foretell(o.commitPlan(ctx, plan, r), d)
 	default:
 		if goesOn, err := o.permitPlan(ctx, plan.Brought(), r, plan); !goesOn {
 			return err

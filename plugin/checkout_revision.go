@@ -13,7 +13,6 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -21,6 +20,9 @@ import (
 
 // commitRevision matches a revision that can be the ID of a commit.
 var commitRevision = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
+
+// versionRevision matches a revision that names a version, such as v6 or v6.2.0-rc.1.
+var versionRevision = regexp.MustCompile(`^v?\d+\.\d|^v\d+$`)
 
 // chartCheckout is a local folder of charts, which can also give other revisions from its history. It is safe for
 // concurrent use, and warns once for each revision.
@@ -176,7 +178,7 @@ func (c *chartCheckout) comparePackage(revision string) mismatch {
 	switch {
 	case manifest.Version == "", manifest.Version == strings.TrimPrefix(revision, "v"):
 		return mismatch{}
-	case manifest.Version == "0.0.0", !fetch.IsExactVersion(revision): // A branch or a commit can have any version.
+	case manifest.Version == "0.0.0", !versionRevision.MatchString(revision): // A branch or a commit can have any version.
 		return mismatch{problem: fmt.Sprintf("cannot tell whether the checkout %s is at %s: it is not a git clone", c.dir, revision)}
 	}
 	return mismatch{problem: fmt.Sprintf("the checkout %s has version %s in package.json, not %s", c.dir, manifest.Version, revision), isOther: true}

@@ -109,7 +109,7 @@ func (c *command) stopped(d decision.Decision) outcome {
 		return outcome{text: "Nothing was written."}
 	}
 	cause := d.Causes[0]
-	ending := outcome{text: "Nothing was written.", next: cause.Next}
+	ending := outcome{text: "Nothing was written.", next: c.stepFor(cause)}
 	if d.Answer == decision.Ask {
 		ending = outcome{text: "Nothing was written, because there is no terminal to ask.", next: runWithYes}
 	}
@@ -119,8 +119,23 @@ func (c *command) stopped(d decision.Decision) outcome {
 	return ending
 }
 
+// stepFor returns the next step for the cause of a refusal. For a missing chart, it names the flag that has kept it from being loaded.
+func (c *command) stepFor(cause finding.Finding) string {
+	switch {
+	case cause.Rule != decision.RuleUnchecked || cause.Next == "":
+		return cause.Next
+	case c.has("skip-charts"):
+		return "run the same command without --skip-charts"
+	case c.has("offline"):
+		return cause.Next + " in place of --offline"
+	case c.has("fetch"):
+		return "check the network, or pass --charts DIR"
+	}
+	return cause.Next
+}
+
 // foretell adds to the outcome of a dry run what the write will need.
-func foretell(ending outcome, d decision.Decision) outcome {
+func (c *command) foretell(ending outcome, d decision.Decision) outcome {
 	switch d.Answer {
 	case decision.Ask:
 		ending.text += " A write needs --yes, or your answer at a terminal."
@@ -129,7 +144,7 @@ func foretell(ending outcome, d decision.Decision) outcome {
 		}
 	case decision.Refuse:
 		ending.text += " A write would be refused."
-		ending.next = d.Causes[0].Next
+		ending.next = c.stepFor(d.Causes[0])
 	case decision.GoOn:
 	}
 	return ending

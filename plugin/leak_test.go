@@ -191,7 +191,7 @@ func searchReconcile(t *testing.T, apl commandRunner, repo gittest.Repo, managed
 	}
 	repo.Git(t, "config", "user.name", "Tester")
 	repo.Git(t, "config", "user.email", "tester@example.test")
-	for _, command := range []string{"status", "reconcile --dry-run --offline", "reconcile --dry-run --offline CHARTS", "reconcile --offline"} {
+	for _, command := range []string{"status", "reconcile --dry-run --offline", "reconcile --dry-run --offline CHARTS", "reconcile --offline --accept-risks=shop"} {
 		searchOutputs(t, apl, repo.Dir, command+" -f "+live, secrets)
 	}
 	message := repo.Git(t, "log", "-1", "--format=%B")

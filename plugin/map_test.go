@@ -62,7 +62,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"a file":                {files{"prod/kustomization.yaml": "resources: [../base]\nimages: [{name: shop, newTag: v1}]\n"}, image + " --file prod/kustomization.yaml", 0, "applies prod", "prod/kustomization.yaml"},
 		"its immutable field": {
 			files{"jobs/job.yaml": "{apiVersion: batch/v1, kind: Job, metadata: {name: job}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 'job:v1'}]}}}}"},
-			"set image job/job main=job:v2", 0, "^Warning: this change may not sync.*if the app is deployed as assumed", "jobs/job.yaml",
+			"set image job/job main=job:v2 --yes", 0, "^Warning: this change may not sync.*if the app is deployed as assumed", "jobs/job.yaml",
 		},
 		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "applies the folder jobs", "jobs/job.yaml"},
 		"an app of the set":     {nil, image + " --app web-oslo", 2, `git does not show an app "web-oslo", but the ApplicationSet fleet may generate it`, ""},

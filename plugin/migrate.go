@@ -306,7 +306,7 @@ func (o *migrateOptions) describe(result move.MigrateResult, err error) outcome 
 	if result.Status == move.Declined {
 		ending = o.stopped(result.Decision)
 	} else {
-		ending = foretell(ending, result.Decision)
+		ending = o.foretell(ending, result.Decision)
 	}
 	hasUnpushedArtifacts := result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil
 	if hasUnpushedArtifacts {

@@ -42,7 +42,7 @@ func newCmdReconcile(streams Streams, env Env, connection *connection) *cobra.Co
 		Use:   "reconcile [--check | --push [--wait] | --restore]",
 		Short: "Update managed values and chart versions in git",
 		Long: `Commits what apl-operator has computed since, and updates followed overrides.
-Exits 1 if an app is blocked or --check finds a change.`,
+Exits 1 if an app is blocked, while the others go on, or --check finds a change.`,
 		Example: `  # After a change in the console, or an upgrade
   kubectl apl reconcile --repo values --push --wait
 
@@ -62,7 +62,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.BoolVar(&o.objects.Options.Prune, "prune", true, "remove the files of objects that are no longer rendered")
 	f.BoolVar(&o.check, "check", false, "write nothing, and exit 1 if anything would change")
 	f.BoolVar(&o.restore, "restore", false, "with helmfile, prepare for a new cluster and --values-repo-url")
-	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "update the apps that are not blocked")
+	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "update the apps that are not blocked (the default)")
 	f.valuesRepo(&o.options.ValuesURL, &o.options.ValuesRevision)
 	o.platform.add(f)
 	o.objects.add(f)
@@ -73,7 +73,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.writesRepo()
 	f.addDryRun()
 	f.output(printer.Formats()...)
-	f.mark(rare, "accept-risks", "charts-repo-url", "values-repo-url", "values-revision", "prune", "revision", "root-app")
+	f.mark(rare, "keep-going", "accept-risks", "charts-repo-url", "values-repo-url", "values-revision", "prune", "revision", "root-app")
 	o.setConnection(connection) // set last, so that the help for --kube-version shows the built-in default
 	return o.cmd
 }
@@ -98,6 +98,9 @@ func (o *reconcileOptions) complete(ctx context.Context) (err error) {
 	}
 	if o.platform.helmfile == "" {
 		err = cmp.Or(err, o.excludes("rendered", "charts"))
+	}
+	if !o.cmd.Flags().Changed("keep-going") { // A new cluster needs all its apps.
+		o.options.KeepGoing = !o.restore
 	}
 	if o.check {
 		o.dryRun = cluster.DryRunClient
@@ -136,6 +139,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	result, err := move.Reconcile(ctx, deps, move.ReconcileRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp, Accept: accept,
 		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, AcceptRisks: acceptRisks, Restore: o.restore,
+		ChartsLackHistory: o.charts.dir != "" && o.checkout(o.charts.dir).root == "",
 	})
 	if result.Plan == nil {
 		return err
@@ -147,6 +151,10 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	if o.restore && result.Pushed != nil && err == nil {
 		ending.next = "install the platform on the new cluster, with installation.mode=recovery"
+	}
+	if plan.Blocked() && result.Status == move.Unchanged && o.push { // Without a push, finish says the same.
+		ending.text = strings.Replace(ending.text, nothingToDo().text, "Nothing to write.", 1)
+		ending.next = runAgain
 	}
 	r := o.view().Reconcile(plan)
 	// Answers has a command to suggest for each override that keeps an old setting.

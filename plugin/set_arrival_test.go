@@ -150,7 +150,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := shopRepo(t, container, "replicas: 1\nlevel: info\nenv: []\ndbImage: db:1\nimage: web:1"+digest, tc.files)
-			r.expect(t, tc.command+" --write --no-commit", 0, tc.want)
+			r.expect(t, tc.command+" --write --no-commit --yes", 0, tc.want)
 			r.expect(t, "diff --base HEAD --fail-on failed", 0, tc.rule)
 		})
 	}

@@ -146,7 +146,8 @@ func TestEditBesideASetThatCannotBeGenerated(t *testing.T) {
 func TestAdviceForALowerFileHasNoSecret(t *testing.T) {
 	const secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: web}\nstringData: {word: {{ .Values.word }} }\n"
 	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "word: a\n", secret), previewtest.Files{
-		"all.yaml": "word: b\n", "envs/test.yaml": "", "apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/all.yaml, /envs/test.yaml]}")),
+		".apl.yaml": "secrets: [{app: test/test, path: word, rule: secret-rendered, reason: made up}]\n",
+		"all.yaml":  "word: b\n", "envs/test.yaml": "", "apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/all.yaml, /envs/test.yaml]}")),
 	}))
 	r.expect(t, "values test --set word=Xk3pQ9wLz7Rb2Nf8 --offline", 0, "run the same command with --file all.yaml$")
 }

@@ -87,7 +87,7 @@ func (o *valuesOptions) onlyShown(d decision.Decision) outcome {
 	case wouldWrite:
 		ending.next = runForReal
 	}
-	return foretell(ending, d)
+	return o.foretell(ending, d)
 }
 
 // editData returns what -o json prints. If the user has edited the keys of one app, that is the result of this app alone.

@@ -11,6 +11,7 @@ const (
 	syncs verdict = "it syncs"
 	// suspect is a change that syncs, but probably not as its author means.
 	suspect       verdict = "it is suspect"
+	neverSyncs    verdict = "a sync keeps the live value"
 	unmeant       verdict = "it has an amount that cannot be meant"
 	suspectUpdate verdict = "its update is suspect"
 	invalid       verdict = "it is invalid"
@@ -139,8 +140,8 @@ func objectChanges() []objectChange {
 		edit("job-with-a-random-name", clientSide, syncs, with(aJob, "{name: a, annotations", "{name: a-RANDOM, annotations"), "a:1", "a:2"),
 		edit("role-of-a-binding", clientSide, syncs, aBinding, "view", "edit"),
 		edit("selector-forced-by-the-live-object", clientSide, syncs, with(aDeployment, noteAnnotation, forceOption), "app: a", "app: b", forceOption, noteAnnotation),
-		withSpec(edit("ignored-by-a-pointer", respected, syncs, aStatefulSet, "2Gi", "5Gi"), byPointer),
-		withSpec(edit("ignored-by-a-query", respected, syncs, aStatefulSet, "2Gi", "5Gi"), byQuery),
+		withSpec(edit("ignored-by-a-pointer", respected, neverSyncs, aStatefulSet, "2Gi", "5Gi"), byPointer),
+		withSpec(edit("ignored-by-a-query", respected, neverSyncs, aStatefulSet, "2Gi", "5Gi"), byQuery),
 		withSpec(edit("ignored-but-sent", clientSide, immutable, aStatefulSet, "2Gi", "5Gi"), byQuery),
 		edit("smaller-claim", clientSide, immutable, aClaim, "2Gi", "1Gi"),
 		edit("replaced-claim", replacing, mayFail, aClaim, "2Gi", "5Gi"),

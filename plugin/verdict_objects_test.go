@@ -93,7 +93,7 @@ func objectSteps() []objectStep {
 		{set: "pod-annotation owner-", field: "spec.template.metadata.annotations.owner", value: gone},
 		{set: "registry docker.io=a.test/hub", field: "image", value: "a.test/hub/library/web:1.10"},
 		{set: "resources --limits=cpu=500m"},
-		{sed: "s/limits:/limit:/", want: "exit 0, warning values-dropped at limit:"},
+		{sed: "s/limits:/limit:/", want: "exit 1, warning values-dropped at limit:"},
 	}
 }
 

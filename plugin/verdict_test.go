@@ -45,6 +45,7 @@ type policy struct{ edit, preview, validate, update reaction }
 var policies = map[verdict]policy{
 	syncs:         {passes, passes, passes, passes},
 	suspect:       {asks, warns, warns, blocks},
+	neverSyncs:    {asks, passes, passes, passes},
 	unmeant:       {blocks, warns, warns, blocks},
 	suspectUpdate: {asks, warns, passes, blocks},
 	invalid:       {blocks, blocks, blocks, blocks},

@@ -74,7 +74,7 @@ func TestRefusedByTheAPIServer(t *testing.T) {
 	}
 	u.want(1, "status", "HELD BACK BY THE CONTROLLER", "values-refused", layout.CustomFile(web)+":2:1", "memory: the custom values fail the chart at v2.0.0")
 
-	submit("host: shop\nmemory: 1024\n")
+	submit("host: shop\nmemory: '1073741824'\n") // It has to make sense with both charts.
 	u.awaitCommit()
 	u.wantNoMixture()
 	u.finish()

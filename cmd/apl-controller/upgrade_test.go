@@ -307,7 +307,7 @@ func testUninstalled(u upgrade) {
 	u.awaitPaused(movedApps()...)
 	controller.kill()
 	u.operateAt("vault", u.tag, "auth: {password: "+appPassword+"}")
-	u.want(1, "reconcile --push"+u.clone(), "Nothing was written")
+	u.want(1, "reconcile --push"+u.clone(), "Nothing to write.", "run the same command again")
 	u.wantPaused()
 	u.write()
 

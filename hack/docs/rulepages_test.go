@@ -3,12 +3,12 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -18,14 +18,9 @@ import (
 func TestValidateRules(t *testing.T) {
 	for _, want := range check.Rules() {
 		got, _ := rules.Lookup(want.ID)
-		switch want.ID {
-		case check.RuleSchemaMissing, overridestate.RuleIdle: // Only the webhook, or an edit, raises it to a warning.
-			got.Severity = strings.TrimPrefix(got.Severity, "warning, ")
-		case overridestate.RuleReverted: // only an edit raises it to an error
-			got.Severity = strings.TrimPrefix(got.Severity, "error, ")
-		}
-		if !strings.HasPrefix(got.Severity, string(want.Severity)) {
-			t.Errorf("%s: severities %q do not start with %s", want.ID, got.Severity, want.Severity)
+		// A check has one default. The webhook, or a command that writes, can give the rule another of its severities.
+		if !slices.Contains(strings.Split(got.Severity, ", "), string(want.Severity)) {
+			t.Errorf("%s: severities %q lack %s", want.ID, got.Severity, want.Severity)
 		}
 	}
 }

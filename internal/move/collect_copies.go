@@ -123,6 +123,8 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 		data := map[string]string{submission.Key: string(text)}
 		if err != nil {
 			data = map[string]string{withheldKey: "it cannot be read"}
+		} else if r.acceptsRenderedSecret(file.ID) {
+			data = map[string]string{withheldKey: "it may hold a secret that " + layout.ConfigFile + " accepts"}
 		} else if reason := withheld(checker, file.ID, text, filtered[path]); reason != "" {
 			data = map[string]string{withheldKey: reason}
 		}
@@ -136,6 +138,11 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 		}
 	}
 	return copies, nil
+}
+
+// acceptsRenderedSecret reports whether .apl.yaml lets an app have a secret that only a render would find.
+func (r *run) acceptsRenderedSecret(id app.ID) bool {
+	return slices.ContainsFunc(r.config.Secrets, func(e config.Exception) bool { return e.App == id && e.Rule == secret.RuleRendered })
 }
 
 // withheld returns why a custom file cannot be published, or "".

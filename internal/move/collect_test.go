@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -139,8 +140,9 @@ func (c *collector) expectNoWrite(t *testing.T, gets int) {
 }
 
 func (c *collector) testSubmissions(t *testing.T) {
-	c.write("app.yaml", `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop-web, namespace: argocd},
-  spec: {project: default, destination: {namespace: shop}, source: {repoURL: "https://git.example.test/core.git", path: web, helm: {releaseName: web}}}}`)
+	c.write("app.yaml", fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop-web, namespace: argocd},
+  spec: {project: default, destination: {namespace: shop}, source: {repoURL: %q, path: web, helm: {releaseName: web}}}}`,
+		"file://"+filepath.ToSlash(c.dir)+"/charts"))
 	c.server.Load(t, "test", c.dir+"/app.yaml")
 	good := (&submission.Submission{App: app.ID{Namespace: "shop", Release: "web"}, Text: "replicas: 2\n"}).ConfigMap()
 	malformed := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "by-hand", Labels: good.Labels}, Data: map[string]string{"a": "b"}}

@@ -192,7 +192,10 @@ func (m *migration) decide(ctx context.Context, plan *migrate.Plan) (decision.De
 		return decision.Decision{}, nil
 	}
 	brought := slices.Clone(plan.Preflight)
-	if !m.input.Cluster.ShowsCompareOptions() { // An assumption alone stops nothing.
+	// The push of such a commit is a step of the handover, in which bootstrap replaces the root app with one that does not stall.
+	awaitsHandover := plan.Artifacts != nil && !m.write.Push
+	isAssumed := !m.input.Cluster.ShowsCompareOptions() // An assumption alone stops nothing.
+	if awaitsHandover || isAssumed {
 		brought = slices.DeleteFunc(brought, isStallWarning)
 	}
 	for _, a := range plan.Apps {

@@ -45,6 +45,8 @@ type ReconcileRequest struct {
 	AddArtifacts, SkipArtifacts bool
 	// Restore prepares the repo for a new cluster. It needs Deps.Helmfile and Deps.Charts, and no Deps.Snapshot.
 	Restore bool
+	// ChartsLackHistory is true if the local folder of Deps.Charts is no git clone, so that it has one revision at most.
+	ChartsLackHistory bool
 	// AcceptRisks lists the apps that get their update even if it loses data, fails or could not be checked.
 	AcceptRisks []app.ID
 	// History is the history of Deps.Repo. If it is set, the run is unattended: it has limited time for charts, and
@@ -88,7 +90,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	}
 	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
 		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore,
-		acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets}
+		chartsLackHistory: request.ChartsLackHistory, acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets}
 	if deps.Charts != nil {
 		in.Repo = chartedRepo{reviewedRepo{r.repo, review}, review}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -160,6 +160,9 @@ func TestUpdateIsCheckedAgainstTheNewChart(t *testing.T) {
 			for _, f := range web.Findings {
 				if f.Message == "" || f.Next == "" || strings.Contains(fmt.Sprint(f, result.Message), "warm-kettle") {
 					t.Errorf("want a cause and a fix, and no value: %+v", f)
+				}
+				if f.Severity == finding.Info { // A commit message has no notes.
+					continue
 				}
 				if want := map[bool]string{true: "Held back: shop/web", false: "warning (" + f.Rule + ")"}[held]; !strings.Contains(result.Message, want) {
 					t.Errorf("the message lacks %q:\n%s", want, result.Message)

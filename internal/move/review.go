@@ -39,6 +39,8 @@ type reviewer struct {
 	controller bool
 	// interrupt ends when other work is more urgent than a check. It may be nil.
 	interrupt context.Context
+	// chartsLackHistory is ReconcileRequest.ChartsLackHistory.
+	chartsLackHistory bool
 	// acceptedRisks holds the apps for which a person has agreed to what would hold them, and acceptedSecrets those that may get
 	// another value at an excepted place.
 	acceptedRisks, acceptedSecrets []app.ID

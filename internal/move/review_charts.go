@@ -79,12 +79,25 @@ func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.C
 func (r *reviewer) oldChart(ctx context.Context, c change) (old *chart.Chart, err error) {
 	if c.before.application != nil {
 		source := live.ChartSource(c.before.source)
+		if r.hasOneFolderFor(ctx, source, live.ChartSource(c.after.source)) {
+			return nil, fmt.Errorf("the folder of the charts cannot be both %s and %s; use a git clone", source.Revision, c.after.source.TargetRevision)
+		}
 		old, err = r.Chart(ctx, source)
 		if err != nil {
 			return nil, missingChartError{source, fmt.Errorf("the chart that runs now: %w", err)}
 		}
 	}
 	return old, nil
+}
+
+// hasOneFolderFor reports whether the same files would stand in for two revisions of a chart. No change would show then.
+func (r *reviewer) hasOneFolderFor(ctx context.Context, before, after chart.Source) bool {
+	if !r.chartsLackHistory || !r.store.Local(before) || appspec.SameRevision(before.Revision, after.Revision) {
+		return false
+	}
+	old, errOld := r.store.Locate(ctx, before)
+	next, errNext := r.store.Locate(ctx, after)
+	return errOld == nil && errNext == nil && old.Dir() == next.Dir()
 }
 
 // prepare sets up the chart cache and the checkers of r. It returns an error if the given chart is not available.

@@ -42,17 +42,23 @@ func (r *reviewer) explain(f *finding.Finding, c change) {
 	f.Next = "edit " + c.after.custom.Name + ": " + f.Next
 }
 
-// stepToAccept returns the command with which a person lets a held change through.
+// stepToAccept returns the advice with which a person lets a held change through.
 func (r *reviewer) stepToAccept(c change) string {
-	command := "reconcile"
-	if r.submitted {
-		command = "collect"
+	flag := "--accept-risks=" + c.id.String()
+	switch {
+	case r.submitted: // The submitter reads this too.
+		return "a maintainer can take it all the same: kubectl apl collect " + flag + pushFlag(r.write)
+	case r.controller:
+		return "take it all the same: kubectl apl reconcile " + flag + pushFlag(r.write)
 	}
-	command += " --accept-risks=" + c.id.String()
-	if r.write.Push {
-		command += " --push"
+	return "to take it all the same, add " + flag
+}
+
+func pushFlag(write Write) string {
+	if write.Push {
+		return " --push"
 	}
-	return "take it all the same: kubectl apl " + command
+	return ""
 }
 
 // missingChartError means that a check lacks a chart.

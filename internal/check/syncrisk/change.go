@@ -59,7 +59,7 @@ type Change struct {
 	// Differences holds the result of manifest.Compare. The fields and the risks of changed objects follow from it.
 	Differences []manifest.Difference
 	// Everything asks for an edit for each document of the later side, also for an unchanged one. CRDs are then never parsed.
-	// The API server's answers, and what is added and removed, need no Differences.
+	// Such a change needs no Differences: each changed object is compared by itself.
 	Everything bool
 	// Skips reports whether the caller needs no answer about an edit, which then has none. It may be nil.
 	Skips func(Edit) bool

@@ -50,7 +50,7 @@ func (s *syncing) findEdits() []Edit {
 		e := Edit{ID: id, Change: manifest.Added, After: now.Object, Source: now.source, written: now.ID}
 		e.texts[1] = now.text
 		if old := before.objects[id]; old != nil && !s.MovesCluster {
-			e = e.from(old, differences[id])
+			e = e.from(old, differences[id], !s.Everything)
 		}
 		if e.Change != "" || s.Everything {
 			edits = append(edits, e)
@@ -94,8 +94,8 @@ func withInherited(unparsed, earlier []Edit) []Edit {
 	return edits
 }
 
-// from turns the addition of an object into the change of an earlier one.
-func (e Edit) from(old *parsed, differences []manifest.Difference) Edit {
+// from turns the addition of an object into the change of an earlier one. It compares the two itself, unless isCompared is set.
+func (e Edit) from(old *parsed, differences []manifest.Difference, isCompared bool) Edit {
 	e.Before = old.Object
 	e.texts[0] = old.text
 	was, is := old.Object, e.After
@@ -112,8 +112,9 @@ func (e Edit) from(old *parsed, differences []manifest.Difference) Edit {
 	if len(differences) > 0 {
 		e.written = differences[0].Object
 	}
-	if len(changedFields(differences)) < len(differences) { // The object is rendered twice on one side, and the last copy wins.
-		e.differences, _ = manifest.Compare(AsText(was), AsText(is)) // Both have been compared before.
+	hasTwoCopies := len(changedFields(differences)) < len(differences) // The last copy of a side wins.
+	if hasTwoCopies || !isCompared {
+		e.differences, _ = manifest.Compare(AsText(was), AsText(is)) // Both have been parsed before.
 	}
 	return e
 }

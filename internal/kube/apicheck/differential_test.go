@@ -208,6 +208,10 @@ func (d *differential) run(ctx context.Context, tr *trial) {
 	tr.ours = d.ours.DryRun(ctx, request)
 	// No operator runs here, so the server never sees the pods of a custom resource.
 	tr.ours.Problems = slices.DeleteFunc(tr.ours.Problems, func(p dryrun.Problem) bool { return strings.HasPrefix(p.Message, "for its pods, ") })
+	// Nor does Pod Security admission, which refuses a namespace's unknown level.
+	tr.ours.Problems = slices.DeleteFunc(tr.ours.Problems, func(p dryrun.Problem) bool {
+		return tr.kind() == "Namespace" && strings.HasPrefix(p.Message, "must be one of privileged")
+	})
 	if !values.Equal(request.Object, tr.manifest) || tr.update && !values.Equal(request.Before, tr.object) {
 		tr.faults = append(tr.faults, "the request was modified")
 	}

@@ -465,7 +465,7 @@ rules:
 
 - id: override-reverted
   severity: error, warning
-  class: futile
+  class: futile, notice
   meaning: apl-operator reverts an override in every round
   cause: >-
     apl-operator sets the resources of Argo CD's application controller itself. If the pod has others, it patches the
