@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -116,7 +117,8 @@ func restartedByChecksum() *result.Report {
 
 func editWith(effect *result.Report, findings ...finding.Finding) *appedit.Edits {
 	edited := &origin.Report{App: "shop/web", Change: &origin.Change{File: "custom.yaml", Findings: findings}}
-	return &appedit.Edits{Apps: []*appedit.EditResult{{Report: edited}}, Effect: effect}
+	after := appedit.App{Rules: appedit.Rules{Config: &config.Config{}}}
+	return &appedit.Edits{Apps: []*appedit.EditResult{{Report: edited, After: after}}, Effect: effect}
 }
 
 func asText(r *report.Report) string { return new(report.Text).Render(r) }
