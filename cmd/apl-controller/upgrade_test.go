@@ -345,7 +345,7 @@ func testSuspended(u upgrade) {
 
 func testReconcile(u upgrade) {
 	u.write()
-	command := strings.Fields("reconcile --push" + u.clone())
+	command := strings.Fields("reconcile --push --helm=3" + u.clone()) // No Argo CD runs here that could tell its Helm.
 	ended := make(chan string, 1)
 	go func() { ended <- fmt.Sprint(u.run(command...)) }()
 	u.awaitCommit()
