@@ -98,7 +98,8 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 		if did = o.clusterOutcome(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
 			did.undo = "with the old ApplicationSet's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
 		}
-		if d := o.decide(plan.Findings); o.dry() {
+		if o.dry() {
+			d := o.decide(plan.Findings)
 			return o.finish(withCause(o.view().Adopt(plan), d), plan, false, o.foretell(did, d))
 		}
 	}

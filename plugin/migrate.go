@@ -223,7 +223,9 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 // or a function that asks the user.
 func (o *migrateOptions) rootAppFix() move.FixRootApp {
 	flagGiven := o.cmd.Flags().Changed("fix-root-app") // --fix-root-app=false counts too
-	if flagGiven || o.yes || !o.streams.interactive() || !o.humanReadable() {
+	isAnswered := flagGiven || o.yes
+	canAsk := o.streams.interactive() && o.humanReadable()
+	if isAnswered || !canAsk {
 		return move.FixRootApp{Wanted: o.fixRootApp}
 	}
 	return move.FixRootApp{Ask: func(ctx context.Context, action string) (bool, error) {

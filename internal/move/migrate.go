@@ -52,7 +52,7 @@ type MigrateResult struct {
 	OffersFix bool
 	// WhyNoFix says why a wanted remedy is not needed, or is "".
 	WhyNoFix string
-	// Decision says what stands against the move besides its errors. A run that is not dry has the status Declined then.
+	// Decision holds the warnings that need consent. Without consent, the status is Declined, except in a dry run.
 	Decision decision.Decision
 }
 
@@ -167,22 +167,24 @@ func (m *migration) withSameHelmfile(deps Deps) Deps {
 // app or part stops the plan (Held). rootAppFix is a sentence about the remedy, for the report.
 func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix string) (MigrateResult, error) {
 	result := MigrateResult{Plan: plan, RootAppFix: rootAppFix}
-	var err error
 	switch {
 	case plan.Refused():
 		result.Status = Refused
+		return result, nil
 	case plan.Held():
 		result.Status = Held
-	default:
-		result.Decision, err = m.decide(ctx, plan)
+		return result, nil
 	}
-	switch {
-	case err != nil, plan.Held():
-	case result.Decision.Answer != decision.GoOn && !m.write.DryRun:
+	var err error
+	result.Decision, err = m.decide(ctx, plan)
+	if err != nil {
+		return result, err
+	}
+	if result.Decision.Answer != decision.GoOn && !m.write.DryRun {
 		result.Status = Declined
-	default:
-		result.Written, err = m.apply(ctx, plan)
+		return result, nil
 	}
+	result.Written, err = m.apply(ctx, plan)
 	return result, err
 }
 

@@ -89,6 +89,9 @@ type change struct {
 // hasOverrides reports whether the app has custom values or removed keys, before or after the change.
 func (c change) hasOverrides() bool { return c.before.hasOverrides() || c.after.hasOverrides() }
 
+// hasUserValues reports whether a change is a submission, or is to an app with overrides. Such a change gets every check.
+func (r *reviewer) hasUserValues(c change) bool { return r.submitted || c.hasOverrides() }
+
 // reviewed holds the findings about a change.
 type reviewed struct {
 	// brought holds what the change causes, and others what was there before, or only describes the check.
@@ -189,7 +192,7 @@ func (r *reviewer) judge(ctx context.Context, c change, changes []gitrepo.Change
 	}
 	old, errOld := r.oldChart(ctx, c)
 	var found reviewed
-	if r.submitted || c.hasOverrides() {
+	if r.hasUserValues(c) {
 		found = r.judgeSchema(ctx, c, old, loaded)
 	}
 	if finding.HasError(found.brought) {

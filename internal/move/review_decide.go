@@ -14,7 +14,7 @@ import (
 
 // decide returns the findings about a change, with an error for each that holds the app.
 func (r *reviewer) decide(c change, found reviewed) []finding.Finding {
-	writer := decision.Writer{Follows: true, HasOverrides: r.submitted || c.hasOverrides(), HasAgreed: slices.Contains(r.acceptedRisks, c.id)}
+	writer := decision.Writer{Follows: true, HasOverrides: r.hasUserValues(c), HasAgreed: slices.Contains(r.acceptedRisks, c.id)}
 	lowered := severity.BelowError(r.config) // .apl.yaml may let a change through, but must never block one.
 	brought := lowered.Apply(found.brought)
 	for i := range brought {
@@ -77,7 +77,7 @@ var errNoTime = errors.New("the charts take more than " + budget.String() + " to
 func (r *reviewer) unchecked(c change, cause error) finding.Finding {
 	f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, Message: "objects are not checked: " + cause.Error()}
 	missing, lacksChart := errors.AsType[missingChartError](cause)
-	if lacksChart && (r.submitted || c.hasOverrides()) {
+	if lacksChart && r.hasUserValues(c) {
 		r.missing = append(r.missing, missing.source)
 	}
 	switch {

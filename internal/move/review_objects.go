@@ -37,7 +37,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 		return reviewed{}, errors.New("the Application has values besides its two files")
 	}
 	spent := &r.judgingPlain
-	if r.submitted || c.hasOverrides() {
+	if r.hasUserValues(c) {
 		spent = &r.judging
 	}
 	ctx, stop := r.within(ctx, spent)
@@ -52,7 +52,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 // judgeRenders does the work of judgeObjects, whatever time that takes.
 func (r *reviewer) judgeRenders(ctx context.Context, c change, old, loaded *chart.Chart) (found reviewed, err error) {
 	checker := r.checker
-	checker.OnlyChanged = !r.submitted && !c.hasOverrides() // Only a loss or a leak holds such an app.
+	checker.OnlyChanged = !r.hasUserValues(c) // Only a loss or a leak holds such an app.
 	after := r.state(c, c.after, loaded)
 	var before *cause.App
 	var result cause.Result
@@ -93,7 +93,7 @@ func (r *reviewer) judgeOutput(ctx context.Context, c change, before *cause.App,
 	if before != nil && !explainsLoss {
 		found.brought = append(found.brought, result.Risks(secret.New())...)
 	}
-	if r.submitted || c.hasOverrides() {
+	if r.hasUserValues(c) {
 		found.others = append(found.others, gaps(result)...)
 	}
 	return found, nil

@@ -1,7 +1,6 @@
 package migrate
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -13,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -66,9 +64,7 @@ func (d *decision) scanRendered(ctx context.Context, custom *values.Document, ab
 	if loaded == nil {
 		leaks = leaks.OnlyBare()
 	} else {
-		known := cmp.Or(d.in.Capabilities, &Capabilities{})
-		rendering := live.Rendering(d.source, d.id, files.User(), known.KubeVersion, known.APIVersions)
-		leaks = leaks.Confirm(ctx, files, helmtemplate.Input{Chart: loaded, Rendering: rendering})
+		leaks = leaks.Confirm(ctx, files, helmtemplate.Input{Chart: loaded, Rendering: d.rendering(files.User())})
 	}
 	found := slices.Concat(
 		d.scanner.Rendered(d.id, layout.ManagedFile(d.id), d.managed, above, secretvalues.Places(leaks.Managed)),

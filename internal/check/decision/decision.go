@@ -17,7 +17,7 @@ const RuleUnchecked = "objects-unchecked"
 type Answer int
 
 const (
-	// GoOn means that nothing stands against the write.
+	// GoOn means that no finding stops the write.
 	GoOn Answer = iota
 	// Ask means that the write needs a person's consent. Where nobody can be asked, the answer is No.
 	Ask
@@ -27,7 +27,7 @@ const (
 
 // Writer describes who makes a change. The zero value is a person who has not agreed to anything.
 type Writer struct {
-	// Follows is true for reconcile, collect and the controller, which commit what somebody else has changed.
+	// Follows is true for reconcile, collect and the controller. They commit the platform's updates and users' submissions.
 	Follows bool
 	// HasOverrides matters only with Follows. It is true if the app has overrides, before or after the change.
 	HasOverrides bool

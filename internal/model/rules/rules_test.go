@@ -74,7 +74,7 @@ func TestEachRuleHasAClass(t *testing.T) {
 		case !slices.Contains(Classes(), r.ErrorClass()), !slices.Contains(Classes(), r.WarningClass()):
 			t.Errorf("%s: want one or two of %v as its class, got %q", r.ID, Classes(), r.Class)
 		case hasErrors && r.ErrorClass() == Notice:
-			t.Errorf("%s: an error refuses a write, so it is no notice", r.ID)
+			t.Errorf("%s: its errors have the class notice, but an error refuses a write; give it another class", r.ID)
 		case hasTwoClasses && (!hasErrors || !hasWarnings):
 			t.Errorf("%s: only a rule with errors and warnings has two classes", r.ID)
 		case r.Severity == "info" && r.WarningClass() != Notice:

@@ -95,7 +95,8 @@ func (l Leaks) OnlyBare() Leaks {
 		_, err := time.ParseDuration(v.Text())
 		isDuration := err == nil
 		isChecksum := strings.Contains(v.Path[len(v.Path)-1].Key, "checksum")
-		return !v.IsKey && !isDuration && !isChecksum && slices.Contains(tokensOf(v.Text()), v.Text())
+		isOneToken := !v.IsKey && slices.Contains(tokensOf(v.Text()), v.Text())
+		return isOneToken && !isDuration && !isChecksum
 	}
 	return Leaks{Managed: group.Where(l.Managed, isBare), Custom: group.Where(l.Custom, isBare)}
 }
