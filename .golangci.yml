@@ -155,6 +155,7 @@ linters:
             - sigs.k8s.io/controller-runtime
             - sigs.k8s.io/json
             - sigs.k8s.io/kustomize
+            - sigs.k8s.io/structured-merge-diff/v6/fieldpath
             - sigs.k8s.io/structured-merge-diff/v6/schema
             - sigs.k8s.io/yaml
           deny:

@@ -215,6 +215,7 @@ test-short: test
 
 .PHONY: test-apiserver
 test-apiserver: controlplane ## Run the tests that need an API server, which is built on first use
+	@hack/tools.sh helm platform-helm
 	$(ASSETS) hack/run-tests.sh apiserver '' $(GO_TEST)
 
 # With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
@@ -246,7 +247,7 @@ E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$
 .PHONY: argocd
 argocd: build controlplane $(ARGOCD)/argocd
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
-	@hack/tools.sh kustomize
+	@hack/tools.sh helm kustomize
 
 # Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
 .PHONY: test-argocd

@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
@@ -168,7 +167,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 		edits.Pushed = written.Branch.Upstream.String()
 		ending.undo = ""
 		if removesFields && !o.has("wait") {
-			ending.next = "unless apl-controller runs, make sure that the removed fields leave the cluster: " + takeover.Command
+			ending.next = "unless apl-controller runs, make sure that what you removed leaves the cluster: " + move.HandOverCommand
 		}
 		if written.Files > 0 && edits.ChangesValues() {
 			ending.undo = o.undoCommand(written.Pushed.Commit, edits)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -21,8 +22,8 @@ type targets struct {
 	head   string          // the commit that has the operator's values
 	branch liveapps.Branch // where the git Secret says that the values repo is
 	apps   map[app.ID]target
-	// takeovers holds those that have not ended, by the names of their Applications.
-	takeovers   map[string]*plannedTakeover
+	// removals holds those of the apps that Argo CD has yet to sync, by the names of their Applications.
+	removals    map[string]livefields.Removals
 	isSuspended bool
 }
 

@@ -24,7 +24,7 @@ func (c *controller) start(ctx context.Context, q queue) error {
 	if c.DryRun {
 		return nil
 	}
-	go c.repeat(ctx, tick, "cannot have Argo CD take over the fields that Helm has installed", c.tendTakeovers)
+	go c.repeat(ctx, tick, "cannot hand removed objects over to Argo CD", c.handOverAfterSync)
 	go c.repeat(ctx, c.Poll, "cannot confirm that apps are synced", (&confirmer{controller: c}).confirm)
 	suspended := false
 	go c.repeat(ctx, tick, "cannot pause or release apps", func(ctx context.Context) error {

@@ -81,7 +81,7 @@ func liveFieldsDiffer(old, now *unstructured.Unstructured) bool {
 const hashed = "\x00"
 
 // trim shrinks an Application for caching. It hashes the Helm values, and keeps only the operator's managedFields, the
-// annotations of a pause, a refresh and a takeover, and the part of the status that tells what has been synced. A second
+// annotations of a pause and a refresh, and the part of the status that tells what has been synced. A second
 // call changes nothing: the informer trims the objects of its first list twice.
 func trim(object any) (any, error) {
 	a, ok := object.(*unstructured.Unstructured)
@@ -90,7 +90,7 @@ func trim(object any) (any, error) {
 	}
 	delete(a.Object, "operation")
 	metadata := kubefields.NestedMap(a.Object, "metadata")
-	keepOnly(kubefields.NestedMap(metadata, "annotations"), appspec.SkipReconcile, appspec.Paused, appspec.Suspended, appspec.Refreshed, appspec.TakenOver)
+	keepOnly(kubefields.NestedMap(metadata, "annotations"), appspec.SkipReconcile, appspec.Paused, appspec.Suspended, appspec.Refreshed)
 	metadata["managedFields"] = slices.DeleteFunc(kubefields.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
 		return kubefields.NestedString(entry, "manager") != operator.Manager
 	})

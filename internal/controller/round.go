@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
@@ -44,8 +45,8 @@ type round struct {
 	inGit       []string                        // the names of the Applications that have a file
 	inline      []app.ID                        // the apps that reconcile advises to migrate, which leaves out the git host
 
-	// takeovers holds the apps whose objects lose fields, by name, as of the commit removalsAt.
-	takeovers  map[string]*plannedTakeover
+	// removals holds what the overrides remove, by the names of Applications, as of the commit removalsAt.
+	removals   map[string]livefields.Removals
 	removalsAt string
 
 	// hasUnchecked is set if an app is held, or a submission refused, because its check could not finish.
@@ -88,11 +89,11 @@ func (r *round) run(ctx context.Context) (failed error) {
 	}{
 		{func(ctx context.Context) error { return r.reconcile(ctx, r.write()) }, controllerstatus.ReconcileFailed},
 		{r.moveNew, controllerstatus.MoveFailed},
-		{r.findRemovals, controllerstatus.ReconcileFailed},
+		{r.handOverRemovals, controllerstatus.ReconcileFailed},
 		{r.refresh, controllerstatus.ReconcileFailed},
 		{r.publish, controllerstatus.PublishFailed},
 		{r.collect, controllerstatus.CollectFailed},
-		{r.findRemovals, controllerstatus.ReconcileFailed},
+		{r.handOverRemovals, controllerstatus.ReconcileFailed},
 		{r.refresh, controllerstatus.ReconcileFailed},
 		{r.fetchMissing, controllerstatus.ReconcileFailed},
 	} {

@@ -15,7 +15,7 @@ func (r *round) targets(ctx context.Context) *targets {
 	if !r.planned {
 		return nil
 	}
-	t := &targets{head: r.cache.commit, branch: r.branch, apps: map[app.ID]target{}, takeovers: r.takeovers, isSuspended: r.suspended}
+	t := &targets{head: r.cache.commit, branch: r.branch, apps: map[app.ID]target{}, removals: r.removals, isSuspended: r.suspended}
 	for id, lag := range r.plannedApps {
 		t.apps[id] = target{file: r.file(ctx, id), lag: lag}
 	}

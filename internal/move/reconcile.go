@@ -1,12 +1,14 @@
 package move
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
@@ -21,6 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
@@ -144,7 +147,10 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		files.Inputs = append(files.Inputs, comparedFiles(plan)...)
 	}
 	if pauser != nil {
-		r.Push = pauser.push
+		r.Push = func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
+			r.handOverBeforePush(ctx, review.awaitedRemovals(ctx, plan, cmp.Or(commit, r.branch.Head)))
+			return pauser.push(ctx, commit, inputs)
+		}
 	}
 	result.Written, err = r.commit(ctx, files)
 	pauser.finish(ctx, result.Pushed)
@@ -159,25 +165,31 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if err != nil {
 		return result, err
 	}
-	awaited := Awaited{RootApp: request.RootApp, Names: changedApplications(plan), WarnsOfKeptFields: true}
-	if request.Wait && result.Pushed != nil && deps.Charts != nil {
-		awaited.Removals = review.findRemovals(ctx, unblockedApps(plan), result.Pushed.Commit)
-		awaited.Names = slices.AppendSeq(awaited.Names, maps.Keys(awaited.Removals)) // A takeover needs a confirmed app.
+	awaited := Awaited{RootApp: request.RootApp, Names: changedApplications(plan)}
+	if result.Pushed != nil {
+		awaited.Removals = review.awaitedRemovals(ctx, plan, result.Pushed.Commit)
+		awaited.Names = slices.AppendSeq(awaited.Names, maps.Keys(awaited.Removals))
 		awaited.Names = slices.Compact(slices.Sorted(slices.Values(awaited.Names)))
 	}
 	err = r.awaitChange(ctx, &result.Written, awaited)
 	return result, err
 }
 
-// unblockedApps returns the apps of a plan that are not held back.
-func unblockedApps(plan *reconcile.Plan) (ids []app.ID) {
+// awaitedRemovals returns the removals in a commit, for the apps of a plan that are not held back. It returns none unless the
+// run waits.
+func (r *reviewer) awaitedRemovals(ctx context.Context, plan *reconcile.Plan, commit string) map[string]livefields.Removals {
+	if !r.write.Wait || r.Charts == nil {
+		return nil
+	}
+	r.Verdicts = cmp.Or(r.Verdicts, &Verdicts{}) // The call after the push renders nothing again.
+	var ids []app.ID
 	for _, a := range plan.Apps {
 		if a.Action != reconcile.Blocked {
 			id, _ := app.Parse(a.App) // A plan has only valid IDs.
 			ids = append(ids, id)
 		}
 	}
-	return ids
+	return r.findRemovals(ctx, ids, commit)
 }
 
 // comparedFiles returns the managed file and the Application file of each app of a plan.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/removals"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
@@ -30,7 +30,7 @@ type RemovalsRequest struct {
 
 // FindRemovals returns what the overrides in a commit remove from the objects of some apps, by the names of their
 // Applications. It is for the controller, so its time is limited. It warns of each app whose removals it cannot find.
-func FindRemovals(ctx context.Context, deps Deps, request RemovalsRequest) (map[string]takeover.Removals, error) {
+func FindRemovals(ctx context.Context, deps Deps, request RemovalsRequest) (map[string]livefields.Removals, error) {
 	r, err := deps.open(ctx, Write{})
 	if err != nil {
 		return nil, err
@@ -40,8 +40,8 @@ func FindRemovals(ctx context.Context, deps Deps, request RemovalsRequest) (map[
 }
 
 // findRemovals implements FindRemovals. It leaves out the apps without a removal.
-func (r *reviewer) findRemovals(ctx context.Context, ids []app.ID, commit string) map[string]takeover.Removals {
-	found := map[string]takeover.Removals{}
+func (r *reviewer) findRemovals(ctx context.Context, ids []app.ID, commit string) map[string]livefields.Removals {
+	found := map[string]livefields.Removals{}
 	for _, id := range ids {
 		ofApp, err := r.removalsOf(ctx, id, commit)
 		switch {
@@ -58,12 +58,12 @@ func (r *reviewer) findRemovals(ctx context.Context, ids []app.ID, commit string
 
 // removalsOf returns what the overrides in a commit remove from the objects of an app. If the app cannot be rendered, that is
 // an error only if its values have lost a key or an item.
-func (r *reviewer) removalsOf(ctx context.Context, id app.ID, commit string) (takeover.Removals, error) {
+func (r *reviewer) removalsOf(ctx context.Context, id app.ID, commit string) (livefields.Removals, error) {
 	read := func(path string) ([]byte, bool, error) { return r.repo.FileAt(ctx, commit, path) }
 	files := r.readApp(id, read, nil)
 	merged := values.Merge(files.managed.Values, files.custom.Values)
 	if files.application == nil || values.Equal(merged, omitted.Computed(files.managed)) {
-		return takeover.Removals{}, nil
+		return livefields.Removals{}, nil
 	}
 	key := sha256.Sum256([]byte(phrase.JSON([]any{"removals", r.config.Helm, files.managed.Text(), files.custom.Text(), files.application.Object()["spec"]})))
 	known, isRecent := r.Verdicts.get(key, r.Now())
@@ -74,12 +74,12 @@ func (r *reviewer) removalsOf(ctx context.Context, id app.ID, commit string) (ta
 		known = &verdict{}
 		known.removals, known.failure = r.renderRemovals(ctx, id, read)
 		if ctx.Err() != nil {
-			return takeover.Removals{}, ctx.Err()
+			return livefields.Removals{}, ctx.Err()
 		}
 		r.Verdicts.put(key, known, r.Now())
 	}
 	if known.failure != nil && removals.InValues(files.managed, merged) {
-		return takeover.Removals{}, r.notRendered(known.failure)
+		return livefields.Removals{}, r.notRendered(known.failure)
 	}
 	return known.removals, nil
 }
@@ -95,16 +95,16 @@ func (r *reviewer) notRendered(cause error) error {
 
 // renderRemovals renders an app that has an Application file. Its error does not quote the templates' messages, which can
 // hold values.
-func (r *reviewer) renderRemovals(ctx context.Context, id app.ID, read readFile) (takeover.Removals, error) {
+func (r *reviewer) renderRemovals(ctx context.Context, id app.ID, read readFile) (livefields.Removals, error) {
 	source := live.ChartSource(r.readApp(id, read, nil).source)
 	if r.cache == nil {
 		if err := r.prepare(ctx, source); err != nil {
-			return takeover.Removals{}, err
+			return livefields.Removals{}, err
 		}
 	}
 	loaded, err := r.Chart(ctx, source)
 	if err != nil {
-		return takeover.Removals{}, err
+		return livefields.Removals{}, err
 	}
 	ctx, stop := r.within(ctx, &r.judging)
 	defer stop()

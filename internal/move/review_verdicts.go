@@ -6,7 +6,7 @@ import (
 	"maps"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -24,7 +24,7 @@ type verdictKey [sha256.Size]byte
 type verdict struct {
 	findings []finding.Finding
 	// These two are the result of a search for removals, which has keys of its own.
-	removals takeover.Removals
+	removals livefields.Removals
 	failure  error
 
 	made, used time.Time

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -124,10 +124,9 @@ type Awaited struct {
 	Names []string
 	// Look then tells whether the cluster has the change. It can be nil.
 	Look Look
-	// Removals holds what the overrides remove from the objects, by the names of Applications. The wait has Argo CD take over
-	// the fields that Helm keeps. One that remains is an error, unless WarnsOfKeptFields is set.
-	Removals          map[string]takeover.Removals
-	WarnsOfKeptFields bool
+	// Removals holds what the overrides remove from the cluster, by the names of Applications. The wait hands it over to
+	// Argo CD, and fails if some of it remains.
+	Removals map[string]livefields.Removals
 }
 
 // CommitAndWait opens the values repo, and writes the plan that a function makes for it. With Write.Wait, it then waits.
@@ -146,7 +145,7 @@ func (d Deps) CommitAndWait(ctx context.Context, write Write, awaited Awaited, p
 		return Written{Status: Failed}, err
 	}
 	if plan.Refusal == nil {
-		r.takeOverBeforePush(ctx, awaited.Removals)
+		r.handOverBeforePush(ctx, awaited.Removals)
 	}
 	written, err := r.commit(ctx, plan)
 	if err != nil {
@@ -203,8 +202,7 @@ func (r *run) awaitChange(ctx context.Context, written *Written, awaited Awaited
 	}
 	deadline := r.Now().Add(r.write.Timeout)
 	push := rootapp.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: awaited.RootApp, Commit: written.Pushed.Commit}
-	err = rootapp.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
-	err = r.awaitTakeover(ctx, client, awaited, err, deadline.Sub(r.Now()))
+	err = r.awaitRemovals(ctx, client, push, awaited, deadline)
 	if awaited.Look != nil && !NamesKeptFields(err) {
 		err = r.confirm(ctx, client, awaited.Look, written, err, deadline.Sub(r.Now()))
 	}

@@ -1,10 +1,9 @@
 package manifest
 
 import (
-	"encoding/json"
 	"slices"
-	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -20,60 +19,27 @@ func (l Left) dropManagedFields(live, before, after map[string]any) {
 	if trusted == nil {
 		return
 	}
-	metadata, _ := live["metadata"].(map[string]any)
-	entries, _ := metadata["managedFields"].([]any)
-	for _, entry := range entries {
-		e, _ := entry.(map[string]any)
-		manager, _ := e["manager"].(string)
-		if fields, _ := e["fieldsV1"].(map[string]any); slices.Contains(trusted, manager) {
-			dropChangedFields(fields, before, after)
+	for _, entry := range managedfields.Of(live) {
+		if slices.Contains(trusted, entry.Manager) {
+			dropChangedFields(entry, before, after)
 		}
 	}
 }
 
-// dropChangedFields removes the fields of a FieldsV1 set that differ between the two versions. A field that only one
-// version has is kept.
-func dropChangedFields(fields map[string]any, before, after any) {
-	for step, below := range fields {
-		children, _ := below.(map[string]any)
-		switch kind, name, _ := strings.Cut(step, ":"); kind {
-		case "f":
-			a, _ := before.(map[string]any)
-			b, _ := after.(map[string]any)
-			x, inA := a[name]
-			y, inB := b[name]
-			switch {
-			case !inA || !inB:
-			case len(children) > 0:
-				dropChangedFields(children, x, y)
-			case !values.Equal(x, y):
-				delete(a, name)
-				delete(b, name)
-			}
-		case "k":
-			dropChangedFields(children, itemOf(before, name), itemOf(after, name))
+// dropChangedFields removes the fields of an entry that differ between the two versions. A field that only one version has
+// is kept.
+func dropChangedFields(entry managedfields.Entry, before, after any) {
+	for _, element := range managedfields.Elements(entry) {
+		old, _ := managedfields.Child(before, element)
+		now, _ := managedfields.Child(after, element)
+		below := entry.Below(element)
+		switch {
+		case old == nil || now == nil:
+		case !below.Fields.Empty():
+			dropChangedFields(below, old, now)
+		case element.FieldName != nil && !values.Equal(old, now):
+			delete(before.(map[string]any), *element.FieldName)
+			delete(after.(map[string]any), *element.FieldName)
 		}
 	}
-}
-
-// itemOf returns the list item that matches a key such as {"name":"web"}, or nil. An item may omit a key field that has
-// a default. The only such field in built-in kinds is the protocol of a port.
-func itemOf(list any, key string) any {
-	var parts map[string]any
-	if json.Unmarshal([]byte(key), &parts) != nil {
-		return nil
-	}
-	items, _ := list.([]any)
-	for _, item := range items {
-		fields, _ := item.(map[string]any)
-		fits := fields != nil
-		for name, part := range parts {
-			value, there := fields[name]
-			fits = fits && (there && values.Equal(value, part) || !there && part == "TCP")
-		}
-		if fits {
-			return item
-		}
-	}
-	return nil
 }

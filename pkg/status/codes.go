@@ -32,10 +32,12 @@ const (
 
 	codeNoRootApp         controllerstatus.Reason = "NoRootApp"
 	codeRootAppFailing    controllerstatus.Reason = "RootAppFailing"
-	codeAutoSyncOff       controllerstatus.Reason = "AutoSyncOff"
 	codePauseOverdue      controllerstatus.Reason = "PauseOverdue"
 	codeSuspensionOverdue controllerstatus.Reason = "SuspensionOverdue"
 	codeCompareFailing    controllerstatus.Reason = "CompareFailing"
 	codeUnhealthy         controllerstatus.Reason = "Unhealthy"
 	codeDeleting          controllerstatus.Reason = "Deleting"
 )
+
+// CodeAutoSyncOff is the App.Reason of an app whose pushed values wait for a sync by hand.
+const CodeAutoSyncOff controllerstatus.Reason = "AutoSyncOff"

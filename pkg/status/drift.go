@@ -44,7 +44,7 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	case !pushed:
 		return reason{controllerstatus.NotPushed, why + ": not pushed", "git -C " + r.in.RepoDir + " push", true}, nil
 	case !live.Automated():
-		return reason{codeAutoSyncOff, why + ": pushed, but auto-sync is off", r.diffCommand(id.String()), true}, nil
+		return reason{CodeAutoSyncOff, why + ": pushed, but auto-sync is off", r.diffCommand(id.String()), true}, nil
 	}
 	return reason{controllerstatus.NotSynced, why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
 }

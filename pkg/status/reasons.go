@@ -83,7 +83,7 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.live != nil && !e.inGit:
 		return reason{controllerstatus.FilesMissing, "the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
 	case !e.root.Automated():
-		return reason{codeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps" + r.rootFlag()), true}
+		return reason{CodeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps" + r.rootFlag()), true}
 	case e.live == nil && !e.file:
 		return reason{codeNoApplication, "has value files, but no Application in the repo or the cluster",
 			"kubectl apl validate" + r.in.RepoFlags, true}

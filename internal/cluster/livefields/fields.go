@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -74,8 +75,11 @@ func (c comparison) drift(rendered map[string]any) (now map[string]any, changes 
 
 // mayKeep reports whether a field manager is allowed to keep a field that was removed in git. That is true of Argo CD, of
 // a trusted manager, and of a manager that writes to a subresource, as an autoscaler does.
-func (c comparison) mayKeep(m manager) bool {
-	return m.subresource != "" || IsArgoCD(m.name) || slices.Contains(c.trusted, m.name)
+func (c comparison) mayKeep(e managedfields.Entry) bool { return IsArgoCD(e.Manager) || c.isIgnored(e) }
+
+// isIgnored reports whether a field manager is trusted, or writes to a subresource.
+func (c comparison) isIgnored(e managedfields.Entry) bool {
+	return e.Subresource != "" || slices.Contains(c.trusted, e.Manager)
 }
 
 // IsArgoCD reports whether a field manager is Argo CD's.

@@ -5,120 +5,114 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 )
 
-// fieldSet is the FieldsV1 tree of an entry of metadata.managedFields. Its keys are called elements: "f:name" is a key of a
-// map, "k:{...}" selects a list item by its keys, and "v:..." selects one by its value. An element without children stands
-// for the whole value.
-type fieldSet = map[string]any
+// field is a field of a live object that has a field manager.
+type field struct {
+	// elements finds the field in any version of the object. path is for people, and pointer holds the keys of a JSON pointer.
+	elements fieldpath.Path
+	path     treediff.Path
+	pointer  []string
+	// index is -1 unless the field is a list item. isInList is also true for a field in such an item.
+	index    int
+	isInList bool
 
-// manager is an entry of metadata.managedFields.
-type manager struct {
-	name, operation, subresource string
-	fields                       fieldSet
+	// These are the field's values in the cluster, and in the manifests before and after a change. Each can be nil.
+	live, before, after any
+	// owners holds the entries that have the field or a part of it. Their paths start at the field.
+	owners []managedfields.Entry
 }
 
-// managersOf returns the entries of a live object, in their order.
-func managersOf(live map[string]any) (managers []manager) {
-	for _, entry := range kubefields.Nested[[]any](live, "metadata", "managedFields") {
-		managers = append(managers, manager{
-			name: kubefields.NestedString(entry, "manager"), operation: kubefields.NestedString(entry, "operation"),
-			subresource: kubefields.NestedString(entry, "subresource"), fields: kubefields.NestedMap(entry, "fieldsV1"),
-		})
-	}
-	return managers
-}
-
-func namesOf(managers []manager) (names []string) {
-	for _, m := range managers {
-		names = append(names, m.name)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
-}
-
-// ownersOf returns the managers of a field of a live object, or of the whole list around the field if the list is atomic.
-func ownersOf(live map[string]any, field treediff.Path) []manager {
-	return slices.DeleteFunc(managersOf(live), func(m manager) bool { return !covers(m.fields, live, field) })
-}
-
-// covers reports whether a set has the given field of value.
-func covers(set fieldSet, value any, field treediff.Path) bool {
-	part := treediff.At(value, field[:1])
-	for element := range set {
-		if element != "f:"+field[0].Key && !selectorOf(element)(part) {
+// children returns the keys or the items of a field that have an owner. It sorts keys by name, and items by their index.
+func (f field) children() (children []field) {
+	items, _ := f.live.([]any)
+	steps := treediff.Steps(items)
+	for _, element := range managedfields.Elements(f.owners...) {
+		child := field{elements: append(slices.Clip(f.elements), element), owners: managedfields.OwnersOf(element, f.owners)}
+		child.live, child.index = managedfields.Child(f.live, element)
+		if child.live == nil {
 			continue
 		}
-		children := kubefields.NestedMap(set, element)
-		return len(children) == 0 || len(field) == 1 || covers(children, part, field[1:])
-	}
-	return false
-}
-
-// selectorOf returns a function that reports whether an element selects a list item. A manifest may leave out a key that has
-// a default. The only such key of the built-in kinds is the protocol of a port.
-func selectorOf(element string) func(item any) bool {
-	kind, text, _ := strings.Cut(element, ":")
-	var wanted any
-	if kind == "f" || jsonnum.Decode([]byte(text), &wanted) != nil {
-		return func(any) bool { return false }
-	}
-	keys, hasKeys := wanted.(map[string]any)
-	if kind == "v" || !hasKeys {
-		return func(item any) bool { return values.Equal(item, wanted) }
-	}
-	return func(item any) bool {
-		fields, isMap := item.(map[string]any)
-		for key, value := range keys {
-			isDefault := fields[key] == nil && value == "TCP"
-			if !isDefault && !values.Equal(fields[key], value) {
-				return false
-			}
+		child.before, _ = managedfields.Child(f.before, element)
+		child.after, _ = managedfields.Child(f.after, element)
+		child.isInList = f.isInList || child.index >= 0
+		if child.index < 0 {
+			child.path = append(slices.Clip(f.path), treediff.Step{Key: *element.FieldName})
+			child.pointer = append(slices.Clip(f.pointer), *element.FieldName)
+		} else {
+			child.path = append(slices.Clip(f.path), steps[child.index])
+			child.pointer = append(slices.Clip(f.pointer), strconv.Itoa(child.index))
 		}
-		return isMap
+		children = append(children, child)
 	}
+	slices.SortStableFunc(children, func(a, b field) int { return cmp.Compare(a.index, b.index) })
+	return children
 }
 
-// child returns the part of a value that an element names, or nil. The index is -1 unless the part is a list item.
-func child(value any, element string) (part any, index int) {
-	if key, isKey := strings.CutPrefix(element, "f:"); isKey {
-		return kubefields.NestedMap(value)[key], -1
+// removed returns the fields below a field that only the later manifest lacks, in the order of the live object.
+func (f field) removed() (removed []field) {
+	for _, child := range f.children() {
+		switch {
+		case child.before == nil:
+		case child.after == nil && child.goesAsAWhole():
+			removed = append(removed, child)
+		default:
+			removed = append(removed, child.removed()...)
+		}
 	}
-	items, _ := value.([]any)
-	index = slices.IndexFunc(items, selectorOf(element))
-	if index < 0 {
-		return nil, -1
-	}
-	return items[index], index
+	return removed
 }
 
-// field is a field of a live object, in three notations.
-type field struct {
-	// elements also find the field in another version of the object.
-	elements []string
-	// path is for people, and pointer holds the keys of a JSON pointer.
-	path    treediff.Path
-	pointer []string
+// goesAsAWhole reports whether a removed field takes all its children along. A probe takes the defaults that the API server
+// has added to it. But a map of annotations leaves those that the manifest has never had, and those of a third manager.
+func (f field) goesAsAWhole() bool {
+	if f.index >= 0 {
+		return true
+	}
+	children := f.children()
+	items, isList := f.live.([]any)
+	isCollection := isList || isMapOfEntries(f.pointer[len(f.pointer)-1])
+	hasUnownedChild := len(children) > 0 && len(children) < len(items)+len(kubefields.NestedMap(f.live))
+	if isCollection && hasUnownedChild {
+		return false
+	}
+	for _, child := range children {
+		mayStay := child.before == nil || !child.goesAsAWhole()
+		if len(thirdManagers(child.owners)) > 0 || (isCollection && mayStay) {
+			return false
+		}
+	}
+	return true
+}
+
+// isMapOfEntries reports whether a key names a map whose entries have nothing to do with each other.
+func isMapOfEntries(key string) bool {
+	return slices.Contains([]string{"metadata", "annotations", "labels", "data", "binaryData", "resources", "limits", "requests"}, key)
+}
+
+// thirdManagers returns some entries without those of Helm and of Argo CD's server-side apply.
+func thirdManagers(owners []managedfields.Entry) []managedfields.Entry {
+	return slices.DeleteFunc(slices.Clone(owners), func(e managedfields.Entry) bool { return e.IsHelm() || e.IsSync() })
 }
 
 // in returns the value that the field has in a version of its object, or nil.
 func (f field) in(object map[string]any) any {
 	var value any = object
 	for _, element := range f.elements {
-		value, _ = child(value, element)
+		value, _ = managedfields.Child(value, element)
 	}
 	return value
 }
 
 // deleteFrom returns a value without the field that some elements lead to. It does not modify the value.
-func deleteFrom(value any, elements []string) any {
-	part, index := child(value, elements[0])
+func deleteFrom(value any, elements fieldpath.Path) any {
+	part, index := managedfields.Child(value, elements[0])
 	isLast := len(elements) == 1
 	switch {
 	case part == nil:
@@ -129,76 +123,36 @@ func deleteFrom(value any, elements []string) any {
 		return slices.Replace(slices.Clone(value.([]any)), index, index+1, deleteFrom(part, elements[1:]))
 	}
 	fields := maps.Clone(value.(map[string]any))
-	key := strings.TrimPrefix(elements[0], "f:")
 	if isLast {
-		delete(fields, key)
+		delete(fields, *elements[0].FieldName)
 		return fields
 	}
-	fields[key] = deleteFrom(part, elements[1:])
+	fields[*elements[0].FieldName] = deleteFrom(part, elements[1:])
 	return fields
 }
 
-// versions holds the same part of a live object, and of its manifest before and after a change.
-type versions struct{ live, before, after any }
+func namesOf(entries []managedfields.Entry) (names []string) {
+	for _, e := range entries {
+		names = append(names, e.Manager)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
 
-// removedFrom returns the fields of a set that only the later manifest lacks, in the order of the live object. A removed
-// map or list is one field, unless another manager has added to it. The last argument is where the set begins.
-func removedFrom(set fieldSet, v versions, at field) (removed []field) {
-	inMetadata := slices.Equal(at.pointer, []string{"metadata"}) // Its labels and annotations also hold the marks of tools.
-	for _, p := range partsOf(set, v, at) {
-		children := kubefields.NestedMap(set, p.elements[len(p.elements)-1])
-		isWhole := p.index >= 0 || (!inMetadata && ownsAll(children, p.live))
-		switch {
-		case p.live == nil, p.before == nil:
-		case p.after == nil && isWhole:
-			removed = append(removed, p.field)
-		default:
-			removed = append(removed, removedFrom(children, p.versions, p.field)...)
+// ownersOf returns the managers of a field of a live object, or of the whole list around the field if the list is atomic.
+func ownersOf(live map[string]any, path treediff.Path) []managedfields.Entry {
+	return slices.DeleteFunc(managedfields.Of(live), func(e managedfields.Entry) bool { return !covers(e, live, path) })
+}
+
+// covers reports whether an entry has the field of a value at a path.
+func covers(entry managedfields.Entry, value any, path treediff.Path) bool {
+	part := treediff.At(value, path[:1])
+	for _, element := range managedfields.Elements(entry) {
+		isKey := element.FieldName != nil && *element.FieldName == path[0].Key
+		if isKey || managedfields.Selects(element, part) {
+			below := entry.Below(element)
+			return below.Fields.Empty() || len(path) == 1 || covers(below, part, path[1:])
 		}
 	}
-	return removed
-}
-
-// part is a child of a map or a list.
-type part struct {
-	field
-	versions
-	index int
-}
-
-// partsOf returns the children that a set names. It sorts keys by name, and items by their index in the live list.
-func partsOf(set fieldSet, v versions, at field) (parts []part) {
-	items, _ := v.live.([]any)
-	steps := treediff.Steps(items)
-	for _, element := range slices.Sorted(maps.Keys(set)) {
-		var p part
-		p.live, p.index = child(v.live, element)
-		p.before, _ = child(v.before, element)
-		p.after, _ = child(v.after, element)
-		key := strings.TrimPrefix(element, "f:")
-		step := treediff.Step{Key: key}
-		if p.index >= 0 {
-			key = strconv.Itoa(p.index)
-			step = steps[p.index]
-		}
-		p.elements = append(slices.Clip(at.elements), element)
-		p.path = append(slices.Clip(at.path), step)
-		p.pointer = append(slices.Clip(at.pointer), key)
-		parts = append(parts, p)
-	}
-	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(a.index, b.index) })
-	return parts
-}
-
-// ownsAll reports whether a set has each key or item of a live value.
-func ownsAll(set fieldSet, live any) bool {
-	if len(set) == 0 {
-		return true
-	}
-	named := len(set)
-	if _, namesItself := set["."]; namesItself {
-		named--
-	}
-	items, _ := live.([]any)
-	return named >= len(items)+len(kubefields.NestedMap(live))
+	return false
 }

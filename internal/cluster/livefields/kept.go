@@ -2,28 +2,22 @@ package livefields
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Removal is an object from whose manifest git has removed a field.
-type Removal struct{ Before, After manifest.Object }
-
-// Kept holds the fields of a live object that git has removed, and that a sync leaves because another manager owns them. Its
-// names and paths are the user's text, but it shows no values.
+// Kept holds fields of a live object that git has removed. Its names and paths are the user's text, but it shows no values.
 type Kept struct {
 	Object manifest.ID
 
@@ -31,53 +25,17 @@ type Kept struct {
 	live   map[string]any
 }
 
-// KeptByHelm reads the objects of some removals. It returns the removed fields that Helm owns, and the objects that it has
-// not read. The Application is the live one.
-func (c *Checker) KeptByHelm(ctx context.Context, a *argocd.Application, removals []Removal) (kept []Kept, unread []Unread, err error) {
-	app, err := c.forApp(a)
-	if err != nil {
-		return nil, nil, err
-	}
-	for _, r := range removals {
-		o := app.inNamespace(r.After)
-		if reason := app.whyUnread(o.ID); reason != "" {
-			unread = append(unread, Unread{Object: o.ID, Reason: reason})
-			continue
-		}
-		live, err := c.cluster.Live(ctx, o.Tree)
-		switch {
-		case errors.Is(err, cluster.ErrForbidden):
-			unread = append(unread, Unread{Object: o.ID, Reason: mayNotGet})
-		case errors.Is(err, cluster.ErrNotFound), errors.Is(err, cluster.ErrUnserved):
-		case err != nil:
-			return nil, nil, err
-		default:
-			compared := comparison{left: manifest.Left{ID: o.ID, Ignored: app.rules}, live: live, trusted: app.trusted}
-			if fields := compared.removed(isHelm, r.Before.Tree, r.After.Tree); len(fields) > 0 {
-				kept = append(kept, Kept{Object: o.ID, fields: fields, live: live})
-			}
-		}
-	}
-	return kept, unread, nil
-}
-
-func isHelm(m manager) bool { return m.name == appspec.HelmManager && m.operation == "Update" }
-
-func isArgoCD(m manager) bool { return m.name == appspec.FieldManager && m.operation == "Apply" }
-
-// removed returns the fields of the selected managers that only the later manifest lacks. It leaves out empty and ignored
-// fields, the replicas, and those of a trusted manager.
-func (c comparison) removed(selects func(manager) bool, before, after map[string]any) []field {
-	var set fieldSet
-	for _, m := range managersOf(c.live) {
-		if selects(m) && !slices.Contains(c.trusted, m.name) {
-			set = values.Merge(set, m.fields)
-		}
-	}
+// removed returns the live fields that only the later manifest lacks. It leaves out the fields that Argo CD ignores.
+func (c comparison) removed(before, after map[string]any) []field {
+	owners := withStringDataOwner(managedfields.Of(c.live), before)
+	object := field{live: c.live, before: withSecretData(before), after: withSecretData(after), owners: owners}
 	compared, _ := c.left.Served(c.live, c.live)
-	fields := removedFrom(set, versions{live: c.live, before: before, after: after}, field{})
-	return slices.DeleteFunc(fields, func(f field) bool { return tree.IsEmpty(f.in(compared)) || IsReplicas(f.path) })
+	return slices.DeleteFunc(object.removed(), func(f field) bool { return f.in(compared) == nil })
 }
+
+// isHarmless reports whether nobody has to know that a removed field has stayed. That is so for the replicas, which a chart
+// leaves out for an autoscaler, and for an empty map or list.
+func (f field) isHarmless() bool { return IsReplicas(f.path) || tree.IsEmpty(f.live) }
 
 // Patcher patches live objects. cluster.Client implements it.
 type Patcher interface {
@@ -93,25 +51,34 @@ type DryRun struct {
 	Desired, Live, Applied map[string]any
 }
 
-// KeptIn returns the fields that Helm or Argo CD has set, that the manifest lacks, and that the dry run has left. Helm also
-// owns the defaults that an object got at its creation, so KeptIn removes the fields in another dry run, and sees which return.
+// KeptIn returns the fields that Helm or Argo CD has set, that the manifest lacks, and that the dry run has left because
+// another manager owns them.
 func KeptIn(ctx context.Context, client Patcher, run DryRun) (Kept, error) {
 	compared := comparison{left: run.Left, live: run.Live, trusted: run.Trusted}
-	wasApplied := func(m manager) bool { return isHelm(m) || isArgoCD(m) }
-	fields := compared.removed(wasApplied, withoutHelmMarks(run.Live), withSecretData(run.Desired))
-	fields = slices.DeleteFunc(fields, func(f field) bool {
-		return f.in(run.Applied) == nil || len(slices.DeleteFunc(ownersOf(run.Applied, f.path), compared.mayKeep)) == 0
-	})
 	kept := Kept{Object: run.Left.ID, live: run.Live}
-	if len(fields) == 0 {
-		return kept, nil
+	for _, f := range compared.removed(withoutHelmMarks(run.Live), run.Desired) {
+		wasApplied := len(thirdManagers(f.owners)) < len(f.owners)
+		hasOtherOwner := len(slices.DeleteFunc(slices.Clone(f.owners), compared.mayKeep)) > 0
+		isLeft := f.in(run.Applied) != nil && !f.isHarmless()
+		if wasApplied && hasOtherOwner && isLeft {
+			kept.fields = append(kept.fields, f)
+		}
 	}
-	defaulted, err := client.PatchObject(ctx, run.Desired, removing(fields), cluster.WriteOptions{Manager: appspec.FieldManager, DryRun: true})
+	return kept.withoutDefaults(ctx, client)
+}
+
+// withoutDefaults removes the fields in a dry run, and leaves out those that the API server puts back. Helm 3 also owns the
+// defaults that an object got at its creation, and a removed field can have had its default value.
+func (k Kept) withoutDefaults(ctx context.Context, client Patcher) (Kept, error) {
+	if len(k.fields) == 0 {
+		return k, nil
+	}
+	defaulted, err := client.PatchObject(ctx, k.live, removing(k.fields), cluster.WriteOptions{Manager: appspec.FieldManager, DryRun: true})
 	if err != nil {
-		return kept, err
+		return k, err
 	}
-	kept.fields = slices.DeleteFunc(fields, func(f field) bool { return values.Equal(f.in(defaulted), f.in(run.Live)) })
-	return kept, nil
+	k.fields = slices.DeleteFunc(slices.Clone(k.fields), func(f field) bool { return values.Equal(f.in(defaulted), f.live) })
+	return k, nil
 }
 
 // withoutHelmMarks returns a live object without what Helm adds to each manifest, and without its status.
@@ -123,15 +90,6 @@ func withoutHelmMarks(live map[string]any) map[string]any {
 	return out
 }
 
-// withSecretData returns a manifest whose data also has the keys of its stringData, as the API server stores a Secret.
-func withSecretData(desired map[string]any) map[string]any {
-	texts := kubefields.NestedMap(desired, "stringData")
-	if desired["kind"] != "Secret" || len(texts) == 0 {
-		return desired
-	}
-	return values.Merge(desired, map[string]any{"data": texts})
-}
-
 // Fields returns the paths of the kept fields.
 func (k Kept) Fields() (paths []treediff.Path) {
 	for _, f := range k.fields {
@@ -140,13 +98,14 @@ func (k Kept) Fields() (paths []treediff.Path) {
 	return paths
 }
 
-// Managers returns the names of the managers that keep the fields.
-func (k Kept) Managers() []string {
-	var owners []manager
+// Managers returns the names of the managers that keep the fields, besides Argo CD.
+func (k Kept) Managers() []string { return slices.DeleteFunc(namesOf(k.owners()), IsArgoCD) }
+
+func (k Kept) owners() (owners []managedfields.Entry) {
 	for _, f := range k.fields {
-		owners = append(owners, ownersOf(k.live, f.path)...)
+		owners = append(owners, f.owners...)
 	}
-	return slices.DeleteFunc(namesOf(owners), IsArgoCD)
+	return owners
 }
 
 // Without returns a version of the object without the kept fields.
@@ -157,45 +116,34 @@ func (k Kept) Without(object map[string]any) map[string]any {
 	return object
 }
 
-// Command returns the kubectl command that removes the kept fields. It also drops Helm's entry from managedFields, so that the
-// next removal arrives by itself.
-func (k Kept) Command() string { return k.command(removing(k.fields)) }
-
-// ReleaseCommand is like Command, but leaves a field that Argo CD owns too to the next sync. That is for a field which the
-// API server refuses beside its successor, as value beside valueFrom.
-func (k Kept) ReleaseCommand() string {
-	isShared := func(f field) bool { return slices.ContainsFunc(ownersOf(k.live, f.path), isArgoCD) }
-	return k.command(removing(slices.DeleteFunc(slices.Clone(k.fields), isShared)))
-}
-
-func (k Kept) command(patch []cluster.Operation) string {
-	managers := managersOf(k.live)
-	// If no entry is left, the next apply gives all fields to a manager named before-first-apply.
-	if i := slices.IndexFunc(managers, isHelm); i >= 0 && len(managers) > 1 {
-		entry := []string{"metadata", "managedFields", strconv.Itoa(i)}
-		patch = append(patch, cluster.Test(appspec.HelmManager, append(entry, "manager")...), cluster.Remove(entry...))
-	}
+// Command returns the kubectl command that removes the kept fields.
+func (k Kept) Command() string {
+	patch := removing(k.fields)
 	if guard, isNeeded := k.guard(); isNeeded {
 		patch = slices.Insert(patch, 0, guard)
 	}
-	words := []string{"kubectl patch", phrase.ShellQuote(phrase.Join(".", strings.ToLower(k.Object.Kind), k.Object.Group)), phrase.ShellQuote(k.Object.Name)}
+	return "kubectl patch " + k.arguments() + " --type json -p " + phrase.ShellQuote(phrase.JSON(patch))
+}
+
+// arguments returns the arguments of kubectl that select the object.
+func (k Kept) arguments() string {
+	resource := phrase.Join(".", strings.ToLower(k.Object.Kind), k.Object.Group)
+	words := phrase.ShellQuote(resource) + " " + phrase.ShellQuote(k.Object.Name)
 	if k.Object.Namespace != "" {
-		words = append(words, "-n", k.Object.Namespace)
+		words += " -n " + phrase.ShellQuote(k.Object.Namespace)
 	}
-	return strings.Join(append(words, "--type json -p", phrase.ShellQuote(phrase.JSON(patch))), " ")
+	return words
 }
 
 // guard returns a test that the object has not changed, and reports whether the patch needs one. Only a list item can get
 // another pointer, and the command may be typed much later, or twice.
 func (k Kept) guard() (cluster.Operation, bool) {
-	isItem := func(element string) bool { return !strings.HasPrefix(element, "f:") }
-	isNeeded := slices.ContainsFunc(k.fields, func(f field) bool { return slices.ContainsFunc(f.elements, isItem) })
 	key := "generation" // A new status does not raise it, but not every kind has it.
 	metadata := kubefields.NestedMap(k.live, "metadata")
 	if metadata[key] == nil {
 		key = "resourceVersion"
 	}
-	return cluster.Test(metadata[key], "metadata", key), isNeeded
+	return cluster.Test(metadata[key], "metadata", key), slices.ContainsFunc(k.fields, func(f field) bool { return f.isInList })
 }
 
 // removing returns the operations that remove some fields. The last item of a list goes first, so that the others keep their

@@ -1,6 +1,6 @@
 // Package livefields reads the objects that a commit changes, and tells whether the cluster has their changed fields. Argo CD
-// can show Synced for a commit that it has never applied, and for a removed field that another field manager keeps. The package
-// never reads a Secret.
+// can show Synced for a commit that it has never applied, and for a removed field that another field manager keeps. If that
+// manager is Helm, the package hands the field over to Argo CD. It reads a Secret only if an override removes something from it.
 package livefields
 
 import (
@@ -19,8 +19,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// Cluster reads live objects, and how Argo CD compares them.
+// Cluster reads and patches live objects, and reads how Argo CD compares them.
 type Cluster interface {
+	Patcher
 	Live(ctx context.Context, object map[string]any) (map[string]any, error)
 	Kinds(ctx context.Context) ([]cluster.Kind, error)
 	Comparing(ctx context.Context, namespace string) (label string, ignored []argocd.Ignored, err error)

@@ -126,6 +126,8 @@ func syncState(a *argocd.Application) pending {
 		return awaiting("is syncing").because(causeOf(a))
 	case status == "OutOfSync" && !a.Automated():
 		return awaiting("is OutOfSync (auto-sync is off; sync it)")
+	case status == "OutOfSync" && causeOf(a) == "":
+		return awaiting("is OutOfSync").because("no sync has started; it may wait for a sync window of AppProject " + a.Project())
 	}
 	return awaiting("is " + status).because(causeOf(a))
 }

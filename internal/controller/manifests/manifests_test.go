@@ -20,7 +20,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
-const own = "apl-controller"
+const (
+	own = "apl-controller"
+	// forRemovals stands for all rules of the hand-over.
+	forRemovals = "get,patch some kinds, but no Secrets"
+)
 
 func TestInstall(t *testing.T) {
 	c := testcluster.Start(t)
@@ -39,6 +43,9 @@ func TestInstall(t *testing.T) {
 		"argocd: create,patch events",
 		"argocd: list deployments",
 		"otomi: get configmaps/otomi-status",
+	}
+	for _, namespace := range namespaces {
+		always = append(always, namespace+": "+forRemovals)
 	}
 
 	// The webhook's namespaces do not exist yet.
@@ -106,12 +113,17 @@ func rights(t *testing.T, c *testcluster.Cluster, account string, namespaces []s
 			t.Fatal(err)
 		}
 		for _, rule := range review.Status.ResourceRules {
+			isForRemovals := slices.Equal(rule.Verbs, []string{"get", "patch"}) && len(rule.ResourceNames) == 0
+			if isForRemovals && !slices.Contains(rule.Resources, "secrets") && !slices.Contains(rule.Resources, "*") {
+				out = append(out, namespace+": "+forRemovals)
+				continue
+			}
 			what := strings.Join(append(rule.Resources, rule.ResourceNames...), "/")
 			out = append(out, fmt.Sprintf("%s: %s %s", namespace, strings.Join(rule.Verbs, ","), what))
 		}
 	}
 	slices.Sort(out)
-	return out
+	return slices.Compact(out)
 }
 
 // checkRestricted checks that the namespace admits the Deployment's pod, and refuses one that may run as root.

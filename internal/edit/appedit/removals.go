@@ -4,14 +4,15 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/removals"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// FindRemovals reports whether an edited object lacks a field that the platform's installer would give it, and prepares
-// e.Override for those objects. If the edit changes nothing, as when it is repeated, all objects of its apps count.
+// FindRemovals reports whether the edit removes a field or an object that the platform's installer would create, and
+// prepares e.Override for those objects. If the edit changes nothing, as when it is repeated, all objects of
+// its apps count.
 func (e *Edits) FindRemovals(ctx context.Context) bool {
-	e.Override.removals = map[string]takeover.Removals{}
+	e.Override.removals = map[string]livefields.Removals{}
 	for _, edited := range e.Apps {
 		after := edited.After
 		if after.platform == nil || after.Chart == nil || edited.isForUpgrade {

@@ -7,7 +7,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/takeover"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -24,7 +24,7 @@ type OverrideRequest struct {
 	// edits holds the checked edit of each app. If none changes a file, an earlier commit is still pushed.
 	edits []*EditResult
 	// removals holds what the edited objects lose, by the names of Applications. See Edits.FindRemovals.
-	removals map[string]takeover.Removals
+	removals map[string]livefields.Removals
 	// shown is nil unless the edit is to be pushed, and has been previewed.
 	shown *shownEffect
 	// repeatsPush is true if an earlier run of the command has committed the edit, and has failed to push it.

@@ -3,6 +3,7 @@ package apicheck
 import (
 	_ "embed"
 	"encoding/json"
+	"slices"
 	"sync"
 )
 
@@ -44,3 +45,15 @@ func listFieldsOf(apiVersion, kind string) map[string]ListField {
 
 // fields returns the fields of the field's type, or nil.
 func (f ListField) fields() map[string]ListField { return listKeys().Types[f.Type] }
+
+// IsListKey reports whether a field of that name is a key of some list of the built-in kinds, as port and mountPath are.
+func IsListKey(name string) bool {
+	for _, fields := range listKeys().Types {
+		for _, f := range fields {
+			if slices.Contains(f.Keys, name) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -19,7 +19,7 @@ const (
 	AwaitsOperator = "apl.io/awaits-operator"
 	// MigrationManager is the annotation that names a field manager whose fields Argo CD takes over when it syncs an object.
 	MigrationManager = "argocd.argoproj.io/client-side-apply-migration-manager"
-	// TakenOver is the annotation that lists the objects which were synced for that purpose. Package takeover defines its value.
+	// TakenOver is the annotation in which release b4f57be9 has recorded whether MigrationManager is ours.
 	TakenOver = "apl.io/taken-over"
 )
 

@@ -41,9 +41,6 @@ const (
 	// SyncLeavesStatus means that a sync with RespectIgnoreDifferences does not write an object's status back, which stalls a
 	// root app (argo-cd pull request 28201).
 	SyncLeavesStatus
-	// TakesOverFields means that a sync moves the fields of the manager in appspec.MigrationManager to Argo CD. From 3.1 on,
-	// older versions know that annotation too, but run a client-side apply under the manager's name, which removes nothing.
-	TakesOverFields
 	// ClaimTemplateOption is Kustomize 5.8.3. Its includeTemplates leaves the claim templates of a StatefulSet alone, and its
 	// includeVolumeClaimTemplates labels them. The function kustomize.AsOlder has the other differences from 5.8.1.
 	ClaimTemplateOption
@@ -74,8 +71,6 @@ func (f Feature) since() []string {
 	switch f {
 	case ChartNamespaces, PreDeleteHooks, NamedClusterResources, OptionsOfLiveObject:
 		return []string{"3.3"}
-	case TakesOverFields:
-		return []string{"3.3.2"}
 	case SyncLeavesStatus:
 		return []string{"3.4.4", "3.3.12"}
 	case ServerSideRBAC:

@@ -3,8 +3,6 @@
 package e2e
 
 import (
-	"errors"
-	"fmt"
 	"regexp"
 	"testing"
 
@@ -15,47 +13,47 @@ import (
 // printedRemoval matches the commands that remove kept fields.
 var printedRemoval = regexp.MustCompile(`kubectl patch .*'`)
 
-// TestInstalledSteps has the removals from installed apps that need more than a sync after the push, and types their advice.
+// TestInstalledSteps has the removals that no automated sync completes, and types the advice of status.
 func TestInstalledSteps(t *testing.T) {
 	inParallel(t)
-	u := startInstalled(t, "shop", "blog", "news")
-	const fromSecret = "set env deployment/worker --from-secret LEVEL=web/mail --push -n "
-	readsSecret := func(namespace string) error {
-		return contains(fmt.Sprint(u.objectsIn(namespace)["Deployment worker"]["spec"]), "secretKeyRef")
+	u := startInstalled(t, "shop", "blog", "news", "docs")
+	for _, tc := range []struct {
+		namespace, cause string
+		prepare          func(policy map[string]any)
+		file             string // a script of sed that does the same to the Application file
+	}{
+		{"shop", "the app has no automated sync", func(policy map[string]any) { delete(policy, "automated") }, "/automated:/,/selfHeal/d"},
+		{"blog", "the app has no self-heal", func(policy map[string]any) { kubefields.NestedMap(policy, "automated")["selfHeal"] = false }, "s/selfHeal: true/selfHeal: false/"},
+		{"news", "does not use server-side apply", func(policy map[string]any) { policy["syncOptions"] = []any{"ServerSideApply=false"} }, "s/ServerSideApply=true/ServerSideApply=false/"},
+		{"docs", "the field manager tuner owns that too", nil, ""},
+	} {
+		u.stage(tc.cause, func(*platform) {
+			name := tc.namespace + "-web"
+			if tc.prepare == nil {
+				u.runWithKubectl(`echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: docs},
+  spec: {template: {spec: {containers: [{name: main, resources: {limits: {cpu: 500m}}}]}}}}' | kubectl apply --server-side --field-manager tuner -f -`)
+			} else {
+				u.operator.change(func() { tc.prepare(kubefields.NestedMap(u.operator.release(name).Object, "spec", "syncPolicy")) })
+				u.run("cd values; git pull -q; sed -i '" + tc.file + "' " + applicationFile(name) + "; git commit -qam 'Change the sync policy'")
+				u.push()
+				u.eventually(func() error {
+					return contains(field(u.app(name), "spec", "syncPolicy"), field(u.operator.release(name), "spec", "syncPolicy"))
+				})
+			}
+			// The second key makes Argo CD sync the commit before the hand-over.
+			second := map[string]string{"blog": " --set config.theme=light"}[tc.namespace]
+			u.inClone("values " + tc.namespace + "/web --remove resources.limits.cpu --push" + second)
+			u.push()
+			u.waitUntilSynced()
+			u.check(contains(u.inClone("reconcile --push --wait --timeout 20s || echo exit $?"), "exit 2"))
+			u.aplSays("status", 1, "limits.cpu of Deployment.apps "+tc.namespace+"/web", tc.cause)
+			u.runWithKubectl(printedRemoval.FindString(u.apl("status")))
+			u.awaitFields(tc.namespace, "limits: memory; config: oidc theme; secret: chat generated mail; env: LEVEL TRACING")
+			u.inClone("reconcile --push --wait")
+			u.aplSays("status", 0)
+			u.keepsOldFields(tc.namespace)
+		})
 	}
-
-	u.stage("a wait takes over before the API server can refuse value beside valueFrom", func(*platform) {
-		u.inClone(fromSecret + "shop --wait")
-		u.check(readsSecret("shop"))
-	})
-	u.stage("status ends that refusal", func(*platform) {
-		u.inClone(fromSecret + "blog")
-		u.check(contains(u.apl("reconcile --push --wait"), "the API server refuses Deployment worker"))
-		status := u.inClone("status || echo exit $?")
-		u.check(errors.Join(contains(status, "env[name=LEVEL].value of Deployment.apps blog/worker"), contains(status, "&& kubectl apl reconcile --push --wait")))
-		u.runWithKubectl(printedRemoval.FindString(status))
-		u.inClone("reconcile --push --wait")
-		u.check(readsSecret("blog"))
-	})
-	u.stage("an app without automated sync gets no sync, but a command", func(*platform) {
-		u.operator.change(func() {
-			delete(kubefields.NestedMap(u.operator.release("news-web").Object, "spec", "syncPolicy"), "automated")
-		})
-		u.run("cd values; git pull -q; sed -i '/automated:/,/selfHeal/d' " + applicationFile("news-web") + "; git commit -qam 'Sync by hand'")
-		u.push()
-		u.eventually(func() error {
-			return contains("<"+field(u.app("news-web"), "spec", "syncPolicy", "automated")+">", "<>")
-		})
-		before := u.lastSyncs()["news-web"]
-		report := u.inClone("values news/web --remove resources.limits.cpu --push --wait || echo exit $?")
-		u.check(errors.Join(contains(report, "limits.cpu of Deployment.apps news/web, and the app has no automated sync"), contains(report, "exit 2")))
-		if u.lastSyncs()["news-web"] != before || u.app("news-web").GetAnnotations()[appspec.MigrationManager] != "" {
-			u.t.Error("the app was synced or annotated")
-		}
-		u.runWithKubectl(printedRemoval.FindString(report))
-		u.check(contains(u.fieldsIn("news"), "limits: memory;"))
-		u.inClone("values news/web --remove resources.limits.cpu --push --wait")
-	})
 }
 
 // TestControllerConfirms clears the record of a refresh after the controller's wait has ended (case RF3).
@@ -64,8 +62,9 @@ func TestControllerConfirms(t *testing.T) {
 	u := startInstalled(t, "shop")
 	u.installWebhook()
 	u.installController()
-	u.inClone("values shop/web --remove config.oidc --push")
-	u.awaitFields("shop", "config: theme; secret: chat generated mail; env: LEVEL TRACING")
+	u.inClone("values shop/web --set config.theme=light --push --wait")
+	u.inClone("values shop/web --set unread=true --push --yes") // It changes no object, so no sync confirms it.
+	u.eventually(func() error { return contains(u.app("shop-web").GetAnnotations()[appspec.Refreshed], u.git.Head(t)) })
 	u.aplSays("status", 0)
 
 	u.patch("shop-web", `{"metadata":{"annotations":{"`+appspec.Refreshed+`":null}},"status":{"operationState":null,"sync":null}}`)

@@ -3,17 +3,20 @@
 package e2e
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -21,7 +24,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -37,8 +42,8 @@ worker: {env: [{name: LEVEL, value: info}, {name: TRACING, value: "on"}]}
 	afterRemoval = "limits: memory; config: theme; secret: generated mail; env: LEVEL"
 )
 
-// TestInstalledByHelm removes fields from two apps that Helm has installed before Argo CD adopted them (case RF1). The app in
-// shop gets its edits without the controller, and the one in blog with it.
+// TestInstalledByHelm removes fields and objects from two apps that Helm has installed before Argo CD adopted them (cases RF1,
+// RG1, RG3 and UG1 to UG3). Helm 4 has installed the app in shop, and Helm 3 the one in blog.
 func TestInstalledByHelm(t *testing.T) {
 	inParallel(t)
 	u := startInstalled(t, "shop", "blog")
@@ -49,11 +54,15 @@ func TestInstalledByHelm(t *testing.T) {
 	}{
 		{"Wait", u.removeWithWait},
 		{"Push", u.removeWithPush},
+		{"Window", u.removeInWindow},
 		{"Controller", u.removeWithController},
 		{"Restore", u.installAgain},
 		{"Rollback", u.rollBackRemovals},
 	} {
-		u.stage(stage.name, func(*platform) { stage.run() })
+		u.stage(stage.name, func(*platform) {
+			stage.run()
+			u.keepsOldFields("shop", "blog")
+		})
 	}
 }
 
@@ -85,7 +94,7 @@ func startInstalled(t *testing.T, namespaces ...string) *unattended {
 	for _, namespace := range namespaces {
 		release := u.installedRelease(namespace)
 		u.operator.releases = append(u.operator.releases, release)
-		u.helmInstall(release)
+		u.installWithOldFields(release)
 	}
 	u.startOperator()
 	u.waitUntilSynced()
@@ -93,6 +102,30 @@ func startInstalled(t *testing.T, namespaces ...string) *unattended {
 	u.run("cd values; kubectl-apl migrate --push --wait" + u.againstStall())
 	u.unchanged(before)
 	return u
+}
+
+// installWithOldFields installs a release with replicas and an annotation that the platform has dropped since.
+func (u *unattended) installWithOldFields(release *unstructured.Unstructured) {
+	helm := "helm" // Argo CD's own comes first on the PATH of u.run.
+	if field(release, "spec", "destination", "namespace") == "shop" {
+		helm4, err := exec.LookPath("helm")
+		u.check(err)
+		u.check(contains(u.run(phrase.ShellQuote(helm4)+" version"), `"v4.`))
+		helm = phrase.ShellQuote(helm4)
+	}
+	u.helmInstall(release, helm+" install --set replicas=3,podAnnotations.scrape=old")
+}
+
+// keepsOldFields checks that no removal has taken those fields along.
+func (u *unattended) keepsOldFields(namespaces ...string) {
+	u.t.Helper()
+	for _, namespace := range namespaces {
+		objects := u.objectsIn(namespace)
+		for _, name := range []string{"Deployment web", "Deployment worker"} {
+			spec := fmt.Sprint(objects[name]["spec"])
+			u.check(errors.Join(contains(spec, "replicas:3"), contains(spec, "scrape:old")))
+		}
+	}
 }
 
 // installedRelease returns the Application that the operator writes for the chart in a namespace.
@@ -152,81 +185,117 @@ func (u *unattended) inClone(arguments string) string {
 	return u.run("cd values; git pull -q; kubectl-apl " + arguments)
 }
 
-// removeWithWait expects each field to be gone as soon as its command ends.
+// metadataOf returns a number in the metadata of a deployed object.
+func (u *unattended) metadataOf(namespace, object, key string) int {
+	number, err := strconv.Atoi(fmt.Sprint(kubefields.NestedMap(u.objectsIn(namespace)[object], "metadata")[key]))
+	u.check(err)
+	return number
+}
+
+// isGone returns nil once a request has found no object.
+func isGone[T any](_ T, err error) error {
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	return cmp.Or(err, errors.New("the object still exists"))
+}
+
+// removeWithWait expects each removal to be done as soon as its command ends. Argo CD has never synced the app before.
 func (u *unattended) removeWithWait() {
-	u.check(contains(u.inClone("diff --manifests --server-side"), "the same"))
+	u.check(contains(u.inClone("diff --manifests --server-side || true"), "git lacks spec.template.metadata.annotations.scrape"))
+	u.inClone("values shop/web --set guests=false --push --wait")
+	u.check(isGone(u.Client.RbacV1().RoleBindings("shop").Get(u.t.Context(), "guests", metav1.GetOptions{})))
+
+	web, worker := u.metadataOf("shop", "Deployment web", "generation"), u.metadataOf("shop", "Deployment worker", "generation")
 	u.inClone("values shop/web --remove resources.limits.cpu --remove config.oidc --push --wait")
 	u.fieldsAre("shop", "limits: memory; config: theme; secret: chat generated mail; env: LEVEL TRACING")
+	if u.metadataOf("shop", "Deployment web", "generation") != web+1 || u.metadataOf("shop", "Deployment worker", "generation") != worker {
+		u.t.Error("web has not rolled exactly once, or worker has rolled")
+	}
+	// All kinds share one etcd, whose revision is the resourceVersion.
+	if u.metadataOf("shop", "ConfigMap web", "resourceVersion") > u.metadataOf("shop", "Deployment web", "resourceVersion") {
+		u.t.Error("the pods have rolled before the key left the ConfigMap")
+	}
 	u.inClone("status")
 	u.fieldsAre("blog", asInstalled)
-	// Taking the worker over would restart it, if an upgrade had dropped one of its fields.
-	u.check(contains(fmt.Sprint(u.objectsIn("shop")["Deployment worker"]["metadata"]), "manager:helm"))
 }
 
-// removeWithPush leaves two fields to the step that the push prints. The wait of another edit does not touch them, and the
-// step keeps a generated password.
+// removeWithPush leaves some fields to the step that the push prints. The wait of another edit does not touch them.
 func (u *unattended) removeWithPush() {
-	const step, variable = "kubectl apl reconcile --push --wait", "spec.template.spec.containers[name=main].env[name=TRACING]"
-	generated := func() string { return kubefields.NestedString(u.objectsIn("blog")["Secret web"], "data", "generated") }
-	u.check(contains(u.inClone("set env deployment/worker -n blog TRACING- --push"), step))
-	u.check(contains(u.inClone("values blog/web --remove logins.chat --push"), step))
+	const variable = "spec.template.spec.containers[name=main].env[name=TRACING]"
+	u.check(contains(u.inClone("set env deployment/worker -n blog TRACING- --push"), move.HandOverCommand))
+	u.check(contains(u.inClone("values blog/web --remove logins.chat --push"), move.HandOverCommand))
 	u.inClone("values blog/web --set config.theme=light --push --wait")
 	u.fieldsAre("blog", asInstalled)
-	u.check(contains(u.inClone("diff blog/web --manifests --server-side || echo exit $?"), "git lacks "+variable))
 	status := u.inClone("status || echo exit $?")
-	u.check(errors.Join(contains(status, variable+" of Deployment.apps blog/worker"), contains(status, step), contains(status, "exit 1")))
+	u.check(errors.Join(contains(status, variable+" of Deployment.apps blog/worker"), contains(status, move.HandOverCommand), contains(status, "exit 1")))
 
-	password := generated()
-	u.inClone(strings.TrimPrefix(step, "kubectl apl "))
-	if generated() != password {
-		u.t.Error("the sync has replaced a field that Argo CD ignores")
-	}
+	u.inClone("set env deployment/worker -n blog --from-secret LEVEL=web/mail --push")
+	u.eventually(func() error {
+		return contains(field(u.app("blog-web"), "status", "conditions")+u.apl("status"), "may not be specified when `value` is not empty")
+	})
+	u.inClone(strings.TrimPrefix(move.HandOverCommand, "kubectl apl "))
 	u.fieldsAre("blog", "limits: cpu memory; config: oidc theme; secret: generated mail; env: LEVEL")
+	u.check(contains(fmt.Sprint(u.objectsIn("blog")["Deployment worker"]["spec"]), "secretKeyRef"))
 	u.inClone("status")
-	u.inClone("diff --manifests --server-side")
 }
 
-// removeWithController lets the controller finish a removal that was pushed before it started, and one in a suspended app.
+// removeInWindow removes a field while a sync window is closed.
+func (u *unattended) removeInWindow() {
+	setWindows := func(windows string) {
+		projects := u.Dynamic.Resource(testcluster.Applications().GroupVersion().WithResource("appprojects")).Namespace("argocd")
+		_, err := projects.Patch(u.t.Context(), "default", types.MergePatchType, []byte(`{"spec":{"syncWindows":`+windows+`}}`), metav1.PatchOptions{})
+		u.check(err)
+	}
+	setWindows(`[{"kind":"deny","schedule":"* * * * *","duration":"1h","manualSync":true,"applications":["blog-web"]}]`)
+	u.eventually(func() error {
+		return contains(u.inClone("values blog/web --remove resources.limits.cpu --push --wait --timeout 10s || true"), "sync window")
+	})
+	if status := u.inClone("status || true"); u.app("blog-web").Object["operation"] != nil || strings.Contains(status, "kubectl patch") {
+		u.t.Error("a sync has started during the window, or status advises a patch")
+	}
+	u.fieldsAre("blog", "limits: cpu memory; config: oidc theme; secret: generated mail; env: LEVEL")
+	setWindows("null")
+	u.inClone("reconcile --push --wait")
+	u.fieldsAre("blog", "limits: memory; config: oidc theme; secret: generated mail; env: LEVEL")
+}
+
+// removeWithController lets the controller finish a removal that was pushed before it started. It may not read a Secret.
 func (u *unattended) removeWithController() {
-	u.inClone("values blog/web --remove resources.limits.cpu --push")
+	worker := u.metadataOf("blog", "Deployment worker", "generation")
+	u.inClone("values blog/web --remove config.oidc --push")
+	u.patch("blog-web", `{"metadata":{"annotations":{"`+appspec.TakenOver+`":"{\"open\":true}"}}}`)
 	u.installController()
-	u.awaitFields("blog", "limits: memory; config: oidc theme; secret: generated mail; env: LEVEL")
+	u.awaitFields("blog", afterRemoval)
+	if u.metadataOf("blog", "Deployment worker", "generation") != worker || u.app("blog-web").GetAnnotations()[appspec.TakenOver] != "" {
+		u.t.Error("worker has rolled, or the record of a takeover has stayed")
+	}
+
+	u.inClone("values shop/web --remove logins.chat --remove 'worker.env[name=TRACING]' --set banner=false --push")
+	u.awaitFields("shop", "limits: memory; config: theme; secret: chat generated mail; env: LEVEL")
+	u.finishSecrets()
 
 	u.waitUntilSynced()
-	u.inClone("suspend blog/web")
-	suspended := u.lastSyncs()["blog-web"]
-	u.inClone("values blog/web --remove config.oidc --push")
-	u.inClone("values shop/web --remove logins.chat --remove 'worker.env[name=TRACING]' --push")
-	u.awaitFields("shop", afterRemoval)
-	if u.app("blog-web").Object["operation"] != nil || u.lastSyncs()["blog-web"] != suspended {
-		u.t.Fatal("a suspended app has got a sync")
-	}
-	u.inClone("resume blog/web")
-	u.awaitFields("blog", afterRemoval)
-
-	u.awaitClosed()
 	before := u.lastSyncs()
 	u.check(u.controller.Kill())
 	u.startController("--leader-elect=false")
 	u.eventually(func() error { return contains("behind: "+u.metric("apps_behind")+".", "behind: 0.") })
 	u.inClone("reconcile --push --wait")
-	if diff := cmp.Diff(before, u.lastSyncs()); diff != "" {
-		u.t.Errorf("a second round has started syncs:\n%s", diff)
+	if after := u.lastSyncs(); !maps.Equal(before, after) {
+		u.t.Errorf("a second round has started syncs: %v, then %v", before, after)
 	}
 }
 
-// awaitClosed waits until no sync runs, and no later sync would take over further objects.
-func (u *unattended) awaitClosed() {
-	u.t.Helper()
-	u.waitUntilSynced()
+// finishSecrets waits for the controller to have an object pruned, and then types the step of status for a key of a Secret.
+func (u *unattended) finishSecrets() {
 	u.eventually(func() error {
-		for _, a := range u.list() {
-			if a.GetAnnotations()[appspec.MigrationManager] != "" {
-				return errors.New(a.GetName() + " still has the annotation " + appspec.MigrationManager)
-			}
-		}
-		return nil
+		return isGone(u.Client.CoreV1().ConfigMaps("shop").Get(u.t.Context(), "banner", metav1.GetOptions{}))
 	})
+	u.aplSays("status", 1, "data.chat of Secret shop/web", move.HandOverCommand)
+	u.inClone(strings.TrimPrefix(move.HandOverCommand, "kubectl apl "))
+	u.fieldsAre("shop", afterRemoval)
+	u.fieldsAre("blog", afterRemoval)
+	u.aplSays("status", 0)
 }
 
 // lastSyncs returns when each app's last sync has started.
@@ -239,7 +308,7 @@ func (u *unattended) lastSyncs() map[string]string {
 }
 
 // installAgain does to the apps what a restore does: the installer creates their objects, and the operator their Applications.
-// Only the controller runs besides.
+// The controller removes all that it may.
 func (u *unattended) installAgain() {
 	ctx := u.t.Context()
 	u.operator.change(func() {
@@ -249,18 +318,19 @@ func (u *unattended) installAgain() {
 		}
 		for _, release := range u.operator.releases {
 			u.run("helm uninstall web --wait -n " + field(release, "spec", "destination", "namespace"))
-			u.helmInstall(release)
+			u.installWithOldFields(release)
 		}
 	})
 	u.startController("--leader-elect=false")
 	u.operator.change(func() { u.operator.lastRound = time.Time{} })
 	u.waitForRound(time.Now())
 	u.waitUntilSynced()
-	u.awaitFields("shop", afterRemoval)
-	u.awaitFields("blog", afterRemoval)
-	u.eventually(func() error { return u.command("cd values; git pull -q; kubectl-apl status").Run() })
-	u.awaitClosed()
-	u.inClone("diff --manifests --server-side")
+	for _, namespace := range []string{"shop", "blog"} {
+		u.awaitFields(namespace, "limits: memory; config: theme; secret: chat generated mail; env: LEVEL")
+	}
+	u.check(contains(fmt.Sprint(u.objectsIn("blog")["Deployment worker"]["spec"]), "secretKeyRef"))
+	u.finishSecrets()
+	u.check(isGone(u.Client.RbacV1().RoleBindings("shop").Get(ctx, "guests", metav1.GetOptions{})))
 }
 
 func (u *unattended) rollBackRemovals() {

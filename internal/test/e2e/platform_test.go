@@ -101,7 +101,7 @@ func (p *platform) deploy(chartsURL string) {
 		p.Namespace(t, name)
 	}
 	for _, name := range []string{"edge-router-edge-router", "observe-telemetry"} { // They stand for the platform's core apps.
-		p.helmInstall(p.operator.release(name))
+		p.helmInstall(p.operator.release(name), "helm install")
 	}
 	p.startOperator()
 	for name, annotations := range byHand {
@@ -113,12 +113,12 @@ func (p *platform) deploy(chartsURL string) {
 }
 
 // helmInstall installs the release of an Application as the platform's installer does, before Argo CD knows it. Hooks are
-// left out, since no pod runs.
-func (p *platform) helmInstall(app *unstructured.Unstructured) {
+// left out, since no pod runs. The command can have flags.
+func (p *platform) helmInstall(app *unstructured.Unstructured, command string) {
 	p.t.Helper()
 	source := kubefields.NestedMap(app.Object, "spec", "source")
 	p.check(os.WriteFile(filepath.Join(p.dir, "installed.yaml"), []byte(kubefields.NestedString(source, "helm", "values")), 0o600))
-	p.run(fmt.Sprintf("helm install %s platform/%s -n %s -f installed.yaml --disable-openapi-validation --no-hooks >/dev/null",
+	p.run(fmt.Sprintf("%s %s platform/%s -n %s -f installed.yaml --disable-openapi-validation --no-hooks >/dev/null", command,
 		kubefields.NestedString(source, "helm", "releaseName"), source["path"], field(app, "spec", "destination", "namespace")))
 }
 

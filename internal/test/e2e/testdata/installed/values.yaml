@@ -3,3 +3,7 @@ config: {}
 logins: {}
 worker:
   env: []
+replicas: 0
+podAnnotations: {}
+guests: true
+banner: true

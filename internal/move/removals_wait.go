@@ -1,0 +1,91 @@
+package move
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+// HandOverCommand hands the removals of all apps over to Argo CD, and waits until they have left the cluster.
+const HandOverCommand = "kubectl apl reconcile --push --wait"
+
+// handOverBeforePush lets one sync apply a removal together with the rest of its commit, so that pods which the commit
+// restarts do not read a removed key. A failure is no obstacle to the push, and the wait reports it.
+func (r *run) handOverBeforePush(ctx context.Context, removals map[string]livefields.Removals) {
+	if !r.write.Wait || r.write.DryRun {
+		return
+	}
+	if client, err := r.Cluster(); err == nil {
+		_, _ = livefields.HandOver(ctx, client, r.Namespace, removals)
+	}
+}
+
+// awaitRemovals waits for the apps, and then until the cluster no longer has what their overrides remove.
+func (r *run) awaitRemovals(ctx context.Context, client *cluster.Client, push rootapp.Push, awaited Awaited, deadline time.Time) error {
+	waited := rootapp.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
+	if len(awaited.Removals) == 0 || (waited != nil && !hasEnded(waited)) {
+		return waited
+	}
+	// An object is handed over only once Argo CD has stopped rendering it.
+	handed, notHanded := livefields.HandOver(ctx, client, r.Namespace, awaited.Removals)
+	if len(handed) > 0 && r.Now().Before(deadline) {
+		waited = rootapp.AwaitApps(ctx, push, awaited.Names, deadline.Sub(r.Now()), r.Progress)
+	}
+	var remaining livefields.Remaining
+	_, err := steps.Wait(ctx, min(deadline.Sub(r.Now()), lookTime), func() (bool, error) {
+		applications, err := client.Applications(ctx, cluster.ListOptions{Namespace: r.Namespace})
+		if err != nil {
+			return true, err
+		}
+		remaining, err = livefields.FindRemaining(ctx, client, applications, awaited.Removals)
+		if waited != nil || remaining.Leaving.Cause() == "" {
+			return true, err
+		}
+		r.Progress(rootapp.Waiting+remaining.Leaving.Cause(), 0, 0)
+		return false, err
+	})
+	if err != nil {
+		return errors.Join(waited, fmt.Errorf("look for what the overrides remove: %w", err))
+	}
+	for _, notice := range remaining.Notices {
+		r.Warn("%s", notice)
+	}
+	return endOfWait(waited, notHanded, remaining)
+}
+
+// endOfWait returns the error of a wait, given the errors of the wait for the apps and of the hand-over. It advises no patch
+// by hand for what Argo CD is going to remove, as after a sync window.
+func endOfWait(waited, notHanded error, remaining livefields.Remaining) error {
+	stuck, leaving := remaining.Stuck, remaining.Leaving
+	var cause string
+	switch {
+	case stuck.Cause() != "":
+		cause = stuck.Cause() + "; run " + stuck.Command()
+	case leaving.Cause() == "":
+		return waited
+	case notHanded != nil:
+		cause = fmt.Sprintf("%s; %v; once that is solved, run %s", leaving.Cause(), notHanded, HandOverCommand)
+	case waited != nil:
+		return waited
+	default:
+		cause = leaving.Cause() + "; Argo CD has not removed it, so run " + leaving.Command()
+	}
+	if waited != nil {
+		return keptError{fmt.Errorf("%w; %s", waited, cause)}
+	}
+	return keptError{errors.New(cause)}
+}
+
+// keptError ends a wait with the names of leftovers, and a command that removes them.
+type keptError struct{ error }
+
+func (e keptError) Unwrap() error { return e.error }
+
+// NamesKeptFields reports whether the error of a wait ends with a command that removes some fields or objects.
+func NamesKeptFields(err error) bool { return errors.As(err, &keptError{}) }
