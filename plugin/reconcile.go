@@ -149,6 +149,9 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if o.check && result.Status == move.Planned {
 		ending.next = "run the same command without --check"
 	}
+	if result.Status == move.Committed && !o.push && !o.repo.allowDetached {
+		ending.next = o.pushStep(plan)
+	}
 	if o.restore && result.Pushed != nil && err == nil {
 		ending.next = "install the platform on the new cluster, with installation.mode=recovery"
 	}
@@ -171,4 +174,19 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	blocked := result.Status == move.Held || plan.Blocked()
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
 	return o.finish(r, plan, blocked || differs || keepsOldSetting, ending)
+}
+
+// pushStep returns the command that pushes the commit of this run. Unlike git push, it pauses an app whose chart and values
+// change together. A run whose inputs are files does that only with --wait.
+func (o *reconcileOptions) pushStep(plan *reconcile.Plan) string {
+	flags := "--push"
+	readsFiles := len(o.filenames) > 0 || o.platform.given()
+	hasCluster := o.connection != nil && !o.restore
+	if readsFiles && hasCluster && slices.ContainsFunc(plan.Apps, reconcile.App.MayNeedPause) {
+		flags += " --wait"
+	}
+	if command, canShow := o.typedCommand(); canShow {
+		return command + " " + flags
+	}
+	return "run the same command with " + flags
 }

@@ -7,7 +7,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+	"slices"
+	"strings"
 )
 
 // APIVersion and Kind identify a Plan in JSON and YAML output.
@@ -86,6 +89,12 @@ type App struct {
 	changes []gitrepo.Change
 	inputs  []string
 	objects []string // what changes in the objects of an -artifacts release
+}
+
+// MayNeedPause reports whether the plan updates the app's Application file, which names its chart, together with its values.
+func (a App) MayNeedPause() bool {
+	isApplication := func(f File) bool { return strings.HasPrefix(f.Path, layout.ApplicationsDir+"/") }
+	return a.Action == Update && len(a.Files) > 1 && slices.ContainsFunc(a.Files, isApplication)
 }
 
 // File is a file that changes.

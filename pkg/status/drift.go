@@ -41,12 +41,21 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	switch {
 	case err != nil:
 		return reason{}, err
+	case !pushed && changesApplication(ctx, clone, remote, id): // Unlike git push, that command pauses the app for a new chart.
+		return reason{controllerstatus.NotPushed, why + ": not pushed", r.reconcileCommand(), true}, nil
 	case !pushed:
 		return reason{controllerstatus.NotPushed, why + ": not pushed", "git -C " + r.in.RepoDir + " push", true}, nil
 	case !live.Automated():
 		return reason{CodeAutoSyncOff, why + ": pushed, but auto-sync is off", r.diffCommand(id.String()), true}, nil
 	}
 	return reason{controllerstatus.NotSynced, why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
+}
+
+// changesApplication reports whether HEAD has another Application file for an app than a commit of the remote.
+func changesApplication(ctx context.Context, clone Clone, remote string, id app.ID) bool {
+	committed, _, _ := clone.HeadFile(layout.ApplicationFile(id)) // A file that cannot be read has another reason.
+	pushed, isPushed, _ := clone.FileAt(ctx, remote, layout.ApplicationFile(id))
+	return isPushed && !charset.SameText(committed, pushed)
 }
 
 // cloneIsBehind reports whether the remote has commits that HEAD lacks: fetched ones, or one that Argo CD has read for the

@@ -98,6 +98,8 @@ func TestNotPushed(t *testing.T) {
 func TestDrift(t *testing.T) {
 	old, edited := written(), written()
 	edited["env/values/docs/wiki/values.custom.yaml"] = "b: {c: 3}\n"
+	oldChart := written()
+	oldChart["env/manifests/namespaces/argocd/applications/docs-wiki.yaml"] += "\n# another chart\n"
 	follows := strings.NewReplacer(`"resources":[]`, `"resources":[{"group":"argoproj.io","version":"v1alpha1","kind":"Application","namespace":"argocd","name":"docs-wiki"}]`,
 		`"destination":{"namespace":"argocd"}`, `"destination":{"namespace":"argocd"},"syncPolicy":{"automated":{}}`).Replace(root)
 	const applied = `"status":{"sync":{"status":"Synced","revisions":["v1","live"],"comparedTo":{"destination":{},"sources":`
@@ -113,6 +115,7 @@ func TestDrift(t *testing.T) {
 	}{
 		"NotCommitted": {byItself, clone{head: old, remote: old}, commit},
 		"NotPushed":    {byItself, clone{head: edited, remote: old}, push},
+		"NewChart":     {byItself, clone{head: edited, remote: oldChart}, "kubectl apl reconcile --push --wait"},
 		"Behind":       {byItself, clone{head: edited, remote: old, behind: true}, "git -C values pull"},
 		"NoRemote":     {byItself, clone{head: edited}, "kubectl apl diff docs/wiki"},
 		"ByHand":       {byHand, clone{head: edited, remote: edited}, "kubectl apl diff docs/wiki"},
